@@ -31,7 +31,7 @@ const STILLNESS_MS_MAX: f64 = 3_000.0;
 
 static WORDS: LazyLock<Words> = LazyLock::new(|| words("en"));
 
-/// What a viewer has seen of a run.
+/// The flight times and faults measured while a run plays.
 #[derive(Default)]
 struct Viewing {
     /// The messages on the screen, by id, and for how long each has been there.

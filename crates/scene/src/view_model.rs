@@ -34,7 +34,7 @@ pub struct Scene {
     pub notes: Vec<Note>,
     /// The machines of lessons 1 and 2.
     pub machines: Vec<MachineShape>,
-    /// What lies around the servers or machines in a lesson with a picture of its own.
+    /// A lesson's own picture, without its servers and machines.
     pub shop: Option<Shop>,
     /// If present, the scene has no servers.
     pub operations: Option<OperationTimeline>,

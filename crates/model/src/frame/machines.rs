@@ -33,7 +33,7 @@ pub struct Host {
     pub crash: Option<Crash>,
 }
 
-/// What the crash of a machine has cost.
+/// The cause and the losses of a machine's crash.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Crash {
     /// The waiting requests that no other machine has taken over.

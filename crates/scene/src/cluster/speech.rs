@@ -9,7 +9,7 @@ use super::layout::Layout;
 /// The content of a server's or a customer's speech bubble.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Speech {
-    /// What Cheolsu says about how things have turned out. Holds the key of the text.
+    /// Cheolsu's remark on the outcome, as a text key.
     Slogan(&'static str),
     /// The customer's balance in won, as it was read, or if another server has a different one.
     Balance(i64),

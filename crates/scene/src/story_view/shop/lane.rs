@@ -74,7 +74,7 @@ impl Winding {
     }
 }
 
-/// What a tile stands for.
+/// The kinds of tile in a lane.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Look {
     Order,

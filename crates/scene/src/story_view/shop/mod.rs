@@ -31,7 +31,7 @@ use single_server::SingleServer;
 use web_servers::WebServers;
 use workers::Workers;
 
-/// Which picture a frame gets.
+/// The kinds of picture that replace the ring.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Subject {
     SingleServer,

@@ -343,7 +343,7 @@ impl WebServers {
         ]
     }
 
-    /// What comes in and what gets through: large on a wide screen, and in a line at the bottom of a phone.
+    /// The orders and sales per second: large on a wide screen, and in a line at the bottom of a phone.
     fn rates(&self, words: &Words) -> Vec<Label> {
         let number = |rate: u32, x, y| Label::new(grouped(rate.into()), x, y).bold();
         let sales = |x, y| match self.sales_per_second {
