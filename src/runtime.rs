@@ -121,8 +121,9 @@ fn publish(store: Store, player: &Player) {
     if set(store.waits_for_worker, player.waits_for_worker()) {
         set_attribute("data-waits", player.waits_for_worker().then_some(""));
     }
-    let replaces_rule =
-        player.counterexample().is_some() || player.page() == Page::Rulebook && !matches!(mode, Mode::Rules);
+    let replaces_rule = player.counterexample().is_some()
+        || matches!(mode, Mode::WrongWord { .. })
+        || player.page() == Page::Rulebook && !matches!(mode, Mode::Rules);
     if set(store.run_replaces_rules, replaces_rule) {
         set_attribute("data-view", replaces_rule.then_some("run"));
         window().scroll_to_with_x_and_y(0.0, 0.0);

@@ -22,7 +22,7 @@ test('a changed word costs Cheolsu a second sword, and the right word does not',
   const shared = await link.inputValue();
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Play', exact: true }).first().press('Enter');
-  await expect(page.locator('.outcome h1')).toHaveText('One request was applied twice.');
+  await expect(page.locator('.mine .takeaway')).toContainText('One request was applied twice.');
   await expect(page.locator('.mine .client').first()).toContainText('80,000');
   await expect(page.locator('.right .client').first()).toContainText('90,000');
   await page.getByRole('button', { name: 'Back to the rules' }).press('Enter');

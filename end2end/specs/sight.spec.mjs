@@ -11,9 +11,9 @@ const SIZES = [[390, 844], [390, 664], [360, 560], [664, 390], [844, 390], [1280
 function look() {
   scrollTo(0, 0); // Playwright scrolls when it presses a button
   const groups = {
-    headline: '#lesson :is(h1, .goal, .small, li, .kicker > *), .headline .outcome h1', rule: '.rule p',
+    headline: '#lesson :is(h1, .goal, .small, li, .kicker > *), .headline .outcome h1', rule: '.rule p', world: '.world :is(h2 > *, .takeaway)',
     subtitle: '.stage > .headline .say, .episode :is(li, p)', link: '.first-lesson', strip: '.picture:not([hidden]) :is(.strip, .majority, .props > text)',
-    person: '.picture:not([hidden]) .client :is(.face, .texts > *, .inventory)', server: '.mine .server .body, .machine .body',
+    person: '.picture:not([hidden]) .client :is(.face, .name, .money, .inventory)', server: '.mine .server .body, .machine .body',
     note: '.banners p', time: '.playback > *', code: '.code-panel', task: '.task-bar > :is(button, p)', piece: '.snippets button', button: '.dock :is(.big, .slide output, a)',
   };
   const places = Object.entries(groups).flatMap(([group, selector]) => {
@@ -106,7 +106,7 @@ for (const lang of sampleFirst(['ko', 'en'])) {
     await lookOnEveryScreen(page, 'after a crash');
     await touchEverywhere(page);
     await word.click();
-    await page.locator('.outcome .why').waitFor();
+    await page.locator('.why:not(.early)').waitFor();
     await lookOnEveryScreen(page, 'two worlds');
   });
 }

@@ -9,9 +9,10 @@ use crate::browser::history::go_back;
 use crate::browser::page_config::attribute;
 use crate::browser::site;
 use crate::share::share_or_copy;
+use crate::stage::counterexample::WhyAtTheEnd;
 use crate::store::Store;
 use crate::store::hunt::HuntState;
-use crate::widgets::{BigButton, Icon};
+use crate::widgets::Icon;
 use model::lesson::LessonId;
 use model::wire::HuntStatus;
 use player::{Action, ChangedWord};
@@ -57,20 +58,18 @@ pub fn EditableRule(store: Store) -> impl IntoView {
 
 #[component]
 fn Sentence(store: Store) -> impl IntoView {
-    let text = store.text("home.rule");
-    let (before, after) = text.split_once("{word}").unwrap_or((&text, ""));
+    let [before, after] = home_rule::around_word(&store.words.read_value());
     // Keep a Korean particle on the same line as the word that it follows.
     let (ending, after) = after.split_at(after.find(' ').unwrap_or(after.len()));
-    let [before, ending, after] = [before, ending, after].map(str::to_string);
-    let press = move |_| store.dispatch(Action::ChangeWord(next_word(store.changed_word.get_untracked())));
-    let word = move || word_text(store, store.changed_word.get());
+    let [before, ending, after] = [&before, ending, after].map(str::to_string);
+    let press = move |_| store.dispatch(Action::ChangeWord(next_word(None)));
     view! {
         <div class="rule">
             <p>
                 <span>{before}</span>
                 <span class="one">
-                    <span class="gold" class:wrong=move || store.changed_word.with(Option::is_some)>
-                        <button type="button" on:click=press prop:textContent=word></button>
+                    <span class="gold">
+                        <button type="button" on:click=press>{word_text(store, None)}</button>
                         <button type="button" aria-label=store.text("button.switch-rule-off") on:click=press>
                             <Icon name="chevron"/>
                         </button>
@@ -87,16 +86,18 @@ fn word_text(store: Store, word: Option<ChangedWord>) -> String {
     store.words.with_value(|words| home_rule::text(word.map(|changed| changed.word), words))
 }
 
-/// Labels one side of the comparison with its word. Pressing the correct word leaves the comparison;
+/// The rule with the word of one side of the comparison. Pressing the correct word leaves the comparison;
 /// pressing the wrong one tries the next word.
 #[component]
-pub fn ComparisonWord(store: Store, is_wrong: bool) -> impl IntoView {
+pub fn RuleOfWorld(store: Store, is_wrong: bool) -> impl IntoView {
     let word = Signal::derive(move || store.changed_word.get().filter(|_| is_wrong));
     let press = move |_| match next_word(store.changed_word.get_untracked()).filter(|_| is_wrong) {
         Some(next_word) => store.dispatch(Action::ChangeWord(Some(next_word))),
         None => go_back(|| store.dispatch(Action::ChangeWord(None))),
     };
+    let [before, after] = home_rule::around_word(&store.words.read_value());
     view! {
+        <span>{before}</span>
         <button
             type="button"
             class="gold"
@@ -104,28 +105,30 @@ pub fn ComparisonWord(store: Store, is_wrong: bool) -> impl IntoView {
             on:click=press
             prop:textContent=move || word_text(store, word.get())
         ></button>
+        <span>{after}</span>
     }
 }
 
-/// The share button and the links below the comparison.
+/// The ways onward below the comparison.
 #[component]
 pub fn ShareButtons(store: Store) -> impl IntoView {
-    let press = Callback::new(move |()| {
+    let tell = move |_| {
         if let Some(ChangedWord { word, .. }) = store.changed_word.get_untracked() {
             let text = store.text(&format!("{}.title", word.id));
             let link = site::link(Some(&format!("{}/", word.id)));
             spawn_local(share_or_copy(store, text, link, None));
         }
-    });
+    };
     // The root page is above the language's folder, and the page of a wrong word is below it.
     let up = if store.player.read_value().visit().data.wrong_word.is_some() { "../" } else { "" };
     let root = attribute("data-choose").map_or_else(|| up.to_string(), |lang| lang + "/");
     let rulebook = format!("{root}rulebook/");
     let case = format!("{rulebook}?saboteur={}", fresh_saboteur_seed());
     view! {
-        <BigButton id="tell-friend".to_string() icon="share" name=store.text("home.tell") press/>
+        <a class="onward" href=format!("{root}{}/", LessonId::ALL[0])>{store.text("home.first-lesson")}<Icon name="on"/></a>
+        <Show when=move || !store.shows_raft()><WhyAtTheEnd store/></Show>
         <div class="next-links">
-            <a href=format!("{root}{}/", LessonId::ALL[0])>{store.text("home.first-lesson")}</a>
+            <button type="button" id="tell-friend" on:click=tell>{store.text("home.tell")}</button>
             <a href=rulebook>{store.text("home.another")}</a>
             <a href=case>{store.text("saboteur.name")}</a>
         </div>

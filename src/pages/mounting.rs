@@ -24,7 +24,7 @@ const PAGE_VIEWS: PageViews = PageViews {
     lesson_progress: |store| view! { <lesson::LessonTitle store/> }.into_any(),
     lesson_moves: |store| view! { <lesson::Moves store/> }.into_any(),
     editable_rule: |store| view! { <home_rule::EditableRule store/> }.into_any(),
-    word_button: |store, is_wrong| view! { <home_rule::ComparisonWord store is_wrong/> }.into_any(),
+    rule_of_world: |store, is_wrong| view! { <home_rule::RuleOfWorld store is_wrong/> }.into_any(),
     share_buttons: |store| view! { <home_rule::ShareButtons store/> }.into_any(),
 };
 
@@ -95,7 +95,10 @@ async fn follow_url(store: Store) {
 /// the live headline.
 #[component]
 fn Heading(store: Store) -> impl IntoView {
-    move || match store.counterexample.with(Option::is_some) {
+    let has_outcome = Memo::new(move |_| {
+        store.counterexample.with(Option::is_some) || store.changed_word.with(Option::is_some)
+    });
+    move || match has_outcome.get() {
         true => later(store, Part::Outcome).into_any(),
         false if store.lesson.get().is_none() || !store.has_live_heading() => {
             view! { <Question store/> }.into_any()

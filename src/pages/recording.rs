@@ -51,7 +51,7 @@ pub fn RecordingStage(store: Store) -> impl IntoView {
 #[component]
 fn Ring(store: Store) -> impl IntoView {
     let ring = NodeRef::new();
-    let layout = layout(store, aspect_ratio::ratio(ring));
+    let layout = layout(store, aspect_ratio::ratio(ring), crate::stage::customers(store));
     let scene = scene_of(store, layout);
     view! {
         <div class="ring" node_ref=ring>

@@ -4,15 +4,12 @@
 use leptos::prelude::*;
 
 use super::bar_items::WhyButton;
-use super::episode::{Lines, shown};
+use super::worlds::broken;
 use crate::store::Store;
 use crate::widgets::clock_memo;
-use crate::widgets::concept::VerdictTag;
-use model::promise::PromiseId;
 use model::time::Time;
 use player::Action;
 use scene::playback::counterexample::is_violation_shown;
-use scene::text::promises::worst;
 
 /// Pauses playback once the violation has been shown. The user can resume it.
 fn pause_after_violation(store: Store, now: Memo<Option<Time>>) {
@@ -34,30 +31,30 @@ fn pause_after_violation(store: Store, now: Memo<Option<Time>>) {
     });
 }
 
-/// The effect of the wrong rule, and the episode of the run that has it.
+/// The heading above the two runs.
 #[component]
 pub fn Outcome(store: Store) -> impl IntoView {
-    let now = clock_memo(store, |frame| frame.at);
-    pause_after_violation(store, now);
-    let broken = clock_memo(store, move |frame| {
-        // A delay is measured against a second run, so the frame has no verdict on it.
-        let delay = store.counterexample.with(|found| {
-            let found = found.as_ref().filter(|found| found.promise == PromiseId::WaitsLonger)?;
-            (frame.at >= found.at).then_some(found.promise)
-        });
-        worst(&frame.promises).map(|promise| promise.name).or(delay)
-    });
-    let verdict = move || broken.get().flatten().map(|promise| view! { <VerdictTag store promise/> });
-    let why = move || broken.get().flatten().map(|_| view! { <WhyButton store/> });
-    let headline = move || match (store.changed_word.get(), broken.get().flatten()) {
-        (Some(changed), broken) => store.text(&changed.key(broken.is_some())),
-        (None, Some(promise)) => store.text(&format!("violation.{promise}")),
-        (None, None) => store.text("comparison.before"),
+    pause_after_violation(store, clock_memo(store, |frame| frame.at));
+    let broken = broken(store);
+    let headline = move || match store.changed_word.get() {
+        Some(changed) => {
+            store.text(&changed.key(broken.get().is_some() && store.comparison.with(Option::is_some)))
+        }
+        None => store.text("comparison.before"),
     };
+    // The takeaway below the picture shows the violation.
+    let violation = move || broken.get().map(|promise| store.text(&format!("violation.{promise}")));
     view! {
-        <div class="outcome">
-            <div class="outcome-heading" role="status"><h1 id=store.has_live_heading().then_some("heading") prop:textContent=headline></h1>{verdict}{why}</div>
-            <Lines store episode=shown(store)/>
+        <div class="outcome" role="status">
+            <h1 id=store.has_live_heading().then_some("heading") prop:textContent=headline></h1>
+            <p class="unseen" prop:textContent=move || violation().unwrap_or_default()></p>
         </div>
     }
+}
+
+/// Keeps the place of "Why?" until there is a violation to explain.
+#[component]
+pub fn WhyAtTheEnd(store: Store) -> impl IntoView {
+    let broken = broken(store);
+    view! { <WhyButton store class:early=move || broken.get().is_none()/> }
 }

@@ -46,9 +46,7 @@ pub fn EndingsPair(store: Store) -> impl IntoView {
 
 fn figure(store: Store, frame: &Frame) -> AnyView {
     let words = store.words.read_value();
-    let layout = Some(Layout::of(frame, Form::Home))
-        .filter(|it| it.form.is_home() && matches_media(super::WIDE))
-        .unwrap_or_else(|| Layout::of(frame, Form::HomePhone));
+    let layout = Layout::of(frame, if matches_media(super::WIDE) { Form::Wide } else { Form::Narrow });
     let shapes = paint::picture(&scene::story_view::draw(frame, &layout), &words);
     let [title, explanation] = scene::lesson_prompt::prompt(frame, &words).unwrap_or_default();
     view! {

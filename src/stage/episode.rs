@@ -29,14 +29,7 @@ pub fn shown(store: Store) -> Memo<EpisodeView> {
         let is_prompted = frame.game.as_ref().is_some_and(|game| game.waits || game.ending.is_some());
         Some(match store.shows_raft() {
             true => episode.with_step(frame, Stride::Raft, &words),
-            false
-                if store.playing.get()
-                    || is_prompted
-                    || store.page() == Page::Home
-                    || store.run_replaces_rules.get() =>
-            {
-                episode
-            }
+            false if store.playing.get() || is_prompted || store.page() == Page::Home => episode,
             false => episode.with_step(frame, Stride::Story, &words),
         })
     });
@@ -124,11 +117,10 @@ pub fn Episode(store: Store) -> impl IntoView {
     let question =
         move || store.lesson.get().and_then(|_| episode.with(|it| it.question.clone())).unwrap_or_default();
     let takeaway = Memo::new(move |_| episode.with(|it| it.takeaway.clone()));
-    let hint = Memo::new(move |_| match store.changed_word.with(Option::is_some) {
-        true => store.text("home.searching"),
-        false if store.is_full(Page::Sandbox) => store.text("what-if.press"),
-        false if store.lesson.get().is_some() => String::new(),
-        false => episode.with(|it| it.hint.clone()),
+    let hint = Memo::new(move |_| match store.lesson.get() {
+        _ if store.is_full(Page::Sandbox) => store.text("what-if.press"),
+        Some(_) => String::new(),
+        None => episode.with(|it| it.hint.clone()),
     });
     // Screen readers announce only what is added. In a lesson, the heading is the status.
     let role = move || store.lesson.get().is_none().then_some("status");

@@ -45,4 +45,5 @@ mod user_code;
 mod vendor_logs;
 mod vocabulary;
 mod watching;
+mod worlds;
 mod zip_export;

@@ -1,24 +1,30 @@
 //! Reads the finished shapes of both views, with the frames of random runs, as a viewer would see them.
 
+use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::sync::{LazyLock, Mutex};
 
 use driver::Driver;
-use model::frame::{ChangeKind, Frame, Pin};
+use model::command::Command;
+use model::frame::{ChangeKind, DETAILED_CLIENTS_MAX, Frame, Pin};
+use model::ids::{ClientId, ServerId};
 use model::lesson::LessonId;
-use model::wire::Start;
+use model::shop::Item;
+use model::time::Time;
+use model::wire::{Start, ToWorker};
 use model::words::Words;
-use scene::cluster::layout::{Form, Layout};
+use scene::cluster::layout::{Form, Layout, seated_customers};
 use scene::cluster::{self, PacketShape, message};
 use scene::graphics::geometry::{Point, Rect, along};
 use scene::graphics::label::{FONT, text_width};
 use scene::graphics::shape::{Content, Shape};
 use scene::raft_view::{self, Focus, RaftLayout, Viewport};
 use scene::slide::panels::Panels;
-use scene::story_view::{self, episode_notes::Note};
+use scene::story_view::{self, episode_notes::Note, goods::is_about_last_sword, shop::Subject};
 use scene::text::explanation::{pins, rule_line};
+use scene::text::worlds;
 use scene::{Scene, paint};
-use search::parallel_for_each;
+use search::{Rng, parallel_for_each};
 use tests::{World, sample_size, words};
 
 use crate::episodes::press_at_random;
@@ -30,7 +36,7 @@ static LANGUAGES: LazyLock<[Words; 2]> = LazyLock::new(|| [words("en"), words("k
 enum Screen {
     /// The size of the picture in pixels, its panels, and the smallest type that it may have.
     Raft(f64, f64, &'static str, f64),
-    Story(Form, f64),
+    Story(Form),
 }
 
 const SCREENS: [Screen; 15] = [
@@ -46,9 +52,9 @@ const SCREENS: [Screen; 15] = [
     Screen::Raft(1_216.0, 490.0, "ring-caches", 20.0),
     Screen::Raft(1_216.0, 490.0, "logs", 20.0),
     Screen::Raft(1_216.0, 490.0, "ring", 20.0),
-    Screen::Story(Form::Wide, 1.55),
-    Screen::Story(Form::Wide, 2.2),
-    Screen::Story(Form::Narrow, 0.94),
+    Screen::Story(Form::Wide),
+    Screen::Story(Form::Low),
+    Screen::Story(Form::Narrow),
 ];
 
 /// A text as it stands in the picture.
@@ -147,6 +153,18 @@ fn collect(
     }
 }
 
+/// Routes take long to compute, so each layout is kept for the next frame with the same cast.
+fn layout_of(frame: &Frame, form: Form) -> Layout {
+    thread_local! { static KEPT: RefCell<BTreeMap<String, Layout>> = const { RefCell::new(BTreeMap::new()) }; }
+    let clients = if form.is_comparison() { worlds::customer(frame) } else { seated_customers(frame) };
+    let arrange = || Layout::seating(frame, &clients, form);
+    if frame.lesson.is_some() || frame.what_if.is_some() || Subject::of(frame).is_some() {
+        return arrange();
+    }
+    let cast = format!("{form:?} {clients:?} {:?}", Vec::from_iter(frame.servers.iter().map(|it| it.id)));
+    KEPT.with_borrow_mut(|kept| kept.entry(cast).or_insert_with(arrange).clone())
+}
+
 fn look(frame: &Frame, screen: Screen, words: &Words) -> (Scene, Vec<Text>) {
     let scene = match screen {
         Screen::Raft(width, height, panels, smallest) => {
@@ -155,10 +173,7 @@ fn look(frame: &Frame, screen: Screen, words: &Words) -> (Scene, Vec<Text>) {
             let focus = Focus { is_explained: true, ..Focus::default() };
             raft_view::draw(frame, &RaftLayout::new(frame, viewport), focus, words)
         }
-        Screen::Story(form, ratio) => {
-            let clients: Vec<_> = frame.clients.iter().map(|client| client.id).collect();
-            story_view::draw(frame, &Layout::fitting(frame, &clients, form, Some(ratio)))
-        }
+        Screen::Story(form) => story_view::draw(frame, &layout_of(frame, form)),
     };
     let mut texts = Vec::new();
     paint::picture(&scene, words)
@@ -176,7 +191,7 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
             smallest / (width / scene.width).min(height / scene.height)
         }
         // On a phone of 390 px, the 400 units of these pictures make this 14 px.
-        Screen::Story(Form::HomePhone | Form::Narrow, _) if scene.shop.is_some() => 15.0,
+        Screen::Story(Form::Narrow) if scene.shop.is_some() => 15.0,
         Screen::Story(..) => FONT,
     };
     faults.extend(
@@ -195,6 +210,16 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
         let covered =
             standing[..nth].iter().filter(|other| text.outline().any(|at| other.distance(at) == 0.0));
         faults.extend(covered.map(|other| format!("`{content}` overlaps `{}`", other.content)));
+        if matches!(screen, Screen::Story(..)) && scene.shop.is_none() && !text.is("server") {
+            let is_under = |at: Point| {
+                scene
+                    .servers
+                    .iter()
+                    .any(|it| Rect::around(it.at, 64.0 * it.scale, 64.0 * it.scale).distance(at) == 0.0)
+            };
+            let is_covered = !text.is("majority") && text.outline().any(is_under);
+            faults.extend(is_covered.then(|| format!("`{content}` lies on a server")));
+        }
         // A name is gone as soon as the messages move.
         let crosses = |shape: &&PacketShape| match text.is("message-name") {
             true => is_on(
@@ -211,10 +236,17 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
         // A count of copies, or one that has no room beside its server, stands inside the ring, where every message passes.
         let is_in_front = text.is("letter") && matches!(screen, Screen::Story(..))
             || text.is("note-of-episode")
-                && (matches!(screen, Screen::Story(Form::HomePhone, _))
+                && (matches!(screen, Screen::Story(Form::Narrow))
                     || scene.notes.iter().any(
                         |it| matches!(it, Note::Count { spot, .. } if (spot.center().x - middle).abs() < 1.0),
                     ));
+        // Routes are fixed for a cast, so they cannot avoid what one frame adds. A phone's world has no way round its
+        // customer, and nor has a full ring round every receipt.
+        let is_in_front = is_in_front
+            || matches!(screen, Screen::Story(Form::SmallWorld))
+            || text.is("stock")
+            || words.text("part.cut-off") == content
+            || text.is("strip") && (frame.servers.len() != 5 || frame.clients.len() > 1);
         faults.extend(scene.packets.iter().filter(|_| !is_in_front).find(crosses).map(|shape| {
             format!(
                 "a message {} crosses `{content}`",
@@ -222,7 +254,17 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
             )
         }));
     }
-    for (server, strip) in frame.servers.iter().zip(&scene.strips) {
+    let has_caches = matches!(screen, Screen::Story(form) if !form.is_comparison()) && scene.shop.is_none();
+    let needs_strips = frame.clients.len() <= DETAILED_CLIENTS_MAX && !is_about_last_sword(frame);
+    if has_caches && needs_strips && scene.operations.is_none() && scene.strips.len() != frame.servers.len() {
+        faults.push("the strips are missing".to_string());
+    }
+    let leaders = frame.servers.iter().filter(|server| server.role == model::frame::Role::Leader).count();
+    let needs_shelves = is_about_last_sword(frame) && frame.servers.len() <= 5 && scene.operations.is_none();
+    if has_caches && needs_shelves && scene.shelves.len() != leaders {
+        faults.push("a leader has no shelf".to_string());
+    }
+    for (server, strip) in frame.servers.iter().zip(&scene.strips).filter(|_| has_caches) {
         let saved: Vec<u64> =
             frame.answers.iter().filter(|it| it.server == server.id).map(|it| it.number).collect();
         let is_true = strip.receipt.map_or(saved.is_empty(), |number| saved.contains(&number));
@@ -328,8 +370,8 @@ impl Findings {
 
     /// Checks one of the pictures of lessons 1, 2, 3 and 9 at both sizes and in both languages.
     pub(crate) fn check_shop(&self, frame: &Frame, origin: &str) {
-        for form in [Form::Home, Form::HomePhone] {
-            LANGUAGES.iter().for_each(|words| self.check_on(frame, Screen::Story(form, 1.0), words, origin));
+        for form in [Form::Wide, Form::Narrow] {
+            LANGUAGES.iter().for_each(|words| self.check_on(frame, Screen::Story(form), words, origin));
         }
     }
 
@@ -356,13 +398,54 @@ fn random_runs_are_legible_and_true_to_their_indexes() {
 fn the_notes_of_episodes_are_legible() {
     let findings = Findings::default();
     parallel_for_each(0..sample_size(30, 300), |seed| {
-        let form = [Form::Home, Form::HomePhone][seed as usize % 2];
+        let form = [Form::Wide, Form::Narrow][seed as usize % 2];
         press_at_random(World::start(Start::lost_receipt()), seed, |frame| {
             if frame.event_count.is_multiple_of(3) {
                 let words = &LANGUAGES[seed as usize / 2 % 2];
-                findings.check_on(frame, Screen::Story(form, 1.3), words, &format!("seed {seed}"));
+                findings.check_on(frame, Screen::Story(form), words, &format!("seed {seed}"));
             }
         });
+    });
+    findings.assert_none();
+}
+
+#[test]
+fn every_cast_is_legible_and_shows_its_receipts() {
+    let findings = Findings::default();
+    let forms = [Form::Wide, Form::Low, Form::Narrow, Form::World, Form::SmallWorld];
+    parallel_for_each(0..sample_size(45, 450), |seed| {
+        let (servers, customers) = ((seed % 9 + 1) as u8, seed % 5 + 1);
+        // Every seventh shop has one sword.
+        let options = [("customers", customers), ("stock", if seed % 7 == 0 { 1 } else { 100 })];
+        let options = options.map(|(name, value)| (name.to_string(), value)).to_vec();
+        let start = Start { servers: Some(servers), seed, options, ..Start::default() };
+        let origin = format!("seed {seed}, {customers} customers");
+        let (mut world, mut rng) = (World::start(start), Rng::new(seed, 116));
+        let screen = Screen::Story(forms[(seed / 9 + seed / 45) as usize % 5]);
+        world.advance(6_000);
+        let mut now = Time::from_ms(6_000);
+        for turn in 0..150_usize {
+            let client = ClientId::of_customer(rng.below(customers.into()) as u8 + 1);
+            let server = ServerId::new(rng.below(servers.into()) as u8);
+            let others = ServerId::all(servers).filter(|it| *it != server).collect();
+            let command = match rng.below(8) {
+                0..=2 => Command::Buy { client, item: rng.pick(&Item::ALL), count: None, server: None },
+                3 | 4 => Command::Retry { client },
+                5 => Command::ViewStock { client, server: None },
+                6 => Command::Partition { groups: vec![vec![server], others], customers: None },
+                _ if world.frame().links.is_empty() => Command::CrashLeader,
+                _ => Command::HealAll,
+            };
+            match turn % 15 {
+                0 => drop(world.ask(ToWorker::Press(vec![command]))),
+                _ => world.advance(now.ms() + rng.pick(&[2, 4, 10, 30, 100, 900])),
+            }
+            let frame = world.frame();
+            now = frame.at;
+            if turn.is_multiple_of(sample_size(7, 1)) {
+                findings.check_on(&frame, screen, &LANGUAGES[turn % 2], &origin);
+            }
+        }
     });
     findings.assert_none();
 }
@@ -392,7 +475,7 @@ fn the_endings_of_lessons_4_to_10_keep_their_evidence_drawn() {
         ["sold again", "refused"],
         ["B sold it again", "4 servers kept the reply"],
     ];
-    let (findings, phone) = (Findings::default(), Screen::Story(Form::HomePhone, 1.0));
+    let (findings, phone) = (Findings::default(), Screen::Story(Form::Narrow));
     for (lesson, expected) in LessonId::ALL[3..].iter().zip(expected) {
         let runs =
             Driver::play_chapters(*lesson, LessonId::SEED).into_iter().map(|run| World::of(run).frame());

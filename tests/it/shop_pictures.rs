@@ -22,7 +22,7 @@ struct Picture(Shape);
 
 impl Picture {
     fn of(frame: &Frame) -> Picture {
-        Picture(group("", paint::picture(&draw_at_rest(frame, &Layout::of(frame, Form::Home)), &words("en"))))
+        Picture(group("", paint::picture(&draw_at_rest(frame, &Layout::of(frame, Form::Wide)), &words("en"))))
     }
 
     /// The parts that have all of these classes.

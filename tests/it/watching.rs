@@ -94,7 +94,7 @@ impl Viewing {
         if frame.game.as_ref().is_some_and(|game| game.ending.is_some()) {
             return;
         }
-        for form in [Form::Home, Form::HomePhone] {
+        for form in [Form::Wide, Form::Narrow] {
             let scene = story_view::draw_at_rest(frame, &Layout::of(frame, form));
             let messages = scene.packets.iter().filter(|it| !it.packet.kind.is_heartbeat());
             let moment = Moment { now: frame.at, reduced_motion: false };

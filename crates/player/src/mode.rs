@@ -114,7 +114,8 @@ impl Player {
             Page::Sandbox => !self.shows_raft() || !is_stepped,
             Page::Rulebook | Page::Write | Page::Recording => false,
         };
-        let is_alone = self.frame.comparison.is_none() && !matches!(self.mode, Mode::Question(_));
+        let is_alone = self.frame.comparison.is_none()
+            && !matches!(self.mode, Mode::Question(_) | Mode::WrongWord { .. });
         has_room && is_alone && self.frame.episode.is_some()
     }
 

@@ -5,7 +5,7 @@ use model::frame::{Entry, Role, Server};
 use model::words::Words;
 
 use crate::Scene;
-use crate::cluster::bubble::{bubble, bubble_half_width, side_bubble, tag};
+use crate::cluster::bubble::tag;
 use crate::cluster::{
     Face, Gaze, LinkKind, LinkShape, ServerShape, Speech, clock_badges, customer, floor, motion,
 };
@@ -48,7 +48,7 @@ pub fn server(server: &ServerShape, words: &Words) -> Vec<Shape> {
     let mut shapes = vec![rounded_square("target", Point::default(), 48.0, 34.0)];
     shapes.push(group("head", head));
     if server.is_isolated {
-        shapes.push(rounded_square("island", Point::default(), 56.0, 40.0));
+        shapes.push(rounded_square("island", Point::default(), 50.0, 37.0));
     }
     shapes.extend(if server.disk_hangs { Some(hourglass()) } else { pile(server) });
     // Enlarge the badges of a small server, so that they stay legible.
@@ -74,17 +74,6 @@ pub fn server(server: &ServerShape, words: &Words) -> Vec<Shape> {
         let crown = if server.role == Role::Leader && y < 0.0 { 22.0 } else { 0.0 };
         let at = Point::new(x * (40.0 + larger * size.x / 2.0), y * (42.0 + crown + larger * size.y / 2.0));
         shapes.push(group("speech", tag).with("transform", at_corner(at)));
-    } else if let Some(speech) = &server.speech {
-        let text = speech.text(words);
-        let (half, side) = (larger * bubble_half_width(&text), server.room_beside.signum());
-        // A server at the top has no room above it.
-        let is_beside = server.room_beside.abs() >= (2.0 * half + 16.0) * server.scale
-            || server.at.y < 100.0 * server.scale;
-        let (position, bubble) = match is_beside {
-            true => (Point::new(side * (62.0 + half), -2.0), side_bubble(&text, side)),
-            false => (Point::new(0.0, -34.0 - 36.0 * larger), bubble(&text, 0.0)),
-        };
-        shapes.push(group("saying", bubble).with("transform", at_corner(position)));
     }
     vec![group("sized", shapes).with("transform", format!("scale({})", server.scale))]
 }
@@ -168,19 +157,27 @@ pub fn counts(scene: &Scene, words: &Words) -> Vec<Shape> {
     scene.center.iter().map(|shape| center::paint(shape, words)).chain(notes).collect()
 }
 
-/// Draws what lies on the floor: the strips and the arrows of requests, or a lesson's own picture or the
+/// Draws what lies on the floor: the strips, the goods and the arrows of requests, or a lesson's own picture or the
 /// timeline of two operations.
 pub fn props(scene: &Scene, words: &Words) -> Vec<Shape> {
     let strips =
         scene.strips.iter().map(|it| strip::paint(it, words)).chain(scene.arrows.iter().map(Arrow::shape));
     let shop = scene.shop.iter().map(|shop| shop.paint(words));
     let operations = scene.operations.iter().map(|timeline| operation_timeline::paint(timeline, words));
-    strips.chain(shop).chain(operations).collect()
+    let goods =
+        scene.shelves.iter().map(|it| it.paint(words)).chain(scene.prices.iter().map(|it| it.paint(words)));
+    strips.chain(goods).chain(shop).chain(operations).collect()
 }
 
 /// All links, with their walls and gates.
 pub fn links(scene: &Scene, _: &Words) -> Vec<Shape> {
-    scene.links.iter().flat_map(link).chain(scene.links.iter().filter_map(link_hit_area)).collect()
+    let scale = scene.servers.first().map_or(1.0, |server| server.scale.min(1.0));
+    scene
+        .links
+        .iter()
+        .flat_map(|shape| link(shape, scale))
+        .chain(scene.links.iter().filter_map(link_hit_area))
+        .collect()
 }
 
 /// A broad invisible line over a link between servers, which makes it easier to click.
@@ -189,24 +186,32 @@ fn link_hit_area(link: &LinkShape) -> Option<Shape> {
     Some(path_shape("reach", &path(&link.route)).with("data-link", format!("{one} {other}")))
 }
 
-fn link(link: &LinkShape) -> Vec<Shape> {
+/// A wall or a gate has this `scale`.
+fn link(link: &LinkShape, scale: f64) -> Vec<Shape> {
     let line = |class: &str| path_shape(class, &path(&link.route));
     match link.kind {
         LinkKind::Working => Vec::new(),
         LinkKind::Wall => vec![line("drawn-wall")],
         LinkKind::Cut => {
             let bricks = "M-4 -15 H4 V15 H-4 Z M-4 -5 H4 M-4 5 H4 M0 -15 V-5 M0 5 V15";
-            vec![line("link cut"), barrier("wall", &link.route, motion::WALL, bricks)]
+            vec![line("link cut"), barrier("wall", &link.route, motion::WALL, scale, bricks)]
         }
         LinkKind::Held => {
-            vec![line("link held"), barrier("gate", &link.route, motion::GATE, "M-3 -10 V10 M3 -10 V10")]
+            vec![
+                line("link held"),
+                barrier("gate", &link.route, motion::GATE, scale, "M-3 -10 V10 M3 -10 V10"),
+            ]
         }
     }
 }
 
 /// A wall or a gate across a route, at this fraction of it.
-fn barrier(class: &str, route: &Route, fraction: f64, data: &str) -> Shape {
-    let transform = format!("{} rotate({})", translate(route.at(fraction)), units(route.heading(fraction)));
+fn barrier(class: &str, route: &Route, fraction: f64, scale: f64, data: &str) -> Shape {
+    let transform = format!(
+        "{} rotate({}) scale({scale:.2})",
+        translate(route.at(fraction)),
+        units(route.heading(fraction))
+    );
     path_shape(class, data).with("transform", transform)
 }
 

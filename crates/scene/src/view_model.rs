@@ -8,6 +8,7 @@ use crate::graphics::arrow::Arrow;
 use crate::graphics::shape::Shape;
 use crate::story_view::center::Center;
 use crate::story_view::episode_notes::Note;
+use crate::story_view::goods::{PriceList, Shelf};
 use crate::story_view::operation_timeline::OperationTimeline;
 use crate::story_view::shop::Shop;
 use crate::story_view::shop::machines::MachineShape;
@@ -29,6 +30,9 @@ pub struct Scene {
     pub servers: Vec<ServerShape>,
     /// The reply cache and the log beside each server. Empty unless the layout has room for them.
     pub strips: Vec<Strip>,
+    /// They take the place of the strips where a story is about the last sword.
+    pub shelves: Vec<Shelf>,
+    pub prices: Option<PriceList>,
     pub arrows: Vec<Arrow>,
     /// The names and counts that go with the current line of an episode.
     pub notes: Vec<Note>,

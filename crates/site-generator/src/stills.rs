@@ -57,19 +57,17 @@ pub fn first_responses(kind: PageKind) -> Option<PrecomputedReplies> {
 
 /// The stage with the page's first frame, drawn once for wide windows and once for phones.
 pub fn still(kind: PageKind, words: &Words) -> Result<Markup> {
-    let forms = match kind {
-        PageKind::Home => return arrival(words),
-        PageKind::Sandbox | PageKind::Lesson(_) => [Form::Home, Form::HomePhone],
-        _ => [Form::Wide, Form::Narrow],
-    };
+    if kind == PageKind::Home {
+        return arrival(words);
+    }
     let frame = first_frame(start(kind))?;
-    Ok(html! { div.stage { (banner(unnamed_note(&frame, words))) (pictures(&frame, forms, words)) } })
+    Ok(html! { div.stage { (banner(unnamed_note(&frame, words))) (pictures(&frame, words)) } })
 }
 
-fn pictures(frame: &Frame, [wide, narrow]: [Form; 2], words: &Words) -> Markup {
+fn pictures(frame: &Frame, words: &Words) -> Markup {
     html! {
-        div.pictures { (picture(frame, wide, words)) }
-        div.pictures.for-phones { (picture(frame, narrow, words)) }
+        div.pictures { (picture(frame, Form::Wide, words)) }
+        div.pictures.for-phones { (picture(frame, Form::Narrow, words)) }
     }
 }
 
@@ -82,8 +80,7 @@ fn arrival(words: &Words) -> Result<Markup> {
     let lines = end.episode.iter().flat_map(|episode| &episode.lines).map(|line| line.at);
     let later = lines.filter(|at| *at > first.at).chain([end.at]);
     let later: Vec<Frame> = later.map(|at| frame(&mut run, ToWorker::Seek { at })).collect::<Result<_>>()?;
-    let moment =
-        |frame| html! { (pictures(frame, [Form::Home, Form::HomePhone], words)) (episode(frame, words)) };
+    let moment = |frame| html! { (pictures(frame, words)) (episode(frame, words)) };
     Ok(html! {
         div.stage.streamed { (early_buttons(words)) (moment(&first)) }
         @for frame in &later { template data-still-us=(frame.at.us()) { (moment(frame)) } }

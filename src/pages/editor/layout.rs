@@ -11,13 +11,14 @@ use crate::later;
 use crate::share::ShareDialog;
 use crate::stage::playback::Playback;
 use crate::stage::view_switch::{ViewSwitch, mark_raft_view};
-use crate::stage::{Picture, layout, ratio, scene_of};
+use crate::stage::{Picture, customers, layout, ratio, scene_of};
 use crate::widgets::aspect_ratio;
 use crate::widgets::frame_memo;
 use crate::widgets::notice::Notice;
 use model::words::plain;
 use player::Action;
 use player::host::url_params::StageView;
+use scene::Scene;
 use scene::editor::evaluation_overlay::evaluation_shapes;
 use scene::text::labels::args;
 
@@ -77,9 +78,10 @@ pub fn EditorLayout(editor: EditorState) -> impl IntoView {
 fn CodeAndRun(editor: EditorState, is_hidden: Memo<bool>) -> impl IntoView {
     let store = editor.store;
     let shop = NodeRef::new();
-    let layout = layout(store, aspect_ratio::ratio(shop));
-    let scene = scene_of(store, layout);
-    let evaluation = editor.evaluation();
+    let layout = layout(store, aspect_ratio::ratio(shop), customers(store));
+    let (whole, evaluation) = (scene_of(store, layout), editor.evaluation());
+    // The middle of the ring belongs to the call of the user's code.
+    let scene = Memo::new(move |_| Some(Scene { notes: Vec::new(), center: None, ..whole.get()? }));
     let has_violation = move || editor.outcome.with(|outcome| matches!(outcome, Outcome::Violated(..)));
     let overlay = Signal::derive(move || {
         let Some(evaluation) = evaluation.get() else { return Vec::new() };

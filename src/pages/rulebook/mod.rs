@@ -12,7 +12,7 @@ use wasm_bindgen::JsCast;
 use super::editor::saved_body;
 use crate::browser::history::go_back;
 use crate::share::ShareDialog;
-use crate::stage::counterexample::Outcome;
+use crate::stage::counterexample::{Outcome, WhyAtTheEnd};
 use crate::store::Store;
 use crate::widgets::concept::ConceptLabel;
 use crate::widgets::notice::Notice;
@@ -128,7 +128,7 @@ fn Properties(store: Store) -> impl IntoView {
     }
 }
 
-/// The header above the comparison: a back button, and the effect of the changed words.
+/// The heading above the comparison, and the actions below it.
 #[component]
 fn RunHeader(store: Store, book: RwSignal<RulebookState>) -> impl IntoView {
     let show_rules = move || store.dispatch(Action::ShowRules);
@@ -142,8 +142,11 @@ fn RunHeader(store: Store, book: RwSignal<RulebookState>) -> impl IntoView {
     };
     view! {
         <div class="playing">
-            <button type="button" on:click=back>"← "{store.text("rulebook.back")}</button>
             <Outcome store/>
+            <div class="ways-on">
+                <button type="button" class="onward" on:click=back>"← "{store.text("rulebook.back")}</button>
+                <Show when=move || !store.shows_raft()><WhyAtTheEnd store/></Show>
+            </div>
         </div>
     }
 }

@@ -70,6 +70,8 @@ pub struct Driver {
     redo: Vec<Version>,
     /// In comparison mode, the same run under the correct rules.
     comparison: Option<Box<Driver>>,
+    /// Whether this is one of two compared runs, each of which is a single episode.
+    is_compared: bool,
     /// The search for a counterexample. It is independent of the current run.
     hunt: Option<Hunt>,
     focus: Focus,
@@ -123,6 +125,7 @@ impl Driver {
             redo: Vec::new(),
             opens_at,
             comparison: None,
+            is_compared: false,
             hunt: None,
             focus: Focus::default(),
             stride: Stride::Raft,
@@ -225,12 +228,10 @@ impl Driver {
             ToWorker::Columns { first } => self.focus.columns = first.map(|first| first.max(1)),
             ToWorker::Disk { of } => self.focus.disk_of = of,
             ToWorker::CompareRight => {
-                self.comparison = Some(Box::new(self.with_rules(Rules::default().in_force().collect())));
-                // Tell the run again, as a single episode.
-                let now = self.run.sim.now();
-                self.checkpoints.clear();
-                self.rewind(|_| false);
-                self.seek(now);
+                let mut other = self.with_rules(Rules::default().in_force().collect());
+                other.retell_as_counterexample();
+                self.comparison = Some(Box::new(other));
+                self.retell_as_counterexample();
             }
             // Only a recording has several runs.
             ToWorker::State | ToWorker::Recorded { .. } => (),
@@ -334,6 +335,14 @@ impl Driver {
     fn with_rules(&self, rules: Vec<Rule>) -> Driver {
         let commands = self.commands.clone();
         Driver::of(&Start { rules, commands, ..self.start.clone() })
+    }
+
+    fn retell_as_counterexample(&mut self) {
+        let now = self.run.sim.now();
+        self.is_compared = true;
+        self.checkpoints.clear();
+        self.rewind(|_| false);
+        self.seek(now);
     }
 
     /// Syncs a comparison run with the main run by adopting its commands and seeking to its time.

@@ -111,7 +111,7 @@ impl Driver {
         let checkpoint = self.checkpoints.iter().rev().find(|run| predicate(run)).cloned();
         checkpoint.unwrap_or_else(|| {
             let mut run = Run::new(&Setup::of(&self.start), &self.start);
-            if self.comparison.is_some() {
+            if self.is_compared {
                 run.episodes = run.episodes.map(Episodes::of_counterexample);
             }
             run

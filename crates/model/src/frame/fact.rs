@@ -124,6 +124,27 @@ impl Fact {
         }
     }
 
+    /// The customer that the fact names.
+    pub fn client(&self) -> Option<ClientId> {
+        match *self {
+            Fact::Orders { client, .. }
+            | Fact::Resends { client, .. }
+            | Fact::Retries { client, .. }
+            | Fact::RequestLost { client, .. }
+            | Fact::Redirects { client, .. }
+            | Fact::Tells { client, .. }
+            | Fact::LosesReply { client }
+            | Fact::GivesUp { client }
+            | Fact::FindsInCache { client, .. }
+            | Fact::ChargesAgain { client }
+            | Fact::SaleLost { client, .. }
+            | Fact::Replying { client }
+            | Fact::Waiting { client } => Some(client),
+            Fact::Event(ref line) => line.client,
+            _ => None,
+        }
+    }
+
     pub fn is_violation(&self) -> bool {
         matches!(self, Fact::ChargesAgain { .. } | Fact::SaleLost { .. })
     }

@@ -11,8 +11,6 @@ use super::queries::newest;
 pub struct ViewShape {
     /// The server that answered.
     pub server: ServerId,
-    /// The last log index that the server had applied.
-    pub as_of: u64,
     /// The balance, in won.
     pub money: i64,
     /// The number of swords in the shop, if the customer has read the stock instead of the account.
@@ -29,5 +27,5 @@ pub(super) fn view_shape(frame: &Frame, client: &frame::Client) -> Option<ViewSh
     let newest = newest(frame);
     let now = frame.accounts.iter().find(|account| account.owner == owner && Some(account.server) == newest);
     let is_stale = now.is_some_and(|now| (now.money, &now.items) != (view.money, &view.items));
-    Some(ViewShape { server: view.server, as_of: view.as_of, money: view.money, swords_in_stock, is_stale })
+    Some(ViewShape { server: view.server, money: view.money, swords_in_stock, is_stale })
 }

@@ -1,11 +1,10 @@
 //! The text and the shape of the speech bubbles that `speech.rs` has chosen.
 
-use model::frame::{Answer, MessageKind, Packet, ReadFields};
-use model::words::{Words, plain, word};
+use model::words::{Words, plain};
 
 use super::Speech;
 use crate::graphics::geometry::{Point, Rect};
-use crate::graphics::label::{FONT, text_width};
+use crate::graphics::label::{FONT, Label, text_width};
 use crate::graphics::shape::{Shape, path_shape, rectangle, units};
 use crate::text::labels::{args, grouped, money};
 use crate::text::machines::duration;
@@ -20,36 +19,16 @@ impl Speech {
                 &args([("server", plain(server)), ("money", plain(money(*won, words)))]),
             ),
             Speech::Wait(us) => words.fill("say.it-takes", &args([("time", plain(duration(*us, words)))])),
-            Speech::Stock(0) => words.text("say.answer-sold-out").to_string(),
-            Speech::Stock(swords) => {
+            Speech::Left(swords) => {
                 words.fill("say.answer-stock", &args([("count", plain(grouped(*swords)))]))
             }
-            Speech::Message(packet) => bubble_text(packet, words),
-        }
-    }
-}
-
-fn bubble_text(packet: &Packet, words: &Words) -> String {
-    match (packet.kind, packet.item, packet.number) {
-        _ if let Some(ReadFields::StockRequest { .. }) = packet.rpc.read => {
-            words.text("say.view-stock").to_string()
-        }
-        _ if let Some(ReadFields::StockReply { swords, .. }) = packet.rpc.read => {
-            Speech::Stock(swords).text(words)
-        }
-        (MessageKind::Request, Some(item), Some(number)) => {
-            let item = word(format!("item-short.{}", item.name()));
-            words.fill("say.request", &args([("item", item), ("number", plain(number))]))
-        }
-        (MessageKind::Request, ..) => words.text("say.view").to_string(),
-        (MessageKind::Redirect, ..) => words.text("say.redirect").to_string(),
-        _ if packet.is_saved => {
-            words.fill("say.receipt", &args([("number", plain(packet.number.unwrap_or(0)))]))
-        }
-        _ => {
-            let answer = packet.answer.unwrap_or(Answer::Accepted);
-            let key = if packet.answer.is_some() { answer.name() } else { "view" };
-            words.text(&format!("say.answer-{key}")).to_string()
+            Speech::Stock { server, swords: 0 } => {
+                words.fill("client.sees-sold-out", &args([("server", plain(server))]))
+            }
+            Speech::Stock { server, swords } => words.fill(
+                "client.sees-stock",
+                &args([("count", plain(grouped(*swords))), ("server", plain(server))]),
+            ),
         }
     }
 }
@@ -75,12 +54,8 @@ pub fn tag(text: &str) -> (Vec<Shape>, Point) {
 }
 
 fn bubble_with(point: Shape, text: &str) -> Vec<Shape> {
-    let body = Rect::around(Point::default(), 2.0 * bubble_half_width(text), 36.0);
-    vec![
-        point,
-        rectangle("bubble", body, 14.0),
-        Shape::new("text").class("said").with("y", 6).with_text(text),
-    ]
+    let body = Rect::around(Point::default(), 2.0 * bubble_half_width(text), 34.0);
+    vec![point, rectangle("bubble", body, 14.0), Label::new(text, 0.0, 0.0).bold().class("said").shape()]
 }
 
 pub fn bubble_half_width(text: &str) -> f64 {

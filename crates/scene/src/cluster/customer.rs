@@ -2,19 +2,20 @@
 //! first visible sign of a broken promise. The timeline and the site's thumbnails reuse the faces.
 
 use model::frame::{Answer, Client, ClientAccount, EntryKind, Frame, Request};
-use model::ids::{ClientId, Endpoint};
+use model::ids::ClientId;
 use model::promise::PromiseId;
 use model::shop::{Item, Owner};
 use model::words::Words;
 
 use super::account_view::{ViewShape, view_shape};
-use super::bubble::{bubble, bubble_half_width, side_bubble};
+use super::bubble::{bubble_half_width, side_bubble};
 use super::layout::{CustomerStyle, Layout, Seat};
 use super::queries::is_closed;
-use super::speech::{Speech, message_of};
+use super::speech::Speech;
 use crate::Scene;
 use crate::graphics::geometry::Point;
 use crate::graphics::items::draw_item;
+use crate::graphics::label::{Anchor, FONT, Label};
 use crate::graphics::shape::{Shape, circle, group, path_shape, rounded_square, text, translate, units};
 use crate::text::labels;
 use crate::text::promises::worst;
@@ -28,7 +29,6 @@ pub struct ClientShape {
     pub account: ClientAccount,
     /// Newest first.
     pub requests: Vec<Request>,
-    pub loses_next_answer: bool,
     /// The result of the customer's last read, if any.
     pub view: Option<ViewShape>,
     pub speech: Option<Speech>,
@@ -90,9 +90,8 @@ pub fn shape(frame: &Frame, client: &Client, layout: &Layout) -> Option<ClientSh
         is_unsure: client.requests.first().is_some_and(|request| request.answer == Some(Answer::Unknown)),
         is_dimmed: false,
         requests: client.requests.clone(),
-        loses_next_answer: client.loses_next_answer,
         view: view_shape(frame, client),
-        speech: message_of(frame, Endpoint::Client(client.id), layout),
+        speech: None,
     })
 }
 
@@ -108,161 +107,63 @@ pub fn customers(scene: &Scene, words: &Words) -> Vec<Shape> {
 }
 
 fn customer(client: &ClientShape, words: &Words) -> Shape {
-    let (size, mut shapes) = match client.seat.style {
-        CustomerStyle::Tall => ("large", large(client, words)),
+    let (size, shapes) = match client.seat.style {
         CustomerStyle::Corner => ("corner", in_a_corner(client, 0.8, words)),
         CustomerStyle::SmallCorner => ("corner small", in_a_corner(client, 0.52, words)),
-        CustomerStyle::Row => ("large row", in_a_row(client, words)),
-        CustomerStyle::Small => ("small", small(client, words)),
         CustomerStyle::Crowd => ("one-of-many", one_of_many(client, words)),
     };
-    shapes.extend(client.speech.as_ref().map(|speech| speech_bubble(speech, &client.seat, words)));
-    let transform = format!("{} scale({})", translate(client.seat.corner), client.seat.scale);
     // A customer without requests can be shocked too, but has lost nothing and so is not marked as a
     // victim.
     let victim_class =
         if client.mood == Mood::Shocked && !client.requests.is_empty() { " harmed" } else { "" };
     let dimmed = if client.is_dimmed { " dimmed" } else { "" };
     group(&format!("client {size} {}{victim_class}{dimmed}", client.mood.name()), shapes)
-        .with("transform", transform)
-}
-
-fn large(client: &ClientShape, words: &Words) -> Vec<Shape> {
-    // The texts go beside the face or below it.
-    let (x, y) = (0.0, 120.0);
-    let transform = translate(Point::new(x, y));
-    let texts = vec![
-        line("name", 0.0, 18.0, words.name(&client.name)),
-        money(client, 54.0, words),
-        inventory(client, Point::new(0.0, 66.0), 34.0, words),
-        note(client, 122.0, words),
-    ];
-    vec![face(client.id, client.mood, 1.0), group("texts", texts).with("transform", transform)]
+        .at(client.seat.corner)
 }
 
 /// The face has this scale, and the texts keep their size. A balance that may be outdated gets a question mark.
 fn in_a_corner(client: &ClientShape, scale: f64, words: &Words) -> Vec<Shape> {
-    let has_name = client.seat.style == CustomerStyle::Corner;
-    let (below, size) = (112.0 * scale + 19.0, 42.0 * scale);
-    let item = Point::new(104.0 * scale + 0.55 * size, 112.0 * scale - size / 2.0);
+    let (Seat { facing, has_name, .. }, is_small) =
+        (client.seat, client.seat.style == CustomerStyle::SmallCorner);
+    let anchor = if facing > 0.0 { Anchor::Start } else { Anchor::End };
+    let line = |text: String, y: f64| Label::new(text, facing * 6.0 * scale, y).anchor(anchor).bold();
+    let (name_size, size) = if is_small { (FONT, 17.0) } else { (18.0, 21.0) };
+    let below = 112.0 * scale + 13.0;
+    let mirror = format!("scale({} {scale})", facing * scale);
+    let mut shapes = vec![group("", vec![face(client.id, client.mood, 1.0)]).with("transform", mirror)];
+    shapes.extend(
+        has_name.then(|| line(words.name(&client.name), below).size(name_size).class("name").shape()),
+    );
     let balance = labels::money(client.account.money, words) + if client.is_unsure { "?" } else { "" };
-    let mut shapes = vec![face(client.id, client.mood, scale)];
-    shapes.extend(has_name.then(|| line("name", 6.0, below, words.name(&client.name))));
-    let y = if has_name { below + 23.0 } else { below };
-    shapes.extend(client.shows_balance.then(|| line("money", 6.0 * scale, y, balance)));
-    // A second kind of item stands above the first.
-    let owned = client.account.items.iter().filter(|(_, count)| **count > 0);
-    let drawn = |(nth, (kind, count)): (usize, (&Item, &i64))| {
-        let at = Point::new(item.x, item.y - 1.1 * size * nth as f64);
-        let count =
-            (*count > 1).then(|| line("count", at.x + 0.3 * size, at.y + size / 2.0, format!("×{count}")));
-        std::iter::once(draw_item(*kind, at, size)).chain(count)
-    };
-    let mut inventory: Vec<Shape> = owned.enumerate().flat_map(drawn).collect();
-    if has_only_a_receipt(client) {
-        inventory.push(receipt(Point::new(item.x - 0.4 * size, item.y - size), 34.0, words));
-    } else if inventory.is_empty() {
-        inventory.push(rounded_square("empty", item, 0.42 * size, 0.25 * size));
-    }
-    shapes.push(group("inventory", inventory));
+    let balance = line(balance, if has_name { below + size } else { below }).size(size).class("money");
+    shapes.extend(client.shows_balance.then(|| balance.shape()));
+    shapes.push(inventory(client, scale, words));
+    shapes.extend(client.speech.as_ref().map(|speech| {
+        let text = speech.text(words);
+        let at = Point::new(facing * (112.0 * scale + 1.0 + bubble_half_width(&text)), 6.0 + 17.0 * scale);
+        group("saying", side_bubble(&text, facing)).at(at)
+    }));
     shapes
 }
 
-/// The right edge of the `CustomerStyle::Row` layout, relative to the customer's corner.
-const END_OF_ROW: f64 = 378.0;
-
-fn in_a_row(client: &ClientShape, words: &Words) -> Vec<Shape> {
-    let item_count = client.account.items.values().sum::<i64>().clamp(1, DRAWN_MAX) as f64;
-    let size = f64::min(50.0, 108.0 / item_count);
-    // Leave room for the receipt, or for the count that follows a large number of items.
-    let receipt_width = 2.2 * bubble_half_width(words.text("say.answer-done"));
-    let width = if has_only_a_receipt(client) { receipt_width } else { 1.1 * size * item_count };
-    let left = END_OF_ROW - width - if item_count < DRAWN_MAX as f64 { 0.0 } else { 30.0 };
-    let texts = vec![
-        line("name", 0.0, 22.0, words.name(&client.name)),
-        money(client, 54.0, words),
-        note(client, 75.0, words),
-    ];
-    vec![
-        face(client.id, client.mood, 0.72),
-        group("texts", texts).with("transform", translate(Point::new(90.0, 0.0))),
-        inventory(client, Point::new(left, 42.0 - size / 2.0), size, words),
-    ]
-}
-
-fn small(client: &ClientShape, words: &Words) -> Vec<Shape> {
-    let transform = translate(Point::new(60.0, 0.0));
-    let texts = vec![
-        line("name", 0.0, 14.0, words.name(&client.name)),
-        money(client, 34.0, words),
-        inventory(client, Point::new(0.0, 39.0), 20.0, words),
-        note(client, 74.0, words),
-    ];
-    vec![face(client.id, client.mood, 0.52), group("texts", texts).with("transform", transform)]
-}
-
-/// A speech bubble at the upper right of the face, where it covers neither the balance nor the items. It
-/// undoes the seat's scale, so that all bubbles have the same size.
-fn speech_bubble(speech: &Speech, seat: &Seat, words: &Words) -> Shape {
-    let text = speech.text(words);
-    let (half, at) = (bubble_half_width(&text), beside_face(seat.style));
-    let transform = translate(Point::new(at.x + half / seat.scale, at.y));
-    let is_beside = matches!(seat.style, CustomerStyle::Corner | CustomerStyle::SmallCorner);
-    group("saying", if is_beside { side_bubble(&text, 1.0) } else { bubble(&text, 24.0 - half) })
-        .with("transform", format!("{transform} scale({:.2})", 1.0 / seat.scale))
-}
-
-/// The midpoint of the speech bubble's left edge, relative to the customer's corner.
-const fn beside_face(style: CustomerStyle) -> Point {
-    match style {
-        CustomerStyle::Corner => Point::new(90.0, 20.0),
-        CustomerStyle::SmallCorner => Point::new(60.0, 15.0),
-        CustomerStyle::Row => Point::new(168.0, -2.0),
-        CustomerStyle::Tall => Point::new(112.0, 10.0),
-        CustomerStyle::Small | CustomerStyle::Crowd => Point::new(58.0, -28.0),
-    }
-}
-
-fn line(class: &str, x: f64, y: f64, content: impl Into<String>) -> Shape {
-    text(class, y, content).with("x", units(x))
-}
-
-/// The balance, with the number larger than its unit.
-fn money(client: &ClientShape, y: f64, words: &Words) -> Shape {
-    let text = labels::money(client.account.money, words);
-    let (amount, unit) = text.split_at(text.trim_end_matches(|last: char| !last.is_ascii_digit()).len());
-    let amount = Shape::new("tspan").with_text(amount);
-    let unit = Shape::new("tspan").class("unit").with("dx", 6).with_text(unit.trim_start());
-    Shape::new("text").class("money").with("y", units(y)).with_children(vec![amount, unit])
-}
-
-/// At most this many items are drawn one by one. Beyond that, a number gives the total.
-const DRAWN_MAX: i64 = 4;
-
-fn inventory(client: &ClientShape, at: Point, size: f64, words: &Words) -> Shape {
+/// The items beside a face of this scale. A second kind of item stands above the first.
+fn inventory(client: &ClientShape, scale: f64, words: &Words) -> Shape {
+    let (facing, size) = (client.seat.facing, 42.0 * scale);
+    let first = Point::new(facing * (104.0 * scale + 0.55 * size), 112.0 * scale - size / 2.0);
     if has_only_a_receipt(client) {
-        return receipt(at, size, words);
+        return group("inventory", vec![receipt(Point::new(facing * 104.0 * scale, first.y), facing, words)]);
     }
-    let owned = client.account.items.iter().flat_map(|(item, count)| {
-        let drawn = (*count).clamp(0, DRAWN_MAX) as usize;
-        std::iter::repeat_n(*item, drawn)
-    });
-    let owned: Vec<Item> = owned.take(DRAWN_MAX as usize).collect();
-    let total: i64 = client.account.items.values().sum();
-    let position = |nth: usize| Point::new(at.x + size * (1.1 * nth as f64 + 0.5), at.y + size / 2.0);
-    let mut shapes: Vec<Shape> =
-        owned.iter().enumerate().map(|(nth, item)| draw_item(*item, position(nth), size)).collect();
-    let label = match total {
-        0 if matches!(client.seat.style, CustomerStyle::Small | CustomerStyle::Row) => String::new(),
-        0 => words.text("client.owns-nothing").to_string(),
-        1..=DRAWN_MAX => String::new(),
-        _ => format!("× {total}"),
+    let owned = client.account.items.iter().filter(|(_, count)| **count > 0);
+    let drawn = |(nth, (kind, count)): (usize, (&Item, &i64))| {
+        let at = Point::new(first.x, first.y - 1.1 * size * nth as f64);
+        let label = Label::new(format!("×{count}"), at.x + facing * 0.3 * size, at.y + size / 2.0 - 6.0);
+        let label = label.anchor(if facing > 0.0 { Anchor::Start } else { Anchor::End }).class("count");
+        std::iter::once(draw_item(*kind, at, size)).chain((*count > 1).then(|| label.shape()))
     };
-    if total == 0 {
-        shapes.push(rounded_square("empty", position(0), size / 2.0 - 1.0, 0.28 * size));
+    let mut shapes: Vec<Shape> = owned.enumerate().flat_map(drawn).collect();
+    if shapes.is_empty() {
+        shapes.push(rounded_square("empty", first, 0.42 * size, 0.25 * size));
     }
-    let beside = at.x + size * 1.1 * owned.len().max(1) as f64 + 4.0;
-    shapes.push(line("count", beside, at.y + size / 2.0 + 6.0, label));
     group("inventory", shapes)
 }
 
@@ -275,33 +176,15 @@ fn has_only_a_receipt(client: &ClientShape) -> bool {
         && client.requests.iter().any(is_confirmed)
 }
 
-/// A receipt that says "Bought!", drawn in place of the lost item.
-fn receipt(at: Point, size: f64, words: &Words) -> Shape {
-    let label = words.text("say.answer-done");
-    let (half, scale) = (bubble_half_width(label), (size / 34.0).clamp(0.8, 1.1));
-    let teeth = 2.0 * half / 8.0;
+/// A receipt that says "Bought!", drawn in place of the lost item. It begins at this edge of the figure.
+fn receipt(edge: Point, facing: f64, words: &Words) -> Shape {
+    let label = Label::new(words.text("say.answer-done"), 0.0, -1.0).bold().class("says");
+    let half = label.width() / 2.0 + 7.0;
     let bottom: String =
-        (0..8).map(|nth| format!("l{} {} ", units(-teeth), if nth % 2 == 0 { 5 } else { -5 })).collect();
-    let paper = path_shape("slip", &format!("M0 0 H{} V30 {bottom}Z", units(2.0 * half)));
-    let text = text("says", 21.0, label).with("x", units(half));
-    let transform = format!("{} scale({scale:.2}) rotate(-4)", translate(Point::new(at.x, at.y + 4.0)));
-    group("inventory", vec![group("worthless", vec![paper, text]).with("transform", transform)])
-}
-
-/// The line below the balance: where the value was read, or a warning.
-fn note(client: &ClientShape, y: f64, words: &Words) -> Shape {
-    match &client.view {
-        _ if client.loses_next_answer => line("warning", 0.0, y, words.text("client.loses-next-answer")),
-        Some(view) if let Some(swords) = view.swords_in_stock => line(
-            if view.is_stale { "warning" } else { "as-of" },
-            0.0,
-            y,
-            super::labels::stock(view, swords, words),
-        ),
-        Some(view) if view.is_stale => line("warning", 0.0, y, super::labels::stale_balance(view, words)),
-        Some(view) => line("as-of", 0.0, y, super::labels::as_of(view, words)),
-        None => line("as-of", 0.0, y, ""),
-    }
+        (0..8).map(|nth| format!("l{} {} ", units(-half / 4.0), if nth % 2 == 0 { 5 } else { -5 })).collect();
+    let paper = path_shape("slip", &format!("M{} -16 H{} V12 {bottom}Z", units(-half), units(half)));
+    let at = Point::new(edge.x + facing * (half + 3.0), edge.y - 6.0);
+    group("worthless", vec![paper, label.shape()]).with("transform", format!("{} rotate(-4)", translate(at)))
 }
 
 /// Draws a customer's head and shoulders, 104 units wide and 112 high before scaling.
@@ -368,30 +251,5 @@ fn status_symbol(request: &Request) -> &'static str {
         // The outcome is unknown, so it must not look like a refusal.
         Some(Answer::Unknown) | None => "?",
         Some(_) => "✕",
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::cluster::layout::Form;
-    use model::ids::ServerId;
-
-    #[test]
-    fn customer_speech_bubble_covers_no_server() {
-        for (form, customers) in [(Form::Wide, 1), (Form::Wide, 2)] {
-            let clients: Vec<ClientId> = (1..=customers).map(ClientId::of_customer).collect();
-            let layout = Layout::new(form, 5, &clients);
-            for Seat { style, scale, corner, .. } in clients.iter().filter_map(|id| layout.seat(*id)) {
-                let Point { x, y } = beside_face(style);
-                let (left, middle) = (corner.x + scale * x, corner.y + scale * y);
-                let right = left + 2.0 * bubble_half_width("Sword, please. #1");
-                for at in ServerId::all(5).filter_map(|id| layout.at(Endpoint::Server(id))) {
-                    let (nearest, half) = (at.x.clamp(left, right), 34.0 * layout.scale);
-                    let is_clear = (at.x - nearest).abs() > half || (at.y - middle).abs() > half + 18.0;
-                    assert!(is_clear, "{form:?} with {customers} customers: {at:?}");
-                }
-            }
-        }
     }
 }

@@ -1,23 +1,22 @@
 //! The floor under the servers, whose colour shows whether they can commit. It is a disc, unless the servers
-//! stand in two regions or in a column.
+//! stand in two regions.
 
-use model::frame::Frame;
+use model::frame::{Frame, Role};
 use model::ids::Endpoint;
 use model::words::Words;
 
 use super::coasts;
-use super::layout::{self, Layout};
+use super::layout::Layout;
 use super::queries::leader;
-use crate::graphics::geometry::Point;
-use crate::graphics::shape::{Shape, circle, term_class, text, units};
+use crate::graphics::geometry::{Point, Rect};
+use crate::graphics::label::Label;
+use crate::graphics::shape::{Shape, circle, rectangle, term_class};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Floor {
     outline: Outline,
     /// The leader's term. `None` if nothing can be committed, which makes the floor dark.
     pub term: Option<u64>,
-    /// The text key and the position of the region's name, if it has one.
-    label: Option<(&'static str, Point)>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -26,46 +25,37 @@ enum Outline {
         middle: Point,
         radius: f64,
     },
-    /// It reaches beyond servers of this scale.
-    Around {
-        servers: Vec<Point>,
-        scale: f64,
+    Region {
+        area: Rect,
+        /// The text key of its name, if it has one.
+        name: Option<&'static str>,
     },
 }
 
 pub fn floors(frame: &Frame, layout: &Layout) -> Vec<Floor> {
     let can_decide = frame.quorum.as_ref().is_some_and(|quorum| quorum.stuck.is_none());
     let term = leader(frame).filter(|_| can_decide).map(|leader| leader.term);
-    if frame.servers.len() < 2 || layout.shop.is_some() {
-        return Vec::new();
-    }
     if let Some(ring) = layout.ring {
-        let outline = Outline::Disc { middle: ring.middle, radius: ring.radius };
-        return vec![Floor { outline, term, label: None }];
+        return vec![Floor { outline: Outline::Disc { middle: ring.middle, radius: ring.radius }, term }];
     }
-    let far = if layout.gap.is_some() { layout::far_servers(frame) } else { &[] };
-    let has_coasts = !far.is_empty() && coasts::west(frame).is_some();
-    let floor = |is_far: bool| {
-        let there = frame.servers.iter().filter(|server| far.contains(&server.id) == is_far);
-        let servers: Vec<Point> = there.filter_map(|server| layout.at(Endpoint::Server(server.id))).collect();
-        servers.first()?;
-        let label = coasts::label(is_far, &servers, layout.scale).filter(|_| has_coasts);
-        Some(Floor { outline: Outline::Around { servers, scale: layout.scale }, term, label })
+    let floor = |(area, name): (Rect, &'static str)| {
+        // While each region has a leader, it has that leader's colour.
+        let is_there = |id| layout.at(Endpoint::Server(id)).is_some_and(|at| area.distance(at) == 0.0);
+        let own = frame.servers.iter().filter(|server| server.role == Role::Leader && is_there(server.id));
+        let term = term.map(|term| own.map(|leader| leader.term).max().unwrap_or(term));
+        Floor { outline: Outline::Region { area, name: coasts::west(frame).and(Some(name)) }, term }
     };
-    [false, true].into_iter().filter_map(floor).collect()
+    layout.regions.into_iter().flatten().zip(coasts::NAMES).map(floor).collect()
 }
 
-pub(crate) fn paint(floor: &Floor, words: &Words) -> impl Iterator<Item = Shape> + use<> {
+pub(crate) fn paint(floor: &Floor, words: &Words) -> Vec<Shape> {
     let class = format!("floor {}", floor.term.map_or("dark".to_string(), term_class));
-    let ground = match &floor.outline {
-        Outline::Disc { middle, radius } => circle(&class, *radius).at(*middle),
-        Outline::Around { servers, scale } => {
-            let corners: Vec<String> =
-                servers.iter().map(|at| format!("{},{}", units(at.x), units(at.y))).collect();
-            let polygon = Shape::new("polygon").class(class).with("points", corners.join(" "));
-            polygon.with("stroke-width", units(124.0 * scale))
+    match floor.outline {
+        Outline::Disc { middle, radius } => vec![circle(&class, radius).at(middle)],
+        Outline::Region { area, name } => {
+            let label = |key| Label::new(words.text(key), area.center().x, area.bottom() + 15.0).size(18.0);
+            let name = name.map(|key| label(key).bold().shape());
+            std::iter::once(rectangle(&class, area, 28.0)).chain(name).collect()
         }
-    };
-    let label = floor.label.map(|(key, at)| text("coast", at.y, words.text(key)).with("x", units(at.x)));
-    std::iter::once(ground).chain(label)
+    }
 }

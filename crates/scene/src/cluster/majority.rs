@@ -12,7 +12,7 @@ use model::words::{Words, plain};
 
 use super::queries::{all_accept_writes, leader};
 use crate::graphics::geometry::{Point, Rect};
-use crate::graphics::label::{Anchor, LINE, Label};
+use crate::graphics::label::{Anchor, FONT, LINE, Label, text_width};
 use crate::graphics::shape::{Shape, circle, group, rectangle, term_class};
 use crate::text::labels::args;
 
@@ -136,7 +136,11 @@ impl Majority {
             let index = leader.log.iter().rfind(|entry| entry.item.is_some())?.index;
             let copies = match deciding_copies(frame, leader.id, index) {
                 Some(holders) => Majority::new(frame, leader, Subject::Copies(index), holders)?,
-                None => Majority::of_copies(frame, leader, index)?,
+                None => {
+                    let mut copies = Majority::of_copies(frame, leader, index)?;
+                    copies.members.truncate(copies.needed);
+                    copies
+                }
             };
             let has_committed = frame.changes(leader.id).any(|change| *change == ChangeKind::Committed);
             let is_subject = frame.game.as_ref().is_some_and(|game| game.lesson == LessonId::MajorityQuorum);
@@ -160,8 +164,9 @@ impl Majority {
             .map(|key| words.fill(&key, &values))
     }
 
-    /// The caption of a count that stands beside its server, and so need not name it.
-    pub fn caption_beside(&self, words: &Words) -> String {
+    /// The caption of a count that stands beside its server, and so need not name it. It leaves out how many are
+    /// needed if that would make it wider than `room`.
+    pub fn caption_beside(&self, room: f64, words: &Words) -> String {
         let subject = self.subject.name();
         let key = match self.members.len() < self.needed && self.names_need {
             _ if self.is_committed => "count.committed".to_string(),
@@ -169,7 +174,9 @@ impl Majority {
             false => format!("count.{subject}"),
         };
         let (count, needed) = (plain(self.members.len()), plain(self.needed));
-        words.fill(&key, &args([("count", count), ("needed", needed), ("of", plain(self.of))]))
+        let values = args([("count", count), ("needed", needed), ("of", plain(self.of))]);
+        let whole = Some(words.fill(&key, &values)).filter(|text| text_width(text, FONT, true) <= room);
+        whole.unwrap_or_else(|| words.fill(&format!("count.{subject}"), &values))
     }
 
     /// The sockets around the origin, and their width. They overlap if they would be wider than `room`.

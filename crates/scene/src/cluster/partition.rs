@@ -6,7 +6,7 @@ use model::ids::{Endpoint, ServerId};
 use model::sort::SortFew;
 
 use super::is_cut;
-use super::layout::Layout;
+use super::layout::{Layout, far_servers};
 use crate::graphics::geometry::Route;
 
 /// How far the wall reaches beyond the ring.
@@ -54,6 +54,14 @@ pub fn wall(frame: &Frame, layout: &Layout) -> Option<Wall> {
     // A single wall divides a ring, but not the servers of a lesson's own picture.
     if layout.shop.is_some() {
         return None;
+    }
+    // Between two regions, the cable itself is drawn as cut.
+    if layout.regions.is_some() {
+        let far = far_servers(frame);
+        let near = frame.servers.iter().map(|server| server.id).filter(|id| !far.contains(id));
+        let mut pairs = near.flat_map(|one| far.iter().map(move |other| (one, *other)));
+        let is_apart = pairs.all(|(one, other)| is_cut(frame, one, other) && is_cut(frame, other, one));
+        return is_apart.then(|| Wall { routes: Vec::new(), sides: vec![far.to_vec()] });
     }
     spokes(frame, layout).or_else(|| chord(frame, layout))
 }

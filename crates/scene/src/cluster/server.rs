@@ -8,9 +8,8 @@ use model::time::Span;
 
 use super::layout::Layout;
 use super::queries::{all_accept_writes, is_free_play, is_isolated};
-use super::speech::{Speech, disputed_balance, message_of};
+use super::speech::{Speech, disputed_balance};
 use crate::graphics::geometry::Point;
-use crate::graphics::ring::REACH;
 use crate::graphics::tile::Tile;
 
 /// A server shows its newest purchases as a pile of at most this many.
@@ -34,8 +33,6 @@ pub struct ServerShape {
     pub is_selected: bool,
     /// True if the current line of an episode is not about this server.
     pub is_dimmed: bool,
-    /// The free width outside the ring beside the server. It is negative if that is to the left.
-    pub room_beside: f64,
     /// The side that faces the middle of the picture, as a unit vector along one axis.
     pub inward: Point,
     pub speech: Option<Speech>,
@@ -104,7 +101,6 @@ pub fn server_shape(frame: &Frame, server: &frame::Server, layout: &Layout) -> O
     let is_lone = frame.servers.len() == 1 && (layout.shop.is_some() || !is_free_play(frame));
     let purchases = purchases.map(|tile| if is_lone { Tile { term: Some(1), ..tile } } else { tile });
     let (at, scale) = (layout.at(Endpoint::Server(server.id))?, layout.scale_of(server.id));
-    let reach = REACH * scale;
     let shows_log = layout.shop.is_some() || !layout.strips.is_empty();
     Some(ServerShape {
         id: server.id,
@@ -124,20 +120,13 @@ pub fn server_shape(frame: &Frame, server: &frame::Server, layout: &Layout) -> O
         is_lone,
         is_selected: false,
         is_dimmed: false,
-        room_beside: match at.x < layout.middle.x - 1.0 {
-            _ if layout.ring.is_none() => 0.0,
-            true => (layout.area.left + reach - at.x).min(0.0),
-            false => layout.width - at.x - reach,
-        },
         inward: match at.direction_to(layout.middle) {
             Point { x, y } if x.abs() > y.abs() => Point::new(x.signum(), 0.0),
             Point { y, .. } => Point::new(0.0, y.signum()),
         },
-        speech: match (server.role, message_of(frame, Endpoint::Server(server.id), layout)) {
-            (Role::Down | Role::Unknown, _) => None,
-            (_, Some(message)) => Some(message),
-            _ => disputed_balance(frame, server, layout.form.is_comparison()).map(Speech::Balance),
-        },
+        speech: disputed_balance(frame, server, layout.form.is_comparison())
+            .filter(|_| is_running(server))
+            .map(Speech::Balance),
         is_isolated: is_isolated(frame, server.id),
         timer: server.timer.clone().filter(|_| server.role != Role::Down),
         queue: server.queue,
@@ -147,7 +136,7 @@ pub fn server_shape(frame: &Frame, server: &frame::Server, layout: &Layout) -> O
         committed: server.commit_index,
         disk_hangs: server.disk_speed == DiskSpeed::Hangs,
         clock_rate: server.clock_rate,
-        has_room_below: !is_free_play(frame) && (layout.strips.is_empty() || !layout.is_narrow()),
+        has_room_below: !is_free_play(frame) && (layout.strips.is_empty() || !layout.form.is_small()),
         lease_left: server.lease_left.map(|left| Span::from_ms(left.ms().div_ceil(100) * 100)),
     })
 }

@@ -1,10 +1,8 @@
 //! Decides what the speech bubbles of servers and customers contain. `bubble.rs` draws them.
 
-use model::frame::{self, Frame, MessageKind, Promise, Verdict};
-use model::ids::{Endpoint, ServerId};
+use model::frame::{self, Frame, Promise, Verdict};
+use model::ids::ServerId;
 use model::promise::PromiseId;
-
-use super::layout::Layout;
 
 /// The content of a server's or a customer's speech bubble.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -13,33 +11,14 @@ pub enum Speech {
     Slogan(&'static str),
     /// The customer's balance in won, as it was read, or if another server has a different one.
     Balance(i64),
-    /// The balance that Cheolsu has read at a server.
+    /// The balance that a customer has read at a server.
     Read { server: ServerId, won: i64 },
     /// How long a purchase takes, in microseconds.
     Wait(u64),
-    /// The swords in stock that Cheolsu has read.
-    Stock(i64),
-    /// A message between a customer and a server, while it is in flight.
-    Message(Box<frame::Packet>),
-}
-
-/// The speech bubble for the last client request or reply that `speaker` has in flight, if the layout
-/// has room for it.
-pub(super) fn message_of(frame: &Frame, speaker: Endpoint, layout: &Layout) -> Option<Speech> {
-    // A layout with strips shows these messages as arrows instead. In a narrow one, they would cover a neighbour.
-    let has_room = !layout.has_crowd()
-        && !layout.is_narrow()
-        && !layout.form.is_comparison()
-        && layout.shop.is_none()
-        && layout.strips.is_empty();
-    let has_bubble = |packet: &frame::Packet| {
-        matches!(packet.kind, MessageKind::Request | MessageKind::Answer | MessageKind::Redirect)
-    };
-    let mut spoken = frame.packets.iter().filter(|packet| has_bubble(packet) && !packet.held);
-    spoken
-        .rfind(|packet| packet.from == speaker)
-        .filter(|_| has_room)
-        .map(|packet| Speech::Message(Box::new(packet.clone())))
+    /// The swords in stock that a customer has read at a server.
+    Stock { server: ServerId, swords: i64 },
+    /// The same without the server.
+    Left(i64),
 }
 
 /// A customer's balance on this server, if another server has a different one for a reason other than replication lag.

@@ -432,12 +432,23 @@ fn account(server: u8, money: i64) -> Account {
 }
 
 #[test]
-fn client_messages_in_flight_show_as_speech_bubbles() {
-    let scene = without_strips(&in_lesson());
-    let bubbles = [&scene.clients[0].speech, &scene.servers[1].speech, &scene.servers[0].speech];
-    let texts = bubbles.map(|speech| speech.as_ref().map(|speech| speech.text(&words("en"))));
-    assert_eq!(texts, ["Sword, please. #2", "Not the leader.", "Bought!"].map(|text| Some(text.to_string())));
-    assert_eq!((&scene.clients[1].speech, &scene.servers[2].speech), (&None, &None));
+fn the_right_corner_takes_whoever_else_was_named_last() {
+    let mut frame = Frame { clients: (1..=4).map(|number| client(number, vec![])).collect(), ..frame() };
+    frame.servers.iter_mut().for_each(|server| server.log.clear());
+    let named = |number| frame::EpisodeLine {
+        event_number: 1,
+        at: frame.at,
+        kind: frame::EventKind::GivesUp,
+        fact: frame::Fact::GivesUp { client: ClientId::of_customer(number) },
+        chips: Vec::new(),
+    };
+    let seated = |numbers: &[u8]| {
+        let episode =
+            frame::Episode { lines: numbers.iter().copied().map(named).collect(), ..Default::default() };
+        layout::seated_customers(&Frame { episode: Some(episode), ..frame.clone() })
+    };
+    assert_eq!(seated(&[]), [1, 2].map(ClientId::of_customer));
+    assert_eq!(seated(&[3, 4, 1]), [1, 4].map(ClientId::of_customer));
 }
 
 #[test]
@@ -476,7 +487,7 @@ fn read_is_stale_if_the_most_current_server_differs() {
     };
     let (old, new) = (shown(1, 100_000), shown(1, 90_000));
     assert!(old.is_stale && !new.is_stale, "A has applied most");
-    assert_eq!((old.server, old.as_of, old.money), (id(1), 4, 100_000));
+    assert_eq!((old.server, old.money), (id(1), 100_000));
     assert!(draw(&frame, &Layout::of(&frame, Form::Wide)).clients[1].view.is_none());
 }
 

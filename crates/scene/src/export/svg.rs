@@ -89,7 +89,7 @@ mod tests {
     #[test]
     fn texts_are_escaped() {
         let hostile = "<script>\"&'</text>";
-        let texts = ["stage.still", "role.leader", "role.follower", "name.Cheolsu", "say.request"];
+        let texts = ["stage.still", "role.leader", "role.follower", "name.Cheolsu"];
         let words = Words::new(texts.map(|key| (key.to_string(), hostile.to_string())).into());
         let frame = tests::frame();
         let text = svg(&draw(&frame, &Layout::of(&frame, Form::Wide)), &words);

@@ -57,7 +57,7 @@ const STYLE_RULES: [(&str, &str); 65] = [
     ("dead", "fill: none; stroke: var(--quiet); stroke-width: 3; stroke-linecap: round"),
     ("older", "fill: var(--page); stroke: var(--edge); stroke-width: 1.5"),
     ("floor", "stroke-linejoin: round"),
-    ("floor two", "fill: var(--page); stroke: var(--page)"),
+    ("floor world", "fill: var(--page); stroke: var(--page)"),
     ("floor dark", "fill: var(--dark-floor); stroke: var(--dark-floor)"),
     ("empty", "fill: none; stroke: var(--edge); stroke-width: 2; stroke-dasharray: 5 4"),
     ("bold", "font-weight: 700"),
@@ -77,7 +77,7 @@ const STYLE_RULES: [(&str, &str); 65] = [
     ("white", "fill: var(--white); stroke: var(--hair); stroke-width: 2"),
     ("pupil", "fill: var(--hair)"),
     ("shirt", "fill: var(--soft); stroke: var(--ink); stroke-width: 2.8"),
-    ("shirt two", "fill: var(--page)"),
+    ("shirt world", "fill: var(--page)"),
     ("collar", "fill: none; stroke: var(--ink); stroke-width: 2.6"),
     ("skin", "fill: var(--skin); stroke: var(--ink); stroke-width: 2.8"),
     ("hair", "fill: var(--hair); stroke: var(--ink); stroke-width: 1.5"),
@@ -166,8 +166,9 @@ mod tests {
         let stage = include_str!("../../../../www/css/stage.css");
         let history = include_str!("../../../../www/css/history.css");
         let exercises = include_str!("../../../../www/css/exercises.css");
+        let worlds = include_str!("../../../../www/css/worlds.css");
         let rules = || {
-            [stage, history, exercises]
+            [stage, history, exercises, worlds]
                 .into_iter()
                 .flat_map(|sheet| sheet.split('}'))
                 .filter_map(|rule| rule.rsplit_once('{'))

@@ -36,6 +36,13 @@ pub fn text(word: Option<&WrongChoice>, words: &Words) -> String {
     RulebookState::default().word(slot, *choice.unwrap_or(&slot.choices[0]), words)
 }
 
+/// The rule's text before its word, and after it.
+pub fn around_word(words: &Words) -> [String; 2] {
+    let text = words.text("home.rule");
+    let (before, after) = text.split_once("{word}").unwrap_or((text, ""));
+    [before, after].map(str::to_string)
+}
+
 impl WrongChoice {
     /// The start configuration of the hunt for this choice's counterexample.
     pub fn start(&self) -> Start {

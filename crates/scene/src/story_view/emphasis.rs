@@ -2,21 +2,26 @@
 //! the newest line is not about is dimmed.
 
 use model::frame::{Answer, Episode, EventKind, Fact, Frame, Question, Takeaway};
-use model::ids::{Endpoint, ServerId};
+use model::ids::{ClientId, Endpoint, ServerId};
 
 use super::Center;
 use super::episode_notes::{self, Note};
 use crate::Scene;
+use crate::cluster::customer::ClientShape;
 use crate::cluster::layout::{Lane, Layout};
-use crate::cluster::{Speech, leader};
+use crate::cluster::{Speech, ViewShape, leader};
 use crate::graphics::arrow::{Arrow, ArrowKind};
 use crate::graphics::shape::group;
 
+const CHEOLSU: ClientId = ClientId::of_customer(1);
+
 pub(super) fn follow(scene: &mut Scene, episode: &Episode, frame: &Frame, layout: &Layout) {
-    scene.notes = episode_notes::notes(episode, frame, layout, &scene.strips);
+    scene.notes = episode_notes::notes(episode, frame, layout, scene);
+    let cut_off = episode_notes::cut_off(scene, layout);
+    scene.notes.extend(cut_off);
     let is_hit = matches!(episode.newest_fact(), Some(Fact::FindsInCache { .. }));
     let is_in_ring =
-        layout.is_narrow() && is_hit || scene.notes.iter().any(|note| note.covers(layout.middle));
+        layout.form.is_small() && is_hit || scene.notes.iter().any(|note| note.covers(layout.middle));
     scene.center.take_if(|center| is_in_ring || matches!(center, Center::Term { term: ..=1, .. }));
 
     if let Some(&Fact::FindsInCache { server, client, .. }) = episode.newest_fact()
@@ -25,14 +30,17 @@ pub(super) fn follow(scene: &mut Scene, episode: &Episode, frame: &Frame, layout
         let path = layout.path(Endpoint::Server(server), Endpoint::Client(client), Lane::Outer);
         scene.arrows = Vec::from_iter(path.map(|path| Arrow { kind: ArrowKind::Solid, path }));
     }
-    // The rest needs the lines beside the picture.
-    if !layout.form.is_home() {
+    // Both runs of a comparison stay whole, so that they can be compared.
+    if layout.form.is_comparison() {
+        scene.servers.iter_mut().for_each(|server| server.timer = None);
+        scene.clients.iter_mut().for_each(|client| client.speech = read(client, episode, layout));
         return;
     }
     let involved = involved(episode, frame, &scene.notes);
     let is_dimmed = |id: ServerId| involved.as_ref().is_some_and(|involved| !involved.contains(&id));
     let hides_timers = episode.question == Question::Arrival
-        && !frame.clients[0].requests.is_empty()
+        && !episode.lines.is_empty()
+        && frame.clients.first().is_some_and(|cheolsu| !cheolsu.requests.is_empty())
         && leader(frame).is_some()
         && episode.takeaway.is_none();
     for server in &mut scene.servers {
@@ -46,32 +54,49 @@ pub(super) fn follow(scene: &mut Scene, episode: &Episode, frame: &Frame, layout
             shape.symbol = vec![group("dimmed", std::mem::take(&mut shape.symbol))];
         }
     }
-    for cheolsu in &mut scene.clients {
-        let request = cheolsu.requests.first();
+    // The customer that the episode has named last.
+    let subject = episode.lines.iter().rev().find_map(|line| line.fact.client());
+    for client in scene.clients.iter_mut().filter(|_| !layout.has_crowd()) {
+        let is_subject = subject.unwrap_or(CHEOLSU) == client.id;
+        let request = client.requests.first();
         let is_unsure = request.is_some_and(|it| !it.waiting && it.answer == Some(Answer::Unknown));
-        cheolsu.speech = match episode.takeaway {
-            Some(Takeaway::SavedReceipt | Takeaway::PaidOnce) => Some(Speech::Slogan("say.paid-once")),
-            Some(_) if is_unsure => Some(Speech::Slogan("say.did-i-pay")),
+        let slogan = match episode.takeaway {
+            Some(Takeaway::SavedReceipt | Takeaway::PaidOnce) if is_subject => Some("say.paid-once"),
+            Some(Takeaway::Done) if is_subject && is_hit => Some("say.paid-once"),
+            Some(_) if is_unsure => Some("say.did-i-pay"),
             _ => None,
         };
-        if let Some(view) = cheolsu
-            .view
-            .as_ref()
-            .filter(|_| episode.lines.last().is_some_and(|it| it.kind == EventKind::Sees))
-        {
-            cheolsu.speech = Some(view.swords_in_stock.map_or(Speech::Balance(view.money), Speech::Stock));
-        }
-        cheolsu.is_dimmed = !matches!(episode.question, Question::Given | Question::Read(_))
-            && episode.takeaway.is_none()
-            && request.is_some_and(|it| !it.waiting);
+        let is_idle = request.map_or(client.id != CHEOLSU, |it| !it.waiting);
+        let is_open = episode.takeaway.is_none() && !episode.lines.is_empty();
+        client.is_dimmed = match episode.question {
+            Question::Given => false,
+            Question::Read(reader) => reader != client.id,
+            _ => is_idle && (is_open || subject.is_some() && !is_subject),
+        };
+        client.speech = read(client, episode, layout).or(slogan.map(Speech::Slogan));
     }
+}
+
+/// The result of a customer's read, while that is the newest line about any customer.
+fn read(client: &ClientShape, episode: &Episode, layout: &Layout) -> Option<Speech> {
+    let newest = episode.lines.iter().rfind(|line| line.fact.client().is_some())?;
+    let is_told = newest.kind == EventKind::Sees && newest.fact.client() == Some(client.id);
+    let &ViewShape { server, money, swords_in_stock, .. } = client.view.as_ref().filter(|_| is_told)?;
+    // A lone customer on a phone stands too close to the ring for a sentence.
+    let is_short = layout.form.is_small() && !client.seat.has_name;
+    Some(match swords_in_stock {
+        Some(swords) if is_short => Speech::Left(swords),
+        Some(swords) => Speech::Stock { server, swords },
+        None if is_short => Speech::Balance(money),
+        None => Speech::Read { server, won: money },
+    })
 }
 
 /// The servers that the newest line is about. `None` stands for all.
 fn involved(episode: &Episode, frame: &Frame, notes: &[Note]) -> Option<Vec<ServerId>> {
     match *episode.newest_fact()? {
         Fact::FindsInCache { server, .. } => Some(vec![server]),
-        // A newcomer's first picture shows all five.
+        // A newcomer's first picture shows all servers.
         _ if episode.takeaway.is_some()
             || frame.game.as_ref().is_some_and(|game| game.waits || game.ending.is_some())
             || episode.question == Question::Arrival && episode.lines.len() == 1 =>
@@ -79,7 +104,9 @@ fn involved(episode: &Episode, frame: &Frame, notes: &[Note]) -> Option<Vec<Serv
             None
         }
         Fact::Orders { server, .. } => Some(vec![server]),
-        Fact::Resends { .. } => Some(vec![frame.clients.first()?.believed_leader]),
+        Fact::Resends { client, .. } => {
+            Some(vec![frame.clients.iter().find(|it| it.id == client)?.believed_leader])
+        }
         Fact::Detour { down, leader } => Some(vec![down, leader]),
         Fact::LosesReply { .. } => Some(vec![leader(frame)?.id]),
         Fact::Commits { .. } => notes.iter().find_map(Note::counted),

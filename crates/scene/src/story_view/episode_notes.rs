@@ -2,13 +2,14 @@
 //! of votes stands beside its candidate. All have fixed places.
 
 use model::frame::{Episode, Fact, Frame, Question, Role, Takeaway};
-use model::ids::{ClientId, Endpoint, ServerId};
+use model::ids::{Endpoint, ServerId};
 use model::lesson::LessonId;
 use model::words::Words;
 
 use super::Strip;
 use super::evidence::{self, Caption};
-use crate::cluster::layout::{Lane, Layout};
+use crate::Scene;
+use crate::cluster::layout::{Form, Lane, Layout, Seat};
 use crate::cluster::leader;
 use crate::cluster::majority::{self, Majority, Subject};
 use crate::cluster::message::{receipt, request_number};
@@ -30,6 +31,8 @@ pub enum Note {
         size: f64,
         captions: Vec<Caption>,
     },
+    /// "cut off", around this point.
+    CutOff(Point),
     /// "log", above this point.
     Log(Point),
     /// "reply cache", beside this receipt or, on a phone, above it.
@@ -54,21 +57,22 @@ pub enum Note {
         number: u64,
         is_small: bool,
     },
-    /// The receipt from a reply cache, in Cheolsu's hands.
+    /// The receipt from a reply cache, in a customer's hands.
     SavedReceipt {
         at: Point,
         number: u64,
     },
 }
 
-pub(super) fn notes(episode: &Episode, frame: &Frame, layout: &Layout, strips: &[Strip]) -> Vec<Note> {
-    if layout.form.is_comparison() {
-        return Vec::new();
-    }
+pub(super) fn notes(episode: &Episode, frame: &Frame, layout: &Layout, scene: &Scene) -> Vec<Note> {
+    let strips = &scene.strips;
     let mut counts = Majority::of_votes(frame);
     counts.retain(|votes| frame.servers.iter().all(|it| it.role == Role::Down || it.term <= votes.term));
     // There is one place inside the ring, and a low picture has no room for the counts of two neighbours.
-    let beside = |id: ServerId| layout.spot_beside(layout.at(Endpoint::Server(id))?);
+    let beside = |id: ServerId| {
+        let spot = layout.spot_beside(layout.at(Endpoint::Server(id))?);
+        spot.filter(|spot| scene.shelves.iter().all(|shelf| !shelf.place.overlaps(spot)))
+    };
     let collides = |one: &Majority, other: &Majority| {
         beside(one.server).zip(beside(other.server)).is_none_or(|(a, b)| one != other && a.overlaps(&b))
     };
@@ -84,7 +88,7 @@ pub(super) fn notes(episode: &Episode, frame: &Frame, layout: &Layout, strips: &
                 pointer: Vec::new(),
             });
         }
-        let (spot, pointer) = spot(layout, majority.server)
+        let (spot, pointer) = spot(layout, majority.server, beside(majority.server))
             .filter(|_| layout.has_room_inside() || beside(majority.server).is_some())?;
         Some(Note::Count {
             pointer: if beside(majority.server).is_none() { pointer } else { Vec::new() },
@@ -93,38 +97,68 @@ pub(super) fn notes(episode: &Episode, frame: &Frame, layout: &Layout, strips: &
         })
     };
     let mut notes: Vec<Note> = counts.into_iter().filter_map(count).collect();
-    // The names have their places only around five servers and one customer.
-    if !layout.form.is_home() {
+    if layout.form.is_comparison() || layout.has_crowd() {
         return notes;
     }
+    // The parts are named at the top of a ring like the home page's, if its leader stands there.
+    let has_names = layout.ring.is_some()
+        && (frame.servers.len(), frame.clients.len()) == (5, 1)
+        && layout.form != Form::Low
+        && leader(frame).is_some_and(|leader| leader.id == frame.servers[0].id);
     let is_lesson = frame.game.as_ref().is_some_and(|game| game.lesson == LessonId::Heartbeat);
-    if notes.is_empty() && (is_lesson || episode.question == Question::Arrival && episode.takeaway.is_some())
+    if has_names
+        && notes.is_empty()
+        && (is_lesson || episode.question == Question::Arrival && episode.takeaway.is_some())
     {
         notes.extend(heartbeats_and_timer(frame, layout).into_iter().flatten());
     }
-    if episode.question == Question::Arrival {
+    if has_names && episode.question == Question::Arrival {
         let (is_small, is_new) =
-            (layout.is_narrow(), matches!(episode.newest_fact(), Some(Fact::Commits { .. })));
+            (layout.form.is_small(), matches!(episode.newest_fact(), Some(Fact::Commits { .. })));
         let cache = strips.first().and_then(Strip::receipt_at).map(|at| Note::Cache { at, is_small, is_new });
         // A phone has room for one name there.
         let log = strips.first().and_then(Strip::first_tile).filter(|_| !is_small || cache.is_none());
         notes.extend(log.map(Note::Log).into_iter().chain(cache));
     }
-    let hand = layout.at(Endpoint::Client(ClientId::of_customer(1)));
-    notes.extend(hand.and_then(|at| match *episode.newest_fact()? {
-        Fact::LosesReply { .. } if frame.packets.iter().all(|packet| packet.term.is_some()) => {
-            let number = frame.clients.first()?.requests.first()?.number;
-            Some(Note::LostReceipt { at, number, is_small: layout.is_narrow() })
-        }
-        Fact::FindsInCache { number, .. }
-            if episode.takeaway == Some(Takeaway::SavedReceipt)
-                || frame.game.as_ref().is_some_and(|game| game.ending.is_some()) =>
-        {
-            Some(Note::SavedReceipt { at: Point::new(at.x - 18.0, at.y), number })
-        }
-        _ => None,
-    }));
+    let named = episode.newest_fact().and_then(Fact::client);
+    let seated = frame
+        .clients
+        .iter()
+        .find(|client| Some(client.id) == named)
+        .zip(named.and_then(|id| layout.seat(id)));
+    notes.extend(seated.and_then(
+        |(client, Seat { anchor: at, facing, .. })| match *episode.newest_fact()? {
+            Fact::LosesReply { .. } if frame.packets.iter().all(|packet| packet.term.is_some()) => {
+                let number = client.requests.first()?.number;
+                Some(Note::LostReceipt { at, number, is_small: layout.form.is_small() })
+            }
+            Fact::FindsInCache { number, .. }
+                if matches!(episode.takeaway, Some(Takeaway::SavedReceipt | Takeaway::Done))
+                    || frame.game.as_ref().is_some_and(|game| game.ending.is_some()) =>
+            {
+                Some(Note::SavedReceipt { at: Point::new(at.x - 18.0 * facing, at.y), number })
+            }
+            _ => None,
+        },
+    ));
     notes
+}
+
+/// Names the outline of the first server that is cut off, if there is room beside it.
+pub(super) fn cut_off(scene: &Scene, layout: &Layout) -> Option<Note> {
+    let island = scene.servers.iter().find(|server| server.is_isolated && server.role != Role::Down)?;
+    let strips = layout.strips.iter().map(|(_, strip)| *strip).filter(|_| !scene.strips.is_empty());
+    let spots = scene.notes.iter().filter_map(|note| match note {
+        Note::Count { spot, .. } | Note::Timer { spot, .. } => Some(*spot),
+        _ => None,
+    });
+    let term = layout.term_size.map(|size| Layout::term_area(layout.middle, size));
+    let taken: Vec<Rect> =
+        strips.chain(spots).chain(term).chain(scene.shelves.iter().map(|it| it.place)).collect();
+    // A server at the top has its strip on the right, so the name counts as being left of the middle.
+    let at = Point::new(island.at.x - 2.0, island.at.y);
+    let place = layout.place_beside(at, Point::new(56.0, LINE), 10.0, &taken)?;
+    Some(Note::CutOff(place.center()))
 }
 
 /// Their places suit a cluster that the first server leads, as at the arrival.
@@ -134,26 +168,32 @@ fn heartbeats_and_timer(frame: &Frame, layout: &Layout) -> Option<[Note; 2]> {
     let path = layout.path(Endpoint::Server(first.id), Endpoint::Server(second.id), Lane::Inner)?;
     let middle = along(&path, 0.5);
     // The name stands between the leader's strip and the follower.
-    let is_small = layout.is_narrow();
+    let is_small = layout.form.is_small();
     let at = if is_small {
         Point::new(middle.x + 100.0, middle.y - 18.0)
     } else {
         Point::new(middle.x + 116.0, middle.y - 37.0)
     };
-    let (spot, pointer) = spot(layout, third.id)?;
+    let (spot, pointer) = spot(layout, third.id, layout.spot_beside(layout.at(Endpoint::Server(third.id))?))?;
     Some([Note::Heartbeats { path, at, is_small }, Note::Timer { spot, pointer }])
 }
 
-/// The place beside a server, and a short line that points from there to the server.
-fn spot(layout: &Layout, server: ServerId) -> Option<(Rect, Vec<Point>)> {
+/// The place `beside` a server or else inside the ring, and a short line that points from there to the server.
+fn spot(layout: &Layout, server: ServerId, beside: Option<Rect>) -> Option<(Rect, Vec<Point>)> {
     let at = layout.at(Endpoint::Server(server))?;
-    let spot = layout.spot(at);
+    let spot = beside.unwrap_or(layout.spot_inside(at));
     let away = at.direction_to(spot.center());
     let edge = at.plus(away, 1.2 * REACH * layout.scale);
     Some((spot, vec![edge.plus(away, 16.0), edge]))
 }
 
 impl Note {
+    /// The story's count for a picture of its own, which is 170 by 58 units large.
+    pub fn lone_count(frame: &Frame) -> Option<Note> {
+        let spot = Rect { left: 0.0, top: 0.0, width: 170.0, height: 58.0 };
+        Some(Note::Count { majority: Majority::of_story(frame)?, spot, pointer: Vec::new() })
+    }
+
     pub(super) fn covers(&self, point: Point) -> bool {
         matches!(self, Note::Count { spot, .. } | Note::Timer { spot, .. } if spot.distance(point) == 0.0)
     }
@@ -175,12 +215,16 @@ impl Note {
         let shapes = match *self {
             Note::Count { ref majority, spot, pointer: ref points } => {
                 let x = spot.center().x;
-                let caption = Label::new(majority.caption_beside(words), x, spot.top + LINE / 2.0);
+                let caption =
+                    Label::new(majority.caption_beside(spot.width + 12.0, words), x, spot.top + LINE / 2.0);
                 let sockets = majority.sockets(spot.width).0;
                 let sockets = sockets.at(Point::new(x, spot.bottom() - majority::HEIGHT / 2.0));
                 vec![pointer(points), caption.bold().shape(), sockets]
             }
             Note::Captions { at, size, ref captions } => vec![evidence::paint(captions, at, size, words)],
+            Note::CutOff(at) => {
+                vec![Label::new(words.text("part.cut-off"), at.x, at.y).bold().class("alarm").shape()]
+            }
             Note::Log(at) => vec![name("strip.log", at.x, at.y - 26.0)],
             Note::Cache { at, is_small, is_new } => {
                 let line = |key, y| {

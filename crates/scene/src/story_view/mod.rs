@@ -5,6 +5,7 @@ pub mod center;
 mod emphasis;
 pub mod episode_notes;
 pub mod evidence;
+pub mod goods;
 pub mod operation_timeline;
 pub mod shop;
 pub mod strip;
@@ -12,7 +13,7 @@ pub mod strip;
 use model::frame::{Episode, Frame};
 
 use crate::Scene;
-use crate::cluster::layout::Layout;
+use crate::cluster::layout::{Form, Layout};
 use crate::cluster::message::Look;
 use crate::cluster::{
     PacketShape, ServerShape, Speech, customer, floors, links, packet_shape, piles, request_arrows,
@@ -38,7 +39,7 @@ pub fn draw_at_rest(frame: &Frame, layout: &Layout) -> Scene {
 pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
     let clients = frame.clients.iter().filter_map(|client| customer::shape(frame, client, layout)).collect();
     if let Some(pair) = frame.operations.clone() {
-        let operations = Some(OperationTimeline { pair, area: layout.area });
+        let operations = Some(OperationTimeline { pair, area: layout.below_customers() });
         return Scene {
             at: frame.at,
             width: layout.width,
@@ -61,6 +62,8 @@ pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
     let look = if matches!(layout.shop, Some(Subject::Rounds { .. })) { Look::Batches } else { Look::Items };
     let packets: Vec<PacketShape> =
         frame.packets.iter().filter_map(|packet| packet_shape(packet, layout, look)).collect();
+    let has_shelves =
+        layout.shop.is_none() && layout.form != Form::SmallWorld && goods::is_about_last_sword(frame);
     let mut scene = Scene {
         at: frame.at,
         width: layout.width,
@@ -68,7 +71,9 @@ pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
         floors: floors(frame, layout),
         center: center::center(frame, layout, &packets).filter(|_| !is_disputed),
         servers,
-        strips: strip::strips(frame, layout),
+        strips: if has_shelves { Vec::new() } else { strip::strips(frame, layout) },
+        shelves: if has_shelves { goods::shelves(frame, layout) } else { Vec::new() },
+        prices: goods::price_list(frame, layout).filter(|_| layout.shop.is_none()),
         arrows: request_arrows::arrows(frame, layout),
         machines: Vec::new(),
         shop: None,
@@ -84,7 +89,7 @@ pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
     if let Some(subject) = layout.shop {
         shop::add(&mut scene, subject, frame, layout);
     }
-    if layout.ring.is_some() && !is_disputed {
+    if layout.shop.is_none() && !is_disputed {
         emphasis::follow(&mut scene, frame.episode.as_ref().unwrap_or(&Episode::default()), frame, layout);
     }
     if has_ended(frame) {

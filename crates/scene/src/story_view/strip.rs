@@ -11,12 +11,12 @@ use crate::cluster::message::{receipt, request_number};
 use crate::cluster::queries::leader;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::Label;
-use crate::graphics::shape::{Shape, group, path_shape, rounded_square};
+use crate::graphics::shape::{Shape, group, path_shape, rounded_square, translate};
 use crate::graphics::tile::Tile;
 
 const TILE_SIZE: f64 = 27.0;
 
-/// The scale of a receipt at a cache hit. It then takes two columns.
+/// The scale of a receipt at a cache hit. It then takes two columns, if the strip has three.
 const HIT_SCALE: f64 = 1.95;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -29,8 +29,9 @@ pub struct Strip {
     is_leader: bool,
     /// True under the wrong rule that keeps replies in the leader's memory only.
     is_fleeting: bool,
-    /// The messages of the ring's top server pass below its strip.
-    is_at_top: bool,
+    /// The scale of the receipt at a cache hit, and the place of its name if there is room.
+    hit_scale: f64,
+    name_at: Option<Point>,
     /// The number of the newest request in the reply cache.
     pub receipt: Option<u64>,
     /// True if the server has just answered from its reply cache.
@@ -101,16 +102,22 @@ pub(super) fn strips(frame: &Frame, layout: &Layout) -> Vec<Strip> {
         let mut purchases: Vec<_> = own.collect();
         match deleted(frame, server.id) {
             Some(tile) => purchases.push(Some((tile, Some(Mark::Deleted)))),
+            None if layout.form.is_comparison() => {}
             None => purchases.extend(missing.map(|_| None)),
         }
-        let cache_columns = if hit.is_some() { 2 } else { usize::from(newest.is_some()) };
-        let columns = (area.width / STRIP_STEP).round() as usize - cache_columns;
+        let all_columns = (area.width / STRIP_STEP).round() as usize;
+        // A single column belongs to the log, except at a hit.
+        let newest = newest.filter(|_| all_columns > 1);
+        let is_enlarged = hit.is_some() && all_columns > 2;
+        let cache_columns = usize::from(hit.is_some() || newest.is_some()) + usize::from(is_enlarged);
+        let columns = all_columns - cache_columns;
         let hidden = purchases.drain(..purchases.len().saturating_sub(columns)).count();
         // A frame has only the end of a long log.
         let is_whole = server.log.first().is_none_or(|entry| entry.index == 1);
         let older = (hidden > 0)
             .then(|| if is_whole && hidden < 9 { format!("×{}", hidden + 1) } else { "…".into() });
-        let [cache, log] = [cache_columns, purchases.len().max(1)].map(|count| STRIP_STEP * count as f64);
+        let [cache, log] =
+            [cache_columns, purchases.len().max(1).min(columns)].map(|count| STRIP_STEP * count as f64);
         // A strip grows away from its server. The log is always next to the server.
         let (cache_left, log_left) = match area.right() < layout.middle.x {
             true => (area.right() - log - cache, area.right() - log),
@@ -121,12 +128,15 @@ pub(super) fn strips(frame: &Frame, layout: &Layout) -> Vec<Strip> {
         let is_below = layout.at(Endpoint::Server(server.id)).is_some_and(|at| at.y < area.top);
         let cache_at =
             Point::new(cache_left + cache / 2.0, y + if is_below { (cache - STRIP_STEP) / 2.5 } else { 0.0 });
+        let hit_scale = if is_enlarged { HIT_SCALE } else { 1.1 };
+        let cache_at = Point::new(cache_at.x, cache_at.y.min(layout.height - cache / 2.0));
         Strip {
             log_at: Point::new(log_left + STRIP_STEP / 2.0, y),
             cache_at,
             is_leader: server.role == Role::Leader,
             is_fleeting: frame.rules.dedupe == Dedupe::LeaderMemory,
-            is_at_top: layout.strips.iter().all(|(_, other)| other.top >= area.top),
+            hit_scale,
+            name_at: hit.and_then(|_| name_place(layout, *area, cache_at, hit_scale)),
             receipt: hit.or(newest.map(|saved| saved.number)),
             is_hit: hit.is_some(),
             purchases,
@@ -134,6 +144,23 @@ pub(super) fn strips(frame: &Frame, layout: &Layout) -> Vec<Strip> {
         }
     };
     frame.servers.iter().zip(&layout.strips).map(strip).collect()
+}
+
+/// The place of the name "reply cache", below its receipt or above it. The messages of the ring's top server pass below.
+fn name_place(layout: &Layout, strip: Rect, receipt: Point, scale: f64) -> Option<Point> {
+    let size = Point::new(88.0, 14.0);
+    let others: Vec<Rect> =
+        layout.strips.iter().map(|(_, other)| *other).filter(|other| *other != strip).collect();
+    let first = if others.iter().all(|other| other.top >= strip.top) { -1.0 } else { 1.0 };
+    // The name is wider than the receipt, so it reaches towards the log or, in a short strip, away from it.
+    let away = 14.0 * (strip.center().x - layout.middle.x).signum();
+    let places = [first, -first].into_iter().flat_map(|side| {
+        [strip.center().x, strip.center().x + away].map(|x| {
+            let x = x.clamp(size.x / 2.0, layout.width - size.x / 2.0);
+            Point::new(x, receipt.y + side * (15.0 * scale + 11.0))
+        })
+    });
+    places.into_iter().find(|at| layout.is_free(Rect::around(*at, size.x, size.y), &others))
 }
 
 /// The last purchase that a server has deleted. It stays drawn while it is the newest line, and at an ending.
@@ -159,12 +186,12 @@ pub fn paint(strip: &Strip, words: &Words) -> Shape {
     let cache = strip.receipt.map(|number| {
         let (at, cache) = (strip.cache_at, receipt(request_number(number), strip.is_hit));
         if strip.is_hit {
-            // The name is wider than the receipt, so it reaches towards the log.
-            let x = (strip.log_at.x - at.x) / 3.0;
-            let y = (15.0 * HIT_SCALE + 11.0) * if strip.is_at_top { -1.0 } else { 1.0 };
-            let name = Label::new(words.text("strip.reply-cache"), x, y).bold();
-            let enlarged = group("enlarged", vec![cache]).with("transform", format!("scale({HIT_SCALE})"));
-            return group("", vec![enlarged, name.shape()]).at(at);
+            let name = strip
+                .name_at
+                .map(|at| Label::new(words.text("strip.reply-cache"), at.x, at.y).bold().shape());
+            let transform = format!("{} scale({})", translate(at), strip.hit_scale);
+            let enlarged = group("enlarged", vec![cache]).with("transform", transform);
+            return group("", std::iter::once(enlarged).chain(name).collect());
         }
         // The style sheet slides a new receipt out from under the log.
         let side = if at.x < strip.log_at.x { "leftwards" } else { "rightwards" };

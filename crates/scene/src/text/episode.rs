@@ -37,6 +37,12 @@ pub struct LineView {
 }
 
 impl LineView {
+    /// The frame's headline as a line.
+    pub(super) fn of_headline(frame: &Frame, words: &Words) -> Option<LineView> {
+        let [text, _] = wording(&frame.headline.as_ref()?.0, marked, words);
+        Some(LineView { event_number: 0, parts: parts(&text, &chips(frame)) })
+    }
+
     pub fn text(&self) -> String {
         self.parts.iter().map(|(text, _)| text.as_str()).collect()
     }
@@ -79,9 +85,7 @@ impl EpisodeView {
                 (_, Some((fact, _))) if step.line.stride <= Stride::Story => wording(fact, marked, words),
                 _ => wording(&Fact::Event(Box::new(step.line.clone())), marked, words),
             };
-            let chips: Vec<Chip> =
-                frame.servers.iter().map(|it| Chip { server: it.id, role: it.role, term: it.term }).collect();
-            self.lines.push(LineView { event_number, parts: parts(&text, &chips) });
+            self.lines.push(LineView { event_number, parts: parts(&text, &chips(frame)) });
         }
         let is_last = self.lines.last().is_some_and(|last| last.event_number == event_number);
         if stride == Stride::Raft && is_last { self.with_reasons(frame, words) } else { self }
@@ -116,6 +120,10 @@ fn question(question: Question, words: &Words) -> Option<String> {
 fn line_view(line: &EpisodeLine, words: &Words) -> LineView {
     let parts = parts(&wording(&line.fact, marked, words)[0], &line.chips);
     LineView { event_number: line.event_number, parts }
+}
+
+fn chips(frame: &Frame) -> Vec<Chip> {
+    frame.servers.iter().map(|it| Chip { server: it.id, role: it.role, term: it.term }).collect()
 }
 
 fn parts(text: &str, chips: &[Chip]) -> Vec<(String, Option<String>)> {

@@ -11,3 +11,4 @@ pub mod labels;
 pub mod machines;
 pub mod promises;
 pub mod slide;
+pub mod worlds;

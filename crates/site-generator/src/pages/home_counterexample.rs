@@ -5,17 +5,18 @@
 use anyhow::{Context, Result, bail};
 use driver::Driver;
 use driver::counterexample;
-use maud::{Markup, html};
+use maud::{Markup, PreEscaped, html};
 use model::frame::Frame;
 use model::wire::{Counterexample, FromWorker, ToWorker};
 use model::words::Words;
-use scene::cluster::layout::Form;
+use scene::cluster::layout::{Form, Layout};
+use scene::export::svg;
 use scene::playback::counterexample::with_customer;
 use scene::rulebook::home_rule::{self, WRONG_CHOICES, WrongChoice};
-use scene::text::commands;
+use scene::story_view::draw;
+use scene::text::{commands, worlds};
 
 use super::noscript_note;
-use crate::stills;
 
 /// A wrong choice for the home page's rule, and the counterexample that the hunt finds for it.
 pub struct HomeCounterexample {
@@ -66,18 +67,28 @@ impl HomeCounterexample {
     /// Still pictures of both runs at their start, as the app renders them.
     pub fn still(&self, words: &Words) -> Result<Markup> {
         let [right, wrong] = both_frames(&mut self.open(), ToWorker::State)?;
+        let [before, after] = home_rule::around_word(words);
         let world = |frame: &Frame, word: Option<&WrongChoice>| {
-            let picture = stills::picture(frame, Form::SideBySide, words);
+            let picture = |form| {
+                let layout = Layout::seating(frame, &worlds::customer(&wrong), form);
+                PreEscaped(svg::svg(&draw(frame, &layout), words))
+            };
             html! {
-                p.world { span.gold.wrong[word.is_some()] { (home_rule::text(word, words)) } }
-                div.picture { (picture) }
+                h2 {
+                    b { (words.text(if word.is_some() { "comparison.changed-rule" } else { "comparison.rafts-rule" })) }
+                    span { (before) }
+                    span.gold.wrong[word.is_some()] { (home_rule::text(word, words)) }
+                    span { (after) }
+                }
+                div.run-view { (picture(Form::World)) (picture(Form::SmallWorld)) }
+                svg.count {}
             }
         };
         Ok(html! {
             div.stage {
-                div.pictures.two {
-                    div.right { (world(&right, None)) }
-                    div.mine { (world(&wrong, Some(self.word))) }
+                div.pictures.worlds {
+                    div.world.right { (world(&right, None)) }
+                    div.world.mine { (world(&wrong, Some(self.word))) }
                 }
             }
         })

@@ -40,7 +40,7 @@ impl HomeCounterexample {
         let halves = both_frames.iter().zip(["--soft", "--harm-soft"]).enumerate().map(
             |(nth, (frame, background))| {
                 let shapes = half(frame, background);
-                group("two", shapes).with("transform", translate(Point::new(606.0 * nth as f64, 0.0)))
+                group("world", shapes).with("transform", translate(Point::new(606.0 * nth as f64, 0.0)))
             },
         );
         let preview_png = Shape::new("svg")

@@ -28,7 +28,7 @@ pub fn of_question(question: Question) -> &'static [EventKind] {
 
 /// A counterexample also tells each of its actions.
 pub const OF_COUNTEREXAMPLE: &[EventKind] =
-    &[Appends, Commits, Learns, AnswersFromCache, GivesUp, Sees, Leads, Truncates];
+    &[Appends, Commits, Learns, TriesAgain, AnswersFromCache, GivesUp, Sees, Leads, Truncates];
 
 #[rustfmt::skip]
 pub fn of_lesson(lesson: LessonId, part: Part) -> &'static [EventKind] {

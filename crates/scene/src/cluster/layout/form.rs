@@ -1,51 +1,55 @@
-//! The overall arrangement of the picture, and how it divides the space between servers and customers.
+//! The sizes in which the picture exists. The page chooses one, and scales it to its place.
 
-use model::frame::DETAILED_CLIENTS_MAX;
+use crate::graphics::geometry::{Point, Rect};
 
-/// The arrangement of the picture, which depends on the page and the shape of the window.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Form {
-    /// Five servers beside an episode, with Cheolsu in the upper left corner.
-    Home,
-    /// The same on a phone.
-    HomePhone,
-    /// Customers on the left.
+    /// Beside the words of a page.
     #[default]
     Wide,
-    /// For a phone held upright: customers below.
+    /// For a frame that is much wider than high.
+    Low,
+    /// For a phone.
     Narrow,
-    /// One of two compared runs, side by side. The run's name goes in the corner above the customers.
-    SideBySide,
-    /// One of two compared runs on a phone. They share the space for the ring, and each has its
-    /// customers in its own half below.
-    Stacked,
+    /// One of two compared runs. Its lines stand below the customer.
+    World,
+    /// The same on a phone, where the lines stand below the picture.
+    SmallWorld,
 }
+
+/// The place of a world's lines. `worlds.css` puts them there.
+pub(super) const WORLD_LINES: Rect = Rect { left: 0.0, top: 170.0, width: 228.0, height: 218.0 };
 
 impl Form {
-    pub fn is_home(self) -> bool {
-        matches!(self, Form::Home | Form::HomePhone)
-    }
-
-    /// True for a comparison of two runs. It omits most text and numbers, which would distract from the
-    /// difference.
+    /// A comparison omits most text and numbers, which would distract from the difference.
     pub fn is_comparison(self) -> bool {
-        matches!(self, Form::SideBySide | Form::Stacked)
+        matches!(self, Form::World | Form::SmallWorld)
     }
-}
 
-/// A crowd of customers forms columns of this length in a wide picture, and rows in a narrow one.
-pub(super) const CROWD_COLUMN: usize = 5;
-pub(super) const CROWD_ROW: usize = 10;
-/// The height of the label that names each of two compared runs on a phone.
-pub const RUN_LABEL_HEIGHT: f64 = 44.0;
+    pub fn is_small(self) -> bool {
+        matches!(self, Form::Narrow | Form::SmallWorld)
+    }
 
-/// The height of the rows of customers below the ring.
-pub(super) fn customer_rows_height(form: Form, clients: usize) -> f64 {
-    match (form, clients) {
-        (Form::Narrow, 1) => 92.0,
-        (Form::Narrow, few @ ..=DETAILED_CLIENTS_MAX) => 12.0 + 78.0 * few.div_ceil(2) as f64,
-        (Form::Narrow, many) => 24.0 + 52.0 * many.div_ceil(CROWD_ROW) as f64,
-        (Form::Stacked, _) => RUN_LABEL_HEIGHT + 92.0,
-        _ => 0.0,
+    /// `is_full` if the picture must hold more than one customer and one ring.
+    pub(super) fn size(self, is_full: bool) -> Point {
+        match (self, is_full) {
+            (Form::Wide, false) => Point::new(640.0, 490.0),
+            (Form::Wide, true) => Point::new(730.0, 490.0),
+            (Form::Low, _) => Point::new(840.0, 370.0),
+            (Form::Narrow, false) => Point::new(400.0, 312.0),
+            (Form::Narrow, true) => Point::new(400.0, 348.0),
+            (Form::World, _) => Point::new(592.0, 388.0),
+            (Form::SmallWorld, _) => Point::new(204.0, 292.0),
+        }
+    }
+
+    /// The scale factor of the servers, unless there are too many.
+    pub(super) fn server_scale(self) -> f64 {
+        match self {
+            Form::Wide => 1.0,
+            Form::Low | Form::World => 0.9,
+            Form::Narrow => 0.76,
+            Form::SmallWorld => 0.62,
+        }
     }
 }

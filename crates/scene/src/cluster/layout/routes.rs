@@ -3,7 +3,7 @@
 
 use model::ids::Endpoint;
 
-use super::{Form, Layout};
+use super::{AT_THE_DOOR, Layout};
 use crate::graphics::geometry::{Point, Rect, Route};
 use crate::graphics::ring::REACH;
 
@@ -66,6 +66,7 @@ impl Layout {
     }
 
     fn detour_of(&self, from: Endpoint, to: Endpoint) -> Detour {
+        let (from, to) = (self.stand_in(from), self.stand_in(to));
         let ends = (from.min(to), from.max(to));
         self.detours.iter().find(|(pair, _)| *pair == ends).map(|(_, detour)| *detour).unwrap_or_default()
     }
@@ -104,8 +105,9 @@ impl Layout {
             (1..24).map(|step| beside(route.at(f64::from(step) / 24.0))).fold(f64::INFINITY, f64::min)
         };
         let client = [from, to].into_iter().find(|end| is_client(*end)).and_then(|client| self.at(client));
-        // On the home page, Cheolsu already stands at such a gap.
-        let approach = self.ring.filter(|_| !self.form.is_home()).zip(client).and_then(|(ring, start)| {
+        // Of up to five servers, none stands between a corner and the inside of the ring.
+        let is_blocked = self.servers.len() > 5 || self.has_crowd() || to == AT_THE_DOOR;
+        let approach = self.ring.filter(|_| is_blocked).zip(client).and_then(|(ring, start)| {
             let gaps = (0..self.servers.len()).map(|nth| ring.seat(nth).middle(ring.seat(nth + 1)));
             let routes = gaps.flat_map(|end| {
                 [Point::new(end.x, start.y), Point::new(start.x, end.y), start.middle(end)]
@@ -137,16 +139,18 @@ impl Layout {
         }
     }
 
-    /// The faces of the other servers, and the texts that a route could meet.
+    /// The faces of the other servers, the customers, and the texts that a route could meet.
     fn obstacles(&self, from: Endpoint, to: Endpoint) -> Vec<Rect> {
         let others = self.places().filter(|endpoint| *endpoint != from && *endpoint != to);
         let face =
             |endpoint| Some(Rect::around(self.at(endpoint)?, 0.0, 0.0).grown(0.65 * self.radius(endpoint)));
-        // On the home page of a phone, the term makes way for Cheolsu's messages.
-        let avoids_term = self.form != Form::HomePhone || !is_client(from) && !is_client(to);
+        // On a phone, the term makes way for the customers' messages.
+        let avoids_term = !self.form.is_small() || !is_client(from) && !is_client(to);
         let term = self.term_size.filter(|_| avoids_term).map(|size| Layout::term_area(self.middle, size));
         let strips = self.strips.iter().map(|(_, strip)| *strip);
-        others.filter_map(face).chain(term).chain(strips).chain(self.count_places()).collect()
+        let figures = self.clients.iter().filter(|_| !self.has_crowd() && self.shop.is_none());
+        let figures = figures.map(|(_, seat)| seat.room()[0].grown(-CLEARANCE / 2.0));
+        others.filter_map(face).chain(figures).chain(term).chain(strips).chain(self.count_places()).collect()
     }
 }
 

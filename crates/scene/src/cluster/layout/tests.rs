@@ -4,77 +4,49 @@ use std::sync::LazyLock;
 
 use super::*;
 
-const FORMS: [Form; 4] = [Form::Wide, Form::Narrow, Form::SideBySide, Form::Stacked];
+const FORMS: [Form; 5] = [Form::Wide, Form::Low, Form::Narrow, Form::World, Form::SmallWorld];
 
 fn clients(number: u8) -> Vec<ClientId> {
     (1..=number).map(ClientId::of_customer).collect()
 }
 
-/// Layouts for every form and several cluster and crowd sizes, each at the default, a taller and a
-/// wider aspect ratio. They take seconds to compute, so the tests share them.
-static LAYOUTS: LazyLock<Vec<Layout>> = LazyLock::new(|| layouts().collect());
-
-fn layouts() -> impl Iterator<Item = Layout> {
-    let customers = [1, 2, 5, 20];
-    let forms = FORMS.into_iter().flat_map(move |form| customers.map(|number| (form, number)));
-    forms.flat_map(|(form, number)| {
-        let usual = Layout::new(form, 5, &clients(number));
-        let ratios = [1.0, 0.8, 1.2].map(|change| change * usual.width / usual.height);
-        ratios.into_iter().flat_map(move |ratio| {
-            (1..=9).map(move |servers| {
-                let space = Space::new(form, number.into(), Some(ratio));
-                let ids: Vec<ServerId> = ServerId::all(servers).collect();
-                Layout::of_cluster(&space, &ids, &[], &clients(number), 0.0).with_routes()
-            })
-        })
-    })
+/// Each form with each number of seats that it can have.
+fn seatings() -> impl Iterator<Item = (Form, u8)> {
+    let counts = |form: Form| if form.is_comparison() { vec![1] } else { vec![1, 2, 6, 20] };
+    FORMS.into_iter().flat_map(move |form| counts(form).into_iter().map(move |count| (form, count)))
 }
 
-/// Layouts in which the last servers are in a remote region.
+/// Rings of every size. They take seconds to compute, so the tests share them.
+static LAYOUTS: LazyLock<Vec<Layout>> = LazyLock::new(|| {
+    let rings = |(form, count)| (1..=9).map(move |servers| arrange(form, servers, count, 0));
+    seatings().flat_map(rings).collect()
+});
+
+/// The last `far` servers are in a remote region.
+fn arrange(form: Form, servers: u8, customers: u8, far: u8) -> Layout {
+    let ids: Vec<ServerId> = ServerId::all(servers).collect();
+    Layout::of_cluster(form, &ids, &ids[usize::from(servers - far)..], &clients(customers), true)
+}
+
 fn with_regions() -> impl Iterator<Item = Layout> {
-    let sizes = (2..=6).flat_map(|servers| (1..servers.min(4)).map(move |far| (servers, far)));
-    sizes.flat_map(|(servers, far)| {
-        [(Form::Wide, 2.4), (Form::Narrow, 1.6)].map(|(form, ratio)| {
-            let ids: Vec<ServerId> = ServerId::all(servers).collect();
-            let far = &ids[usize::from(servers - far)..];
-            Layout::of_cluster(&Space::new(form, 0, Some(ratio)), &ids, far, &[], 0.0)
-        })
-    })
+    let sizes = (2..=9).flat_map(|servers| (1..servers.min(5)).map(move |far| (servers, far)));
+    sizes.flat_map(|(servers, far)| FORMS[..3].iter().map(move |form| arrange(*form, servers, 2, far)))
 }
 
 #[test]
-fn servers_stand_inside_the_picture_and_apart() {
+fn servers_strips_and_customers_stand_inside_the_picture_and_apart() {
     for layout in LAYOUTS.iter().cloned().chain(with_regions()) {
-        let half = 34.0 * layout.scale;
-        for (nth, (_, at)) in layout.servers.iter().enumerate() {
-            let margin = at.x.min(at.y).min(layout.width - at.x).min(layout.height - at.y);
-            assert!(margin > half + 6.0, "server {nth} of {} is at the edge", layout.servers.len());
-            for (_, other) in &layout.servers[..nth] {
-                let apart = (at.x - other.x).abs().max((at.y - other.y).abs());
-                assert!(apart > 2.0 * half + 10.0, "{nth} of {}: {:?}", layout.servers.len(), layout.form);
-            }
-        }
-    }
-}
-
-#[test]
-fn customers_stand_inside_the_picture_and_apart() {
-    for layout in LAYOUTS.iter() {
-        let size = |seat: &Seat| match seat.style {
-            CustomerStyle::Row => (380.0, 84.0),
-            CustomerStyle::Corner | CustomerStyle::SmallCorner => (120.0, 140.0),
-            CustomerStyle::Tall => (180.0, 240.0),
-            CustomerStyle::Small => (180.0, 72.0),
-            CustomerStyle::Crowd => (20.0, 44.0),
-        };
-        for (nth, (_, seat)) in layout.clients.iter().enumerate() {
-            let (width, height) = size(seat);
-            let (width, height) = (seat.scale * width, seat.scale * height);
-            assert!(seat.corner.x + width <= layout.width && seat.corner.y + height <= layout.height + 30.0);
-            for (_, other) in &layout.clients[..nth] {
-                let is_beside = (seat.corner.x - other.corner.x).abs() >= width;
-                assert!(is_beside || (seat.corner.y - other.corner.y).abs() >= height, "{:?}", layout.form);
-            }
+        let what = (layout.form, layout.servers.len(), layout.clients.len(), layout.regions.is_some());
+        let side = 74.0 * layout.scale;
+        let servers = layout.servers.iter().map(|(_, at)| Rect::around(*at, side, side));
+        let parts: Vec<Rect> = servers.chain(layout.strips.iter().map(|(_, strip)| *strip)).collect();
+        let picture = Rect { left: 0.0, top: 0.0, width: layout.width, height: layout.height }.grown(1.0);
+        for (nth, part) in parts.iter().enumerate() {
+            let is_inside =
+                [part.at(0.0, 0.0), part.at(1.0, 1.0)].iter().all(|at| picture.distance(*at) == 0.0);
+            assert!(is_inside, "part {nth} of {what:?} is clipped");
+            let mut others = parts[..nth].iter().copied().chain(layout.reserved());
+            assert!(others.all(|other| !other.overlaps(part)), "part {nth} of {what:?} overlaps");
         }
     }
 }
@@ -93,22 +65,11 @@ fn the_two_directions_never_share_a_line() {
 }
 
 #[test]
-fn five_servers_have_strips_on_every_usual_screen() {
-    let frame = crate::cluster::tests::frame();
-    let screens = [
-        (Form::Home, 1.2),
-        (Form::HomePhone, 1.3),
-        (Form::Wide, 2.3),
-        (Form::Narrow, 0.94),
-        (Form::Narrow, 0.7),
-    ];
-    for (form, ratio) in screens {
-        assert_eq!(
-            Layout::fitting(&frame, &clients(1), form, Some(ratio)).strips.len(),
-            5,
-            "{form:?} at {ratio}"
-        );
-    }
+fn every_ring_beside_one_or_two_customers_has_room_for_receipts() {
+    let layouts = LAYOUTS.iter().filter(|it| !it.has_crowd() && !it.form.is_comparison());
+    let without =
+        layouts.filter(|it| it.strips.first().is_none_or(|(_, strip)| strip.width < 2.0 * STRIP_STEP));
+    assert_eq!(Vec::from_iter(without.map(|it| (it.form, it.servers.len(), it.clients.len()))), []);
 }
 
 #[test]

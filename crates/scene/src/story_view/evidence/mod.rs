@@ -51,7 +51,7 @@ pub(super) fn add(scene: &mut Scene, frame: &Frame, layout: &Layout) -> Option<(
     scene.arrows.extend(evidence.arrows.iter().filter_map(arrow));
     scene.bands = evidence.sets.iter().enumerate().map(|(nth, set)| band(scene, set, nth)).collect();
     scene.floors.retain(|_| evidence.sets.is_empty());
-    scene.notes.retain(|note| matches!(note, Note::SavedReceipt { .. }));
+    scene.notes.retain(|note| matches!(note, Note::SavedReceipt { .. } | Note::CutOff(_)));
     scene.notes.push(Note::Captions {
         at,
         size: layout.term_size.unwrap_or(FONT),

@@ -7,7 +7,7 @@ use model::words::{Words, plain};
 use super::lane::Lane;
 use super::parts::label;
 use super::single_server::{Queue, people, plan};
-use crate::cluster::layout::{Form, Layout};
+use crate::cluster::layout::Layout;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{Anchor, Label};
 use crate::graphics::shape::{Shape, group, rounded_square};
@@ -20,7 +20,7 @@ pub const QUEUE_POSITIONS: u32 = 24;
 const NUMBERED: u32 = 5;
 
 fn lane(layout: &Layout) -> Lane {
-    plan(layout.form == Form::Home).lane.lane()
+    plan(!layout.form.is_small()).lane.lane()
 }
 
 /// The area that the lane's places occupy, in which the user can place a bet.
@@ -67,7 +67,7 @@ pub fn bet_shapes(frame: &Frame, layout: &Layout, bet: Option<u32>, words: &Word
         let number = has_number.then(|| label(position, *at).stress(is_chosen).shape());
         Some(group("", [rounded_square(class, *at, half, 0.48 * half)].into_iter().chain(number).collect()))
     };
-    let name = |key| label(words.text(key), plan(layout.form == Form::Home).key).anchor(Anchor::Start).bold();
+    let name = |key| label(words.text(key), plan(!layout.form.is_small()).key).anchor(Anchor::Start).bold();
     let name = match bet {
         Some(bet) => Some(name("bet.mine").remark(bet)),
         None => takes_bets(frame).then(|| name("bet.tap")),
@@ -96,6 +96,7 @@ fn result_text(bet: u32, line: u32, words: &Words) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::cluster::layout::Form;
     use crate::cluster::tests::{one_machine, words};
     use model::frame::{Game, Point as Measured};
     use model::lesson::LessonId;

@@ -20,7 +20,7 @@ use model::lesson::{LessonFocus, LessonId};
 use model::words::Words;
 
 use crate::Scene;
-use crate::cluster::layout::{Form, Layout};
+use crate::cluster::layout::Layout;
 use crate::cluster::leader;
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::{Shape, group, line, path_shape};
@@ -76,7 +76,7 @@ impl Subject {
         }
     }
 
-    /// Whether the picture has room for the name of a compared run.
+    /// Whether the picture tells a comparison better than the ring does.
     pub(crate) fn can_be_compared(self) -> bool {
         !matches!(self, Subject::Rows | Subject::Workers { .. } | Subject::Rounds { .. })
     }
@@ -152,7 +152,7 @@ impl Shop {
 
 /// Adds the picture to a scene, and fits the scene's servers, messages and Cheolsu to it.
 pub(super) fn add(scene: &mut Scene, subject: Subject, frame: &Frame, layout: &Layout) -> Option<()> {
-    let is_wide = layout.form == Form::Home;
+    let is_wide = !layout.form.is_small();
     let picture = match subject {
         Subject::SingleServer => Picture::SingleServer(SingleServer::add(scene, frame, is_wide)?),
         Subject::WebServers => Picture::WebServers(WebServers::add(scene, frame, layout, is_wide)?),

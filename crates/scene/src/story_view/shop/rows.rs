@@ -12,7 +12,7 @@ use super::lane::moving;
 use super::parts::{counted, label, text};
 use super::row_notes::{self, RowNote};
 use crate::Scene;
-use crate::cluster::layout::{Form, Layout};
+use crate::cluster::layout::Layout;
 use crate::cluster::{Face, Speech};
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::items::draw_item;
@@ -398,7 +398,7 @@ pub struct Chooser {
 
 impl Chooser {
     pub fn of(frame: &Frame, layout: &Layout) -> Chooser {
-        Chooser { grid: Grid::of(frame, plan(layout.form == Form::Home)), rows: frame.servers.len() }
+        Chooser { grid: Grid::of(frame, plan(!layout.form.is_small())), rows: frame.servers.len() }
     }
 
     /// The area in which the line can be dragged.

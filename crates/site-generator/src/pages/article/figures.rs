@@ -85,7 +85,7 @@ pub(super) fn endings(lesson: LessonId, words: &Words) -> Result<Markup> {
     let figure = |mut run: Driver| {
         let FromWorker::Done(done) = run.receive(ToWorker::State) else { bail!("{lesson} has no frame") };
         let [title, _] = scene::lesson_prompt::prompt(&done.frame, words).context("an ending")?;
-        let scene = scene::story_view::draw(&done.frame, &Layout::of(&done.frame, Form::HomePhone));
+        let scene = scene::story_view::draw(&done.frame, &Layout::of(&done.frame, Form::Narrow));
         Ok(
             html! { figure { figcaption { b { (title) } } (PreEscaped(scene::export::svg::svg(&scene, words))) } },
         )

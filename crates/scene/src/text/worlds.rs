@@ -1,0 +1,80 @@
+//! Tells the two runs of a comparison. Each gets a few lines, preferably those in which it differs from the other, and
+//! a takeaway.
+
+use model::frame::{Client, Frame, Verdict};
+use model::ids::ClientId;
+use model::promise::PromiseId;
+use model::shop::Item;
+use model::time::Time;
+use model::wire::Counterexample;
+use model::words::{Words, word};
+
+use super::concepts::Concept;
+use super::episode::{EpisodeView, LineView};
+use super::labels::args;
+use super::promises::worst;
+use crate::cluster::customer::Mood;
+
+const LINES_MAX: usize = 3;
+
+/// The one customer that both pictures show, chosen from the run under the changed rule: the harmed one, or else the
+/// first who has ordered.
+pub fn customer(changed: &Frame) -> Vec<ClientId> {
+    let harmed = changed.clients.iter().find(|client| Mood::of(changed, client) == Mood::Shocked);
+    let active = || changed.clients.iter().find(|client| !client.requests.is_empty());
+    Vec::from_iter(harmed.or_else(active).or(changed.clients.first()).map(|client| client.id))
+}
+
+/// The lines of one run, oldest first, each with its time.
+pub fn lines(own: &Frame, other: &Frame, words: &Words) -> Vec<(Time, LineView)> {
+    let all = |frame: &Frame| -> Vec<(Time, LineView)> {
+        let times = frame.episode.iter().flat_map(|episode| &episode.lines).map(|line| line.at);
+        times.zip(EpisodeView::of(frame, words).unwrap_or_default().lines).collect()
+    };
+    let (mut lines, theirs) = (all(own), all(other));
+    let has =
+        |lines: &[(Time, LineView)], line: &LineView| lines.iter().any(|(_, it)| it.text() == line.text());
+    // Where only the other run has moved on, this one says what it is doing instead.
+    let is_silent = lines.iter().all(|(_, line)| has(&theirs, line));
+    if is_silent && theirs.iter().any(|(_, line)| !has(&lines, line)) {
+        let since = theirs.last().map_or(own.at, |(at, _)| *at);
+        lines.extend(LineView::of_headline(own, words).filter(|it| !has(&lines, it)).map(|it| (since, it)));
+    }
+    while lines.len() > LINES_MAX {
+        // The newest line stays, because the picture shows it.
+        let shared = lines[..lines.len() - 1].iter().position(|(_, line)| has(&theirs, line));
+        lines.remove(shared.unwrap_or(0));
+    }
+    lines
+}
+
+/// The promise that the changed rule has broken by now.
+pub fn broken(changed: &Frame, counterexample: Option<&Counterexample>) -> Option<PromiseId> {
+    // A delay is measured against a second run, so the frame has no verdict on it.
+    let delay =
+        counterexample.filter(|found| found.promise == PromiseId::WaitsLonger && changed.at >= found.at);
+    worst(&changed.promises).map(|promise| promise.name).or(delay.map(|found| found.promise))
+}
+
+/// What Raft's rule has achieved where the changed one has `broken` a promise. `None` while its customer still waits,
+/// and if it has broken the promise too.
+pub fn kept(correct: &Frame, changed: &Frame, broken: PromiseId, words: &Words) -> Option<String> {
+    let shown = customer(changed);
+    let [here, there] =
+        [correct, changed].map(|frame| frame.clients.iter().find(|it| shown.contains(&it.id)));
+    let waits = here.is_some_and(|client| client.requests.iter().any(|request| request.waiting));
+    let is_broken = correct.promises.iter().any(|it| it.name == broken && it.verdict == Verdict::Broken);
+    if is_broken || waits && !broken.needs_cluster() {
+        return None;
+    }
+    let has_sword = |client: Option<&Client>| {
+        client.is_some_and(|it| it.account.items.get(&Item::LegendarySword).is_some_and(|count| *count > 0))
+    };
+    Some(match broken {
+        PromiseId::WaitsLonger => words.text("comparison.faster").to_string(),
+        _ if shown == [ClientId::of_customer(1)] && has_sword(here) && !has_sword(there) => {
+            words.text("episode.takeaway.bought").to_string()
+        }
+        _ => words.fill("comparison.kept", &args([("property", word(Concept::of_promise(broken).key()))])),
+    })
+}

@@ -1,0 +1,145 @@
+//! Shows a run twice, side by side: under Raft's rules on the left, and under the changed ones on the right. The stage
+//! wraps its picture in `Worlds`, which adds everything else during a comparison. `home_counterexample.rs` in the site
+//! generator writes the same elements.
+
+use leptos::html::Div;
+use leptos::prelude::*;
+
+use super::{Picture, layout, ratio, scene_of};
+use crate::store::Store;
+use crate::widgets::concept::VerdictTag;
+use crate::widgets::shapes::ShapeGroup;
+use crate::widgets::{Icon, clock_memo, frame_memo};
+use model::ids::ClientId;
+use model::promise::PromiseId;
+use model::time::Time;
+use player::Action;
+use scene::rulebook::changed_words;
+use scene::rulebook::note::mistakes;
+use scene::story_view::episode_notes::Note;
+use scene::text::episode::LineView;
+use scene::text::worlds;
+
+/// Builds the home page's rule with the word of one side, which can be pressed.
+pub type RuleBuilder = fn(store: Store, is_changed: bool) -> AnyView;
+
+/// The promise that the changed rule has broken by now.
+pub fn broken(store: Store) -> Memo<Option<PromiseId>> {
+    let broken = clock_memo(store, move |frame| worlds::broken(frame, store.counterexample.read().as_ref()));
+    Memo::new(move |_| broken.get().flatten())
+}
+
+#[component]
+pub fn Worlds(
+    store: Store,
+    area: NodeRef<Div>,
+    area_ratio: Signal<Option<f64>>,
+    customers: Memo<Vec<ClientId>>,
+    home_rule: RuleBuilder,
+    /// The picture of the main run, which has the changed rules during a comparison.
+    children: Children,
+) -> impl IntoView {
+    let is_compared = Memo::new(move |_| store.comparison.with(Option::is_some));
+    let is_searching = Memo::new(move |_| store.changed_word.with(Option::is_some) && !is_compared.get());
+    let shown = Memo::new(move |_| is_compared.get() || is_searching.get());
+    let has_mistake = frame_memo(store, |frame| !mistakes(&frame.rules).is_empty());
+    let both_correct = move || is_compared.get() && has_mistake.get() == Some(false);
+    let has_two_corners = move || customers.with(Vec::len) == 2;
+    let correct = move || {
+        let own = store.comparison_store();
+        let layout = layout(own, area_ratio, customers);
+        view! {
+            <div class="world right">
+                <Title store is_changed=false home_rule/>
+                <div class="run-view">
+                    <div class="picture" style=("--ratio", move || layout.with(ratio))>
+                        <Picture store=own scene=scene_of(own, layout) layout names=["comparison.name", "comparison.machines"]/>
+                    </div>
+                    <Lines store is_changed=false/>
+                </div>
+                <Takeaway store is_changed=false/>
+            </div>
+        }
+    };
+    let searching = move || view! { <p class="searching" role="status">{store.text("home.searching")}</p> };
+    view! {
+        <div class="pictures" class:has-two-corners=has_two_corners class:worlds=shown class:both-correct=both_correct class:searches=is_searching node_ref=area>
+            {move || shown.get().then(correct)}
+            <div class="mine" class:world=shown>
+                {move || shown.get().then(|| view! { <Title store is_changed=true home_rule/> })}
+                <div class="run-view">
+                    {children()}
+                    {move || shown.get().then(|| view! { <Lines store is_changed=true/> })}
+                    {move || is_searching.get().then(searching)}
+                </div>
+                {move || shown.get().then(|| view! { <Takeaway store is_changed=true/> })}
+            </div>
+        </div>
+    }
+}
+
+/// Names one side, with its version of the words that differ.
+#[component]
+fn Title(store: Store, is_changed: bool, home_rule: RuleBuilder) -> impl IntoView {
+    let changed = frame_memo(store, move |frame| {
+        changed_words(&frame.rules.non_default(), frame.servers.len(), &store.words.read_value())
+    });
+    let word = move |[right, wrong]: [String; 2]| {
+        view! { <span class="gold" class:wrong=is_changed>{if is_changed { wrong } else { right }}</span> }
+    };
+    let words = move || changed.get().unwrap_or_default().into_iter().map(word).collect_view();
+    let is_home = Memo::new(move |_| store.changed_word.with(Option::is_some));
+    view! {
+        <h2>
+            <b>{store.text(if is_changed { "comparison.changed-rule" } else { "comparison.rafts-rule" })}</b>" "
+            {move || if is_home.get() { home_rule(store, is_changed) } else { words.into_any() }}
+        </h2>
+    }
+}
+
+/// A press on a line goes back to its moment.
+#[component]
+fn Lines(store: Store, is_changed: bool) -> impl IntoView {
+    let lines = Memo::new(move |_| {
+        let (changed, correct) = (store.frame.read(), store.comparison.read());
+        let Some((changed, correct)) = changed.as_ref().zip(correct.as_ref()) else { return Vec::new() };
+        let (own, other) = if is_changed { (changed, correct) } else { (correct, changed) };
+        worlds::lines(own, other, &store.words.read_value())
+    });
+    let line = move |(at, LineView { parts, .. }): (Time, LineView)| {
+        let part = |(text, class): (String, Option<String>)| view! { <span class=class>{text}</span> };
+        let go_back =
+            move |_| [Action::Pause, Action::Seek(at)].into_iter().for_each(|it| store.dispatch(it));
+        view! { <li><button type="button" on:click=go_back>{parts.into_iter().map(part).collect_view()}</button></li> }
+    };
+    view! { <ol class="story-lines"><For each=move || lines.get() key=|(_, line)| line.clone() children=line/></ol> }
+}
+
+/// On a phone, whose ring is too small for it, the count of votes or copies stands here until the takeaway comes.
+#[component]
+fn Takeaway(store: Store, is_changed: bool) -> impl IntoView {
+    let broken = broken(store);
+    let text = Memo::new(move |_| {
+        let (promise, words) = (broken.get()?, store.words.read_value());
+        match is_changed {
+            true => Some(words.text(&format!("violation.{promise}")).to_string()),
+            false => {
+                worlds::kept(store.comparison.read().as_ref()?, store.frame.read().as_ref()?, promise, &words)
+            }
+        }
+    });
+    let count = frame_memo(if is_changed { store } else { store.comparison_store() }, Note::lone_count);
+    let count = Signal::derive(move || {
+        Vec::from_iter(count.get().flatten().map(|count| count.paint(&store.words.read_value())))
+    });
+    let verdict =
+        move || broken.get().filter(|_| is_changed).map(|promise| view! { <VerdictTag store promise/> });
+    move || {
+        match text.get() {
+        Some(text) => {
+            view! { <p class="takeaway"><Icon name=if is_changed { "close" } else { "check" }/><span>{text}</span>{verdict}</p> }.into_any()
+        }
+        None => view! { <svg class="cluster count" viewBox="0 0 170 58" aria-hidden="true"><ShapeGroup class="" shapes=count/></svg> }.into_any(),
+    }
+    }
+}
