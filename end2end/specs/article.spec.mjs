@@ -1,58 +1,81 @@
-// The article "How Raft works". The site generator's tests check the runs of its figures.
+// The article "How Raft works". The site generator's tests check the runs of its films.
 import AxeBuilder from '@axe-core/playwright';
 import { Playground, overflow } from '../support/page.mjs';
 import { test, expect } from '../support/test.mjs';
 
-/** Runs in the page. Presses Next to the end of a figure, and returns what is wrong with its steps. */
-async function faultsOf(figure) {
-  const [faults, height, next] = [[], figure.offsetHeight, figure.querySelector('button:last-child')];
-  const least = figure.dataset.topic === 'log-repair' ? 12 : 14;
-  for (const step of figure.querySelectorAll('li')) {
-    const sizes = [...figure.querySelectorAll('.step-picture text')].map(text => {
+/** Runs in the page. Goes through every run of a figure, and returns what is wrong at its stops. */
+function faultsOf(figure) {
+  const [faults, height, forward] = [[], figure.offsetHeight, figure.querySelector('.forward')];
+  const look = () => {
+    const caption = figure.querySelector('li.current').textContent;
+    const sizes = [...figure.querySelectorAll('.film-picture text')].map(text => {
       const { a, b } = text.getScreenCTM();
       return parseFloat(getComputedStyle(text).fontSize) * Math.hypot(a, b);
     });
-    if (Math.min(...sizes) < least - 0.1) faults.push(`small type: ${step.textContent}`);
-    if (figure.offsetHeight !== height) faults.push(`another height: ${step.textContent}`);
-    if (figure.querySelector('li:last-child').getBoundingClientRect().bottom > next.getBoundingClientRect().top) faults.push(`too long: ${step.textContent}`);
-    next.click();
-    await new Promise(done => setTimeout(done));
+    if (Math.min(...sizes) < 13.9) faults.push(`small type: ${caption}`);
+    if (figure.offsetHeight !== height) faults.push(`another height: ${caption}`);
+    if (height > innerHeight) faults.push(`higher than the window: ${caption}`);
+  };
+  const playOn = () => {
+    for (look(); forward.matches('.leads-on') && !figure.matches('.asks'); look()) forward.click();
+  };
+  playOn();
+  for (const choice of figure.querySelectorAll('.film-choices button')) {
+    choice.click();
+    playOn();
   }
   return faults;
 }
 
 for (const lang of ['en', 'ko']) {
   for (const [width, height] of [[1280, 680], [390, 664]]) {
-    test(`every step is legible and keeps the height of its figure (${lang}, ${width})`, async ({ page }) => {
+    test(`every stop is legible and keeps the height of its figure (${lang}, ${width})`, async ({ page }) => {
+      await page.emulateMedia({ reducedMotion: 'reduce' });
       await page.setViewportSize({ width, height });
       await page.goto(`${lang}/how-raft-works/`);
-      await expect(page.locator('.step-picture svg')).toHaveCount(14);
-      for (const figure of await page.locator('[data-topic]').all()) expect.soft(await figure.evaluate(faultsOf)).toEqual([]);
+      await expect(page.locator('.film').last().locator('li.current')).toBeVisible();
+      await expect(page.locator('.film .forward').first()).toBeInViewport({ ratio: 1 });
+      for (const figure of await page.locator('.film').all()) expect.soft(await figure.evaluate(faultsOf)).toEqual([]);
       expect(await overflow(page)).toBeLessThanOrEqual(0);
     });
   }
 }
 
-test('the keyboard steps through a figure without wasm, and opens its run', { tag: '@core' }, async ({ page }) => {
+test('the opening plays by itself, and its messages move', async ({ page }) => {
+  await page.goto('en/how-raft-works/');
+  const order = page.locator('[data-film=opening] .film-picture .packet').first();
+  const start = await order.getAttribute('transform');
+  await expect(order).not.toHaveAttribute('transform', start);
+  await expect(page.getByRole('button', { name: 'Crash it' })).toBeVisible();
+});
+
+test('the keyboard makes a wrong choice without wasm, and opens its run', { tag: '@core' }, async ({ page }) => {
   const requested = [];
   page.on('request', request => requested.push(request.url()));
   await page.goto('en/how-raft-works/');
-  const figure = page.locator('[data-topic=election]');
-  await figure.getByRole('button', { name: 'Next' }).press('Enter');
-  await figure.getByRole('slider').press('End');
-  await expect(figure.getByRole('status')).toContainText('B leads term 2.');
-  await expect(figure.locator('.step-picture .server.leader').first()).toContainText('B');
+  const figure = page.locator('[data-film=copies]');
+  await figure.getByRole('button', { name: '1 copy' }).press('Enter');
+  await expect(figure.getByRole('button', { name: 'Crash A' })).toBeFocused();
+  await figure.getByRole('slider').press('ArrowRight');
+  await expect(figure.getByRole('status')).toContainText('The sword is gone.');
+  await expect(figure.locator('.film-picture .client.harmed')).toHaveCount(1);
   expect(requested.filter(url => url.includes('.wasm'))).toEqual([]);
   expect((await new AxeBuilder({ page }).exclude('svg').analyze()).violations.map(({ id }) => id)).toEqual([]);
   await figure.getByRole('link', { name: 'Run it live' }).click();
-  await expect(new Playground(page).servers('down')).toHaveCount(1);
+  await expect(new Playground(page).servers('down').first()).toBeVisible();
 });
 
-test('the single file has the pictures, and paper gets every step', async ({ page, browserName }) => {
+test('without its films, a figure lists its captions', async ({ page }) => {
+  await page.route('**/films-en.json', route => route.fulfill({ contentType: 'application/json', body: '' }));
+  await page.goto('en/how-raft-works/');
+  await expect(page.getByText('The sword is gone.').first()).toBeVisible();
+});
+
+test('the single file has the films, and paper gets every caption', async ({ page, browserName }) => {
   await page.goto('playground.html?page=ko/how-raft-works/');
-  await expect(page.locator('.step-picture svg').first()).toBeVisible();
+  await expect(page.locator('[data-film=opening] .film-picture .strip .tile').first()).toBeVisible();
   test.skip(browserName === 'firefox', 'Playwright cannot emulate paper in Firefox');
   await page.emulateMedia({ media: 'print' });
   await expect(page.locator('.key-picture svg').first()).toBeVisible();
-  await expect(page.locator('[data-topic] li span').last()).toBeVisible();
+  await expect(page.locator('.film li span').last()).toBeVisible();
 });

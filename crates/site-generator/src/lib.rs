@@ -3,6 +3,7 @@
 //! Every page is ordinary HTML that is readable without scripts. Pages with a simulation show a still
 //! picture until the app has loaded.
 
+mod films;
 mod pages;
 mod preview;
 mod routes;
@@ -43,8 +44,9 @@ const IN_ROOT: [&str; 5] = ["_headers", "favicon.svg", "preview.png", "embed.d.t
 const REQUIRED_CSS_FEATURES: &str = "selector(&) and selector(:has(a)) and (grid-template-rows: subgrid)";
 
 /// Scripts of `www/` that only our own pages load.
-const SCRIPTS: [&str; 9] = [
+const SCRIPTS: [&str; 10] = [
     "article.js",
+    "film.js",
     "launch.js",
     "boot.js",
     "exercises.js",

@@ -27,10 +27,11 @@ const POLICY: &str = "default-src 'none'; script-src 'unsafe-inline' 'wasm-unsaf
     base-uri 'none'; form-action 'none'";
 
 /// The files that are inlined uncompressed, because the browser needs them at startup.
-const INLINED: [&str; 9] = [
+const INLINED: [&str; 10] = [
     "style.css",
     "start.js",
     "launch.js",
+    "film.js",
     "article.js",
     "exercises.js",
     "lecture.js",

@@ -70,8 +70,8 @@ pub struct Driver {
     redo: Vec<Version>,
     /// In comparison mode, the same run under the correct rules.
     comparison: Option<Box<Driver>>,
-    /// Whether this is one of two compared runs, each of which is a single episode.
-    is_compared: bool,
+    /// Whether the run is told as a single episode, as each of two compared runs is.
+    is_one_episode: bool,
     /// The search for a counterexample. It is independent of the current run.
     hunt: Option<Hunt>,
     focus: Focus,
@@ -125,7 +125,7 @@ impl Driver {
             redo: Vec::new(),
             opens_at,
             comparison: None,
-            is_compared: false,
+            is_one_episode: false,
             hunt: None,
             focus: Focus::default(),
             stride: Stride::Raft,
@@ -229,9 +229,9 @@ impl Driver {
             ToWorker::Disk { of } => self.focus.disk_of = of,
             ToWorker::CompareRight => {
                 let mut other = self.with_rules(Rules::default().in_force().collect());
-                other.retell_as_counterexample();
+                other.tell_as_one_episode();
                 self.comparison = Some(Box::new(other));
-                self.retell_as_counterexample();
+                self.tell_as_one_episode();
             }
             // Only a recording has several runs.
             ToWorker::State | ToWorker::Recorded { .. } => (),
@@ -337,9 +337,10 @@ impl Driver {
         Driver::of(&Start { rules, commands, ..self.start.clone() })
     }
 
-    fn retell_as_counterexample(&mut self) {
+    /// Tells the run again as a single episode, instead of one for each press.
+    pub fn tell_as_one_episode(&mut self) {
         let now = self.run.sim.now();
-        self.is_compared = true;
+        self.is_one_episode = true;
         self.checkpoints.clear();
         self.rewind(|_| false);
         self.seek(now);

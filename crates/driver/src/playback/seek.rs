@@ -111,7 +111,7 @@ impl Driver {
         let checkpoint = self.checkpoints.iter().rev().find(|run| predicate(run)).cloned();
         checkpoint.unwrap_or_else(|| {
             let mut run = Run::new(&Setup::of(&self.start), &self.start);
-            if self.is_compared {
+            if self.is_one_episode {
                 run.episodes = run.episodes.map(Episodes::of_counterexample);
             }
             run

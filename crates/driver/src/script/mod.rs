@@ -195,6 +195,16 @@ impl Script {
         self.run_of(Player::new(self, &[], true).play())
     }
 
+    /// The lines that do not come true in [`Script::run`]: refused actions, and expectations that fail.
+    pub fn unmet(&self) -> Vec<String> {
+        let (mut player, mut unmet) = (Player::new(self, &[], true), Vec::new());
+        for (line, step) in self.blocks.iter().flat_map(|block| &block.lines) {
+            unmet.extend(player.step(line, step).err().map(|_| format!("{line}: it is refused")));
+        }
+        unmet.extend(player.failures.into_iter().map(|(_, failure)| failure));
+        unmet
+    }
+
     /// Like [`Script::run`], for a user's script. Also returns a message for each expectation that does not
     /// hold.
     ///

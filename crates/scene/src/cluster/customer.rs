@@ -156,7 +156,7 @@ fn inventory(client: &ClientShape, scale: f64, words: &Words) -> Shape {
     let owned = client.account.items.iter().filter(|(_, count)| **count > 0);
     let drawn = |(nth, (kind, count)): (usize, (&Item, &i64))| {
         let at = Point::new(first.x, first.y - 1.1 * size * nth as f64);
-        let label = Label::new(format!("×{count}"), at.x + facing * 0.3 * size, at.y + size / 2.0 - 6.0);
+        let label = Label::new(format!("×{count}"), at.x + facing * 0.42 * size, at.y + size / 2.0 - 6.0);
         let label = label.anchor(if facing > 0.0 { Anchor::Start } else { Anchor::End }).class("count");
         std::iter::once(draw_item(*kind, at, size)).chain((*count > 1).then(|| label.shape()))
     };

@@ -132,16 +132,7 @@ impl Majority {
         let leader = leader(frame);
         let is_current = |votes: &Majority| leader.is_none_or(|leader| leader.term <= votes.term);
         let copies = || {
-            let leader = leader.filter(|_| !frame.focuses_on(LessonFocus::UpdateQueue))?;
-            let index = leader.log.iter().rfind(|entry| entry.item.is_some())?.index;
-            let copies = match deciding_copies(frame, leader.id, index) {
-                Some(holders) => Majority::new(frame, leader, Subject::Copies(index), holders)?,
-                None => {
-                    let mut copies = Majority::of_copies(frame, leader, index)?;
-                    copies.members.truncate(copies.needed);
-                    copies
-                }
-            };
+            let (leader, index, copies) = Majority::of_newest_purchase(frame)?;
             let has_committed = frame.changes(leader.id).any(|change| *change == ChangeKind::Committed);
             let is_subject = frame.game.as_ref().is_some_and(|game| game.lesson == LessonId::MajorityQuorum);
             // A new leader does not yet know of the copies of an entry that was committed before.
@@ -149,6 +140,24 @@ impl Majority {
             (index > leader.commit_index || stays).then_some(copies)
         };
         Majority::of_votes(frame).into_iter().find(is_current).or_else(copies)
+    }
+
+    /// The copies of the newest purchase, if the leader has appended it in its own term. Its caption only counts.
+    pub fn of_own_purchase(frame: &Frame) -> Option<Majority> {
+        let (leader, index, copies) = Majority::of_newest_purchase(frame)?;
+        (leader.entry(index)?.term == leader.term).then_some(Majority { is_committed: false, ..copies })
+    }
+
+    /// The leader, the index of its newest purchase, and the copies up to a majority.
+    fn of_newest_purchase(frame: &Frame) -> Option<(&Server, u64, Majority)> {
+        let leader = leader(frame).filter(|_| !frame.focuses_on(LessonFocus::UpdateQueue))?;
+        let index = leader.log.iter().rfind(|entry| entry.item.is_some())?.index;
+        if let Some(holders) = deciding_copies(frame, leader.id, index) {
+            return Some((leader, index, Majority::new(frame, leader, Subject::Copies(index), holders)?));
+        }
+        let mut copies = Majority::of_copies(frame, leader, index)?;
+        copies.members.truncate(copies.needed);
+        Some((leader, index, copies))
     }
 
     /// The caption, and a shorter one for a narrow place.

@@ -44,7 +44,7 @@ pub fn is_about_last_sword(frame: &Frame) -> bool {
 }
 
 pub(super) fn shelves(frame: &Frame, layout: &Layout) -> Vec<Shelf> {
-    let size = if layout.form.is_small() { Point::new(74.0, 56.0) } else { Point::new(80.0, 76.0) };
+    let size = if layout.form.is_small() { Point::new(70.0, 56.0) } else { Point::new(80.0, 76.0) };
     let mut shelves: Vec<Shelf> = Vec::new();
     for leader in frame.servers.iter().filter(|server| server.role == Role::Leader) {
         let taken: Vec<Rect> = shelves.iter().map(|shelf| shelf.place).collect();

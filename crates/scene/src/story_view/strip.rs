@@ -27,6 +27,7 @@ pub struct Strip {
     cache_at: Point,
     /// Only a leader answers from its cache, so the others' receipts are grey.
     is_leader: bool,
+    is_down: bool,
     /// True under the wrong rule that keeps replies in the leader's memory only.
     is_fleeting: bool,
     /// The scale of the receipt at a cache hit, and the place of its name if there is room.
@@ -134,6 +135,7 @@ pub(super) fn strips(frame: &Frame, layout: &Layout) -> Vec<Strip> {
             log_at: Point::new(log_left + STRIP_STEP / 2.0, y),
             cache_at,
             is_leader: server.role == Role::Leader,
+            is_down: server.role == Role::Down,
             is_fleeting: frame.rules.dedupe == Dedupe::LeaderMemory,
             hit_scale,
             name_at: hit.and_then(|_| name_place(layout, *area, cache_at, hit_scale)),
@@ -210,7 +212,10 @@ pub fn paint(strip: &Strip, words: &Words) -> Shape {
         }
         None => rounded_square("empty-slot", column(nth), TILE_SIZE / 2.0, 7.0),
     });
-    group("strip", vec![group("", cache.into_iter().collect()), group("", purchases.collect())])
+    group(
+        if strip.is_down { "strip down" } else { "strip" },
+        vec![group("", cache.into_iter().collect()), group("", purchases.collect())],
+    )
 }
 
 #[cfg(test)]

@@ -278,7 +278,7 @@ impl Site<'_> {
         let names: &[&str] = match kind {
             PageKind::Lecturers => &["lecturers.js", "lecture.js", "lecture-export.js"],
             PageKind::Homework => &["lecturers.js", "grading.js"],
-            PageKind::Article => &["article.js"],
+            PageKind::Article => &["film.js", "article.js"],
             PageKind::Exercises => &["exercises.js"],
             PageKind::YourRaft => &["your-raft.js"],
             _ => &[],

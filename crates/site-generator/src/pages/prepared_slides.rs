@@ -66,7 +66,7 @@ pub(super) fn slide_run(script: &str) -> Result<(Start, Time)> {
     Ok((Start { at: run(prelude)?.at, ..whole }, end))
 }
 
-pub(super) struct Prepared {
+struct Prepared {
     pub name: &'static str,
     /// The press that stands for the whole slide.
     pub key_press: usize,

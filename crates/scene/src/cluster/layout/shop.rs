@@ -9,7 +9,7 @@ use crate::story_view::shop::{Arrangement, Subject};
 
 impl Layout {
     /// These pictures have fixed places, for a wide screen or for a phone.
-    pub(super) fn of_shop(frame: &Frame, subject: Subject, form: Form) -> Layout {
+    pub fn of_shop(frame: &Frame, subject: Subject, form: Form) -> Layout {
         let is_wide = !form.is_small();
         let Arrangement { size, servers } = subject.arrangement(frame, is_wide);
         let seating = if is_wide { Form::Wide } else { Form::Narrow };

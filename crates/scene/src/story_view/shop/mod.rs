@@ -40,6 +40,12 @@ pub enum Subject {
     SingleDisk,
     /// The log of each server.
     Rows,
+    /// The same with indexes, in this many columns from the first entry on. Only the article's figures ask for it.
+    Logs {
+        columns: u8,
+        /// Whether to outline the entry that a message names as preceding its own.
+        marks_preceding: bool,
+    },
     /// How this server decides two orders of one customer.
     Workers {
         server: ServerId,
@@ -86,7 +92,7 @@ impl Subject {
             Subject::SingleServer => single_server::arrangement(is_wide),
             Subject::WebServers => web_servers::arrangement(frame, is_wide),
             Subject::SingleDisk => single_disk::arrangement(frame, is_wide),
-            Subject::Rows => rows::arrangement(frame, is_wide),
+            Subject::Rows | Subject::Logs { .. } => rows::arrangement(frame, is_wide),
             Subject::Workers { server } => {
                 with_followers(frame, server, workers::leader_place(is_wide), is_wide)
             }
@@ -158,6 +164,9 @@ pub(super) fn add(scene: &mut Scene, subject: Subject, frame: &Frame, layout: &L
         Subject::WebServers => Picture::WebServers(WebServers::add(scene, frame, layout, is_wide)?),
         Subject::SingleDisk => Picture::SingleDisk(SingleDisk::add(scene, frame, is_wide)?),
         Subject::Rows => Picture::Rows(Rows::add(scene, frame, is_wide)?),
+        Subject::Logs { columns, marks_preceding } => {
+            Picture::Rows(Rows::add_indexed(scene, frame, is_wide, columns, marks_preceding)?)
+        }
         Subject::Workers { server } => Picture::Workers(Workers::add(scene, frame, server, is_wide)?),
         Subject::Rounds { server } => Picture::Rounds(Rounds::add(scene, frame, server, is_wide)?),
     };

@@ -1,8 +1,9 @@
 //! The picture of lesson 8 and the boss: each server's log as a row, from the first purchase on. A band runs up to the
-//! server's commit index and ends in a bar. Lesson 8 numbers the purchases, and the boss spells out the terms.
+//! server's commit index and ends in a bar. Lesson 8 numbers the purchases, and the boss spells out the terms. The
+//! article's figures show whole logs with their indexes instead, and no bands.
 
 use model::frame::{Entry, EntryKind, Fact, Frame, MessageKind, Packet, Role, Server};
-use model::ids::{Endpoint, ServerId};
+use model::ids::{ClientId, Endpoint, ServerId};
 use model::lesson::LessonId;
 use model::rules::CommitIndexRule;
 use model::words::{Words, plain};
@@ -13,7 +14,7 @@ use super::parts::{counted, label, text};
 use super::row_notes::{self, RowNote};
 use crate::Scene;
 use crate::cluster::layout::Layout;
-use crate::cluster::{Face, Speech};
+use crate::cluster::{Face, PacketShape, Speech, message};
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::items::draw_item;
 use crate::graphics::label::{Anchor, FONT, Label};
@@ -88,7 +89,11 @@ pub(super) fn arrangement(frame: &Frame, is_wide: bool) -> Arrangement {
     let plan = plan(is_wide);
     let place =
         |(row, server): (usize, &Server)| (server.id, Point::new(plan.servers, plan.y(row)), plan.scale);
-    Arrangement { size: plan.size, servers: frame.servers.iter().enumerate().map(place).collect() }
+    let height = plan.size.y + plan.row_height * (frame.servers.len() as f64 - 5.0);
+    Arrangement {
+        size: Point::new(plan.size.x, height),
+        servers: frame.servers.iter().enumerate().map(place).collect(),
+    }
 }
 
 /// The number of servers whose log has at least `count` purchases.
@@ -115,6 +120,8 @@ pub(super) struct Grid {
     count: usize,
     pub width: f64,
     pub shows_terms: bool,
+    /// Whether the columns are the log's own indexes.
+    is_indexed: bool,
 }
 
 impl Grid {
@@ -133,7 +140,13 @@ impl Grid {
             count,
             width: plan.column_widths[usize::from(shows_terms)].min(room),
             shows_terms,
+            is_indexed: false,
         }
+    }
+
+    fn indexed(plan: &'static Plan, columns: u8) -> Grid {
+        let width = (plan.size.x - plan.corner.x - 4.0) / f64::from(columns);
+        Grid { plan, first: 1, count: columns.into(), width, shows_terms: true, is_indexed: true }
     }
 
     /// The right edge of this many columns.
@@ -152,10 +165,12 @@ impl Grid {
 
     fn tile_size(&self) -> Point {
         let height = 0.8 * self.plan.row_height;
-        Point::new(
-            if self.shows_terms { self.width - 12.0 } else { (0.74 * self.width).min(1.4 * height) },
-            height,
-        )
+        let width = match self.shows_terms {
+            _ if self.is_indexed => self.width - f64::min(0.12 * self.width, 8.0),
+            true => self.width - 12.0,
+            false => (0.74 * self.width).min(1.4 * height),
+        };
+        Point::new(width, height)
     }
 
     fn tile(&self, tile: Tile, words: &Words) -> Shape {
@@ -167,7 +182,8 @@ impl Grid {
         let icon = tile.item.map_or(0.0, |_| f64::min(0.62 * size.y, size.x - 14.0));
         let name = |text: String| Label::new(text, 0.0, 0.0).size(self.plan.font).bold();
         let spelled = name(words.fill("shop.term", &args([("term", plain(term))])));
-        let name = if spelled.width() + icon + 10.0 <= size.x { spelled } else { name(term.to_string()) };
+        let is_spelled = !self.is_indexed && spelled.width() + icon + 10.0 <= size.x;
+        let name = if is_spelled { spelled } else { name(term.to_string()) };
         let item = tile.item.map(|item| draw_item(item, Point::new(-name.width() / 2.0 - 1.0, 0.0), icon));
         let name = group("", vec![name.shape()]).at(Point::new(icon / 2.0, 0.0));
         tile.with_content(size.x, size.y, item.into_iter().chain([name]).collect())
@@ -177,6 +193,8 @@ impl Grid {
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Row {
     pub server: ServerId,
+    /// The number of columns that a snapshot has replaced. The entries follow them.
+    snapshot: usize,
     pub entries: Vec<(Tile, Option<Mark>)>,
     /// How many of these entries the server treats as committed.
     pub committed: usize,
@@ -187,7 +205,9 @@ pub(super) struct Row {
 
 impl Row {
     fn of(frame: &Frame, server: &Server, grid: &Grid) -> Row {
-        let entries = server.log.iter().filter(|entry| entry.index >= grid.first).take(COLUMNS_MAX);
+        let snapshot = grid.columns_up_to(server.snapshot);
+        let is_shown = |entry: &&Entry| entry.index >= grid.first && entry.index > server.snapshot;
+        let entries = server.log.iter().filter(is_shown).take(grid.count.saturating_sub(snapshot));
         let entry = |entry: &Entry| (Tile::of(server, entry), entry.item.and(Mark::of(frame, server, entry)));
         let entries: Vec<_> = entries.map(entry).collect();
         let deleted = deletions(frame).find(|(servers, _)| servers.contains(&server.id)).map(|(_, entry)| {
@@ -200,6 +220,7 @@ impl Row {
             |(tile, column): &(Tile, usize)| entries.iter().skip(*column).any(|(it, _)| it.item == tile.item);
         Row {
             server: server.id,
+            snapshot,
             committed: grid.columns_up_to(server.commit_index).min(entries.len()),
             is_down: server.role == Role::Down,
             deleted: deleted.filter(|deleted| has_room && !is_back(deleted)),
@@ -209,7 +230,7 @@ impl Row {
 
     /// The number of columns that the row takes.
     pub fn length(&self) -> usize {
-        self.entries.len().max(1) + usize::from(self.deleted.is_some())
+        (self.snapshot + self.entries.len()).max(1) + usize::from(self.deleted.is_some())
     }
 }
 
@@ -222,20 +243,66 @@ pub(super) struct Rows {
     notes: Vec<RowNote>,
     /// The purchase that a heartbeat in flight announces to a server that does not know of its commit.
     announced: Option<usize>,
+    /// The places that a message in flight compares, each as a row and a column.
+    compared: Vec<(usize, usize)>,
+}
+
+/// Fits the scene's servers to the rows, and sends its messages along the lane.
+fn line_up(scene: &mut Scene, plan: &Plan) {
+    for server in &mut scene.servers {
+        (server.timer, server.shown_term, server.speech, server.is_isolated) = (None, None, None, false);
+        if plan == &PHONE {
+            server.face = Face::Plain;
+        }
+    }
+    scene.links.clear();
+    let cheolsu = Endpoint::Client(ClientId::of_customer(1));
+    let is_drawn = |endpoint| matches!(endpoint, Endpoint::Server(_)) || endpoint == cheolsu;
+    scene.packets.retain(|shape| is_drawn(shape.packet.from) && is_drawn(shape.packet.to));
+    for shape in &mut scene.packets {
+        let arrival = plan.stop(shape.packet.to).into_iter().rev();
+        shape.path = plan.stop(shape.packet.from).into_iter().chain(arrival).collect();
+        // A tail would point across the lane's bends.
+        shape.symbol.retain(|part| !part.attributes.contains(&("class", "tail".to_string())));
+    }
 }
 
 impl Rows {
+    pub fn add_indexed(
+        scene: &mut Scene,
+        frame: &Frame,
+        is_wide: bool,
+        columns: u8,
+        marks: bool,
+    ) -> Option<Rows> {
+        let grid = Grid::indexed(plan(is_wide), columns);
+        line_up(scene, grid.plan);
+        // An entry without an item looks the same on its way as in its row.
+        for shape in scene.packets.iter_mut().filter(|it| it.packet.item.is_none()) {
+            if let Some(Entry { term, .. }) = shape.packet.rpc.entries.last() {
+                let (tile, side) = (Tile { term: Some(*term), ..Tile::default() }, 2.0 * message::RADIUS);
+                shape.symbol[0] =
+                    tile.with_content(side, side, vec![Label::new(term, 0.0, 0.0).bold().shape()]);
+            }
+        }
+        let row = |server| Row { committed: 0, ..Row::of(frame, server, &grid) };
+        // A refusal names the same entry, so the outlines stay while it returns.
+        let compared = scene.packets.iter().filter(|_| marks).flat_map(|PacketShape { packet, .. }| {
+            let index = packet.rpc.prev.map(|entry| entry.index).or(packet.rpc.rejected);
+            [packet.from, packet.to].into_iter().filter_map(move |end| match end {
+                Endpoint::Server(id) => Some((id.index().into(), index?.checked_sub(1)? as usize)),
+                Endpoint::Client(_) => None,
+            })
+        });
+        let (rows, compared) = (frame.servers.iter().map(row).collect(), compared.collect());
+        Some(Rows { grid, rows, flag: "", notes: Vec::new(), announced: None, compared })
+    }
+
     pub fn add(scene: &mut Scene, frame: &Frame, is_wide: bool) -> Option<Rows> {
         let (plan, game) = (plan(is_wide), frame.game.as_ref()?);
         let grid = Grid::of(frame, plan);
         let rows: Vec<Row> = frame.servers.iter().map(|server| Row::of(frame, server, &grid)).collect();
-        for server in &mut scene.servers {
-            (server.timer, server.shown_term, server.speech, server.is_isolated) = (None, None, None, false);
-            if !is_wide {
-                server.face = Face::Plain;
-            }
-        }
-        scene.links.clear();
+        line_up(scene, plan);
         let cheolsu = scene.clients.first_mut()?;
         cheolsu.speech =
             cheolsu.view.as_ref().map(|view| Speech::Read { server: view.server, won: view.money });
@@ -246,18 +313,11 @@ impl Rows {
             (cheolsu.account.money, cheolsu.account.items) = (view.money, view.items.clone());
         }
 
-        let is_drawn =
-            |endpoint| matches!(endpoint, Endpoint::Server(_)) || endpoint == Endpoint::Client(cheolsu.id);
-        scene.packets.retain(|shape| is_drawn(shape.packet.from) && is_drawn(shape.packet.to));
         let carried = |packet: &Packet| {
             let index = packet.rpc.leader_commit.filter(|_| packet.kind == MessageKind::Heartbeat)?;
             Some(grid.columns_up_to(index)).filter(|purchases| *purchases > 0 && !grid.shows_terms)
         };
         for shape in &mut scene.packets {
-            let arrival = plan.stop(shape.packet.to).into_iter().rev();
-            shape.path = plan.stop(shape.packet.from).into_iter().chain(arrival).collect();
-            // A tail would point across the lane's bends.
-            shape.symbol.retain(|part| !part.attributes.contains(&("class", "tail".to_string())));
             if let Some(purchases) = carried(&shape.packet) {
                 shape.symbol[0] = numbered_heartbeat(purchases, plan.font);
             }
@@ -273,7 +333,14 @@ impl Rows {
             _ => "committed",
         };
         let announced = announced.filter(|_| game.ending.is_none());
-        Some(Rows { notes: row_notes::of(frame, &rows, &grid), grid, rows, flag, announced })
+        Some(Rows {
+            notes: row_notes::of(frame, &rows, &grid),
+            grid,
+            rows,
+            flag,
+            announced,
+            compared: Vec::new(),
+        })
     }
 
     pub fn paint(&self, words: &Words) -> Vec<Shape> {
@@ -283,7 +350,8 @@ impl Rows {
             group("", rows().map(|(nth, row)| self.band(nth, row)).collect()),
             group("", rows().map(|(nth, row)| self.row(nth, row, words)).collect()),
             group("", rows().map(|(nth, row)| self.bar(nth, row, words)).collect()),
-            group("columns", self.column_numbers()),
+            group("columns", if self.grid.is_indexed { self.indexes(words) } else { self.column_numbers() }),
+            group("", self.compared.iter().map(|&(row, column)| self.outline(row, column)).collect()),
             group("", row_notes::paint(&self.notes, &self.rows, &self.grid, words)),
             group(
                 "",
@@ -336,14 +404,19 @@ impl Rows {
         let entry = |(column, (tile, mark)): (usize, &(Tile, Option<Mark>))| {
             let mark = mark.map(|_| rectangle("contradicted", outline.grown(2.5), 0.3 * size.y));
             group("", std::iter::once(grid.tile(*tile, words)).chain(mark).collect())
-                .at(grid.cell(nth, column))
+                .at(grid.cell(nth, row.snapshot + column))
         };
         let mut tiles: Vec<Shape> = row.entries.iter().enumerate().map(entry).collect();
-        tiles.extend(
-            row.entries
-                .is_empty()
-                .then(|| rectangle("empty-slot", outline, 0.24 * size.y).at(grid.cell(nth, 0))),
-        );
+        if row.snapshot > 0 {
+            let block = Rect { width: size.x + grid.width * (row.snapshot - 1) as f64, ..outline };
+            let name = label(text("snapshot", words), block.center()).size(grid.plan.font);
+            tiles.push(
+                group("", vec![rectangle("snapshot", block, 0.24 * size.y), name.shape()])
+                    .at(grid.cell(nth, 0)),
+            );
+        } else if row.entries.is_empty() {
+            tiles.push(rectangle("empty-slot", outline, 0.24 * size.y).at(grid.cell(nth, 0)));
+        }
         let deleted = row.deleted.map(|(tile, column)| {
             let cross = path_shape("struck", "M-7 -7 L7 7 M7 -7 L-7 7").at(outline.at(0.92, 0.08));
             let tile = group("deleted", vec![grid.tile(tile, words), cross]).with("transform", "rotate(6)");
@@ -353,6 +426,26 @@ impl Rows {
         });
         let class = if row.is_down { "row down" } else { "row" };
         group(class, vec![group("", tiles), group("", deleted.into_iter().collect())])
+    }
+
+    fn outline(&self, row: usize, column: usize) -> Shape {
+        let size = self.grid.tile_size();
+        rectangle(
+            "compared",
+            Rect::around(self.grid.cell(row, column), size.x, size.y).grown(3.0),
+            0.3 * size.y,
+        )
+    }
+
+    fn indexes(&self, words: &Words) -> Vec<Shape> {
+        let plan = self.grid.plan;
+        let heading = |text: String, x: f64| {
+            label(text, Point::new(x, plan.corner.y - plan.font)).size(plan.font).stress(false)
+        };
+        let name = heading(words.text("raft.index").to_string(), plan.corner.x - 2.0).anchor(Anchor::End);
+        let numbers =
+            (0..self.grid.count).map(|column| heading((column + 1).to_string(), self.grid.cell(0, column).x));
+        std::iter::once(name).chain(numbers).map(Label::shape).collect()
     }
 
     fn column_numbers(&self) -> Vec<Shape> {

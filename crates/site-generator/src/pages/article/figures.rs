@@ -1,96 +1,187 @@
-//! Draws the article's figures from the presses of the prepared slides. The page has the key picture of each, and
-//! `article.js` fetches the others.
+//! The article's figures. Each is a film whose script is in `crates/site-generator/films/`. The page has its captions,
+//! its controls and a key picture of each run, and `article.js` fetches the films.
 
 use std::collections::BTreeMap;
+use std::sync::LazyLock;
 
-use anyhow::{Context, Result, bail};
-use driver::Driver;
+use anyhow::{Context, Result, anyhow, ensure};
+use driver::{Driver, slide};
 use maud::{Markup, PreEscaped, html};
-use model::lesson::LessonId;
-use model::wire::{FromWorker, ToWorker};
+use model::command::Command;
+use model::time::Time;
+use model::wire::ToWorker;
 use model::words::Words;
 use model::words::toml_loader::Language;
-use scene::cluster::layout::{Form, Layout};
-use scene::raft_view::{self, Focus, Viewport};
-use scene::slide::panels::Panels;
-use scene::text::slide::Caption;
+use scene::Scene;
+use scene::text::headline::sentences;
 
+use super::camera::Camera;
 use super::text;
-use crate::pages::prepared_slides::Prepared;
+use crate::films::{Reel, Run, Scenario, Shot, Take, key_picture, shots};
 
-pub(super) fn file_name(lang: &str) -> String {
-    format!("figures-{lang}.json")
+macro_rules! scripts {
+    ($($name:literal),* $(,)?) => { &[$(($name, include_str!(concat!("../../../films/", $name, ".txt")))),*] };
 }
 
-/// The name and contents of the file with all pictures, by topic.
-pub fn file(language: &Language) -> Result<(String, Vec<u8>)> {
-    let of = |it: &Prepared| (0..it.frames.len()).map(|press| picture(it, press, &language.words)).collect();
-    let pictures: BTreeMap<_, Vec<_>> = Prepared::all()?.iter().map(|it| (it.name, of(it))).collect();
-    Ok((file_name(language.lang), serde_json::to_vec(&pictures)?))
+#[rustfmt::skip]
+const SCRIPTS: &[(&str, &str)] = scripts![
+    "opening", "no-leader", "one-order", "copies", "told", "takeover", "timers", "two-crowns", "returner", "append",
+    "repair", "figure-7", "elect", "refusal", "survivor", "no-op", "figure-8", "lost-reply", "failover", "read",
+    "snapshot", "forgotten", "members",
+];
+
+/// The comment in the script of a figure that plays its first part as soon as it is in view.
+const STARTS: &str = "# Starts by itself.";
+
+struct Film {
+    name: &'static str,
+    scenario: Scenario,
+    /// Those of each run.
+    shots: Vec<Vec<Shot>>,
+    shows_logs: bool,
+    starts: bool,
 }
 
-pub(super) fn figure(topic: &str, words: &Words) -> Result<Markup> {
-    let prepared = Prepared::all()?
-        .iter()
-        .find(|it| it.name == topic)
-        .with_context(|| format!("article.toml names {topic}, which is no prepared slide"))?;
-    Ok(html! {
-        figure data-topic=(topic) {
-            figcaption {
-                b { (words.text(&format!("topic.{topic}.title"))) } " "
-                a href={ "../sandbox/?view=raft&s=" (prepared.slide.share) } { (text("live", words)) }
+impl Film {
+    /// The runs are the same in every language, so each script is played only once.
+    fn all() -> Result<&'static [Film]> {
+        static ALL: LazyLock<Result<Vec<Film>>> = LazyLock::new(|| {
+            let play =
+                |&(name, script)| Film::play(name, script).with_context(|| format!("films/{name}.txt"));
+            SCRIPTS.iter().map(play).collect()
+        });
+        ALL.as_deref().map_err(|why| anyhow!("{why:#}"))
+    }
+
+    fn play(name: &'static str, script: &str) -> Result<Film> {
+        let (scenario, mut camera) = (Scenario::read(script)?, Camera::of(script)?);
+        let mut play = |run: &Run| {
+            let mut driver = Driver::new();
+            driver.receive(ToWorker::Load(run.start.clone()));
+            driver.tell_as_one_episode();
+            let stops: Vec<Time> = run.stops.iter().map(|stop| stop.at).collect();
+            shots(driver, &stops, |frame| camera.draw(frame))
+        };
+        let shots = scenario.runs.iter().map(&mut play).collect::<Result<_>>()?;
+        let film =
+            Film { name, scenario, shots, shows_logs: camera.shows_logs(), starts: script.contains(STARTS) };
+        // A choice must not change the picture by itself.
+        if let Some(shared) = film.scenario.shared_stops {
+            let picture = |run| key_picture(film.scene_at(run, shared - 1), &Words::default());
+            let is_same = (1..film.shots.len()).all(|run| picture(run) == picture(0));
+            ensure!(is_same, "its runs differ at the stop at which the reader chooses");
+        }
+        Ok(film)
+    }
+
+    fn scene_at(&self, run: usize, stop: usize) -> &Scene {
+        &self.shots[run].iter().filter(|shot| shot.is_stop).nth(stop).expect("each stop has a shot").scene
+    }
+
+    fn text<'a>(&self, name: &str, words: &'a Words) -> &'a str {
+        text(&format!("film.{}.{name}", self.name), words)
+    }
+
+    /// The caption of a stop, with the name of the button that leads there. Its first sentence is bold.
+    fn caption(&self, run: &Run, nth: usize, words: &Words) -> Markup {
+        let stop = &run.stops[nth];
+        let button = words.get(&format!("how-raft-works.film.{}.{}-button", self.name, stop.name));
+        let since = nth.checked_sub(1).map(|before| run.stops[before].at);
+        let is_since = |at: Time| since.is_some_and(|since| at > since) && at <= stop.at;
+        let actions: Vec<&Command> =
+            run.start.commands.iter().filter(|it| is_since(it.at)).map(|it| &it.command).collect();
+        let harms = matches!(actions[..], [Command::Crash { .. }, ..] | [Command::Partition { .. }]);
+        let sentences = sentences(self.text(&stop.name, words));
+        html! {
+            li data-button=[button] data-harms[harms && button.is_some()] {
+                b { (sentences[0]) } " " span { (sentences[1..].join(" ")) }
             }
-            div.key-picture aria-hidden="true" { (PreEscaped(picture(prepared, prepared.key_press, words))) }
-            div.step-picture aria-hidden="true" {}
-            ol {
-                @for press in 0..prepared.frames.len() {
-                    @let [event, why] = caption(prepared, press, words);
-                    li.pictured[press == prepared.key_press] { b { (event) } " " span { (why) } }
+        }
+    }
+
+    /// The address of a run in the sandbox.
+    fn live(&self, run: &Run) -> Result<String> {
+        let share = slide::share(run.start.clone())
+            .with_context(|| format!("{} is too long for a link", self.name))?;
+        Ok(format!("../sandbox/?{}s={share}", if self.shows_logs { "view=raft&panels=logs&" } else { "" }))
+    }
+
+    /// The stops of a run after the shared ones, beside its last picture.
+    fn branch(&self, nth: usize, words: &Words) -> Result<Markup> {
+        let run = &self.scenario.runs[nth];
+        let first = self.scenario.shared_stops.unwrap_or(0);
+        Ok(html! {
+            div.branch {
+                @if let Some(choice) = &run.choice { p.branch-name { (self.text(choice, words)) } }
+                ol { @for stop in first..run.stops.len() { (self.caption(run, stop, words)) } }
+                div.key-picture aria-hidden="true" {
+                    (PreEscaped(key_picture(self.scene_at(nth, run.stops.len() - 1), words)))
+                }
+                a.live-run href=(self.live(run)?) { (text("live", words)) }
+            }
+        })
+    }
+
+    fn choices(&self, words: &Words) -> Markup {
+        html! {
+            @for choice in self.scenario.runs.iter().filter_map(|run| run.choice.as_ref()) {
+                button type="button" { (self.text(choice, words)) }
+            }
+            @for (answer, is_right) in &self.scenario.guesses {
+                button type="button" data-verdict=(text(if *is_right { "right" } else { "wrong" }, words)) {
+                    (words.get(&format!("how-raft-works.film.{}.{answer}", self.name)).unwrap_or(answer))
                 }
             }
-            div.stepper {
-                button type="button" { (text("back", words)) }
-                input type="range" max=(prepared.frames.len() - 1) value="0" aria-label=(text("slider", words));
-                button type="button" { (text("next", words)) }
+        }
+    }
+}
+
+pub(super) fn file_name(lang: &str) -> String {
+    format!("films-{lang}.json")
+}
+
+/// The name and contents of the file with all films.
+pub fn file(language: &Language) -> Result<(String, Vec<u8>)> {
+    let mut reel = Reel::default();
+    let mut record =
+        |film: &Film| film.shots.iter().map(|shots| reel.record(shots, &language.words)).collect();
+    let takes: BTreeMap<_, Vec<Take>> = Film::all()?.iter().map(|film| (film.name, record(film))).collect();
+    Ok((file_name(language.lang), serde_json::to_vec(&(reel, takes))?))
+}
+
+pub(super) fn figure(name: &str, words: &Words) -> Result<Markup> {
+    let film = Film::all()?.iter().find(|film| film.name == name);
+    let film = film.with_context(|| format!("article.toml names {name}, which is no film"))?;
+    let shared = film.scenario.shared_stops.unwrap_or(0);
+    Ok(html! {
+        figure.film data-film=(name) data-starts[film.starts] {
+            div.film-picture aria-hidden="true" { (PreEscaped(key_picture(film.scene_at(0, 0), words))) }
+            div.captions {
+                @if shared > 0 { ol { @for stop in 0..shared { (film.caption(&film.scenario.runs[0], stop, words)) } } }
+                @for run in 0..film.shots.len() { (film.branch(run, words)?) }
+            }
+            div.film-controls {
+                div.film-choices { (film.choices(words)) }
+                div.stepper {
+                    button.back type="button" aria-disabled="true" { (text("back", words)) }
+                    input type="range" value="0" aria-label=(text("slider", words));
+                    button.forward type="button" { (text("next", words)) }
+                }
             }
             p.unseen role="status" {}
         }
     })
 }
 
-/// The event, and the article's note on it, or else the slide's remark, or else the server's reasons.
-fn caption(prepared: &Prepared, press: usize, words: &Words) -> [String; 2] {
-    let (topic, lines) =
-        (prepared.name, Caption::of_frame(&prepared.frames[press], words).line.plain_lines());
-    let (event, remark) = match press {
-        0 => (text("at-start", words), format!("topic.{topic}.opening")),
-        _ => (lines[0].as_str(), format!("topic.{topic}.press-{press}")),
-    };
-    let note = words.get(&format!("how-raft-works.step.{topic}.{press}")).or(words.get(&remark));
-    [event.to_string(), note.map_or_else(|| lines[1..].join(" "), str::to_string)]
-}
+#[cfg(test)]
+mod tests {
+    use super::*;
 
-/// One upright picture serves every screen. With three panels, its layout would change between presses.
-fn picture(prepared: &Prepared, press: usize, words: &Words) -> String {
-    let (frame, panels) = (&prepared.frames[press], prepared.slide.panels);
-    let panels = Panels { ring: panels.ring && !panels.caches, ..panels };
-    // The paper's Figure 7 needs twelve columns.
-    let (width, height) = if frame.servers.len() > 5 { (434.0, 399.0) } else { (374.0, 425.0) };
-    let viewport = Viewport { width, height, is_slide: true, panels, has_card: false };
-    raft_view::picture(frame, viewport, Focus { is_explained: press > 0, ..Focus::default() }, words)
-}
-
-/// The last pictures of a lesson's failure and of its fix.
-pub(super) fn endings(lesson: LessonId, words: &Words) -> Result<Markup> {
-    let figure = |mut run: Driver| {
-        let FromWorker::Done(done) = run.receive(ToWorker::State) else { bail!("{lesson} has no frame") };
-        let [title, _] = scene::lesson_prompt::prompt(&done.frame, words).context("an ending")?;
-        let scene = scene::story_view::draw(&done.frame, &Layout::of(&done.frame, Form::Narrow));
-        Ok(
-            html! { figure { figcaption { b { (title) } } (PreEscaped(scene::export::svg::svg(&scene, words))) } },
-        )
-    };
-    Ok(
-        html! { div.two-endings { @for run in Driver::play_chapters(lesson, LessonId::SEED) { (figure(run)?) } } },
-    )
+    #[test]
+    fn every_film_reaches_the_outcomes_that_its_script_names() {
+        let failures = SCRIPTS.iter().filter_map(|&(name, script)| {
+            Film::play(name, script).err().map(|why| format!("{name}: {why:#}"))
+        });
+        assert_eq!(Vec::from_iter(failures).join("\n"), "");
+    }
 }

@@ -1,9 +1,9 @@
 //! Generates the article "How Raft works". Its words are in `article.toml`.
 
+mod camera;
 pub mod figures;
 
-use anyhow::{Context, Result};
-use driver::lesson::Lesson;
+use anyhow::Result;
 use maud::{Markup, html};
 use model::lesson::LessonId::{self, *};
 use model::words::Words;
@@ -16,48 +16,44 @@ struct Section {
     id: &'static str,
     /// The lessons that link to it.
     lessons: &'static [LessonId],
-    /// The lesson whose class question it asks.
-    question: Option<LessonId>,
     /// The page with something to try.
     task: &'static str,
 }
 
-const fn section(
-    id: &'static str,
-    lessons: &'static [LessonId],
-    question: Option<LessonId>,
-    task: &'static str,
-) -> Section {
-    Section { id, lessons, question, task }
+const fn section(id: &'static str, lessons: &'static [LessonId], task: &'static str) -> Section {
+    Section { id, lessons, task }
 }
 
 #[rustfmt::skip]
 const SECTIONS: [Section; 10] = [
-    section("commit", &[WriteAheadLog, LeaderAndFollowers, HighWaterMark, UpdateQueue], Some(HighWaterMark), "rulebook/?rule=quorum:one&find=1"),
-    section("takeover", &[Heartbeat], Some(Heartbeat), "rulebook/?rule=votes:many&find=1"),
-    section("old-leader", &[GenerationClock], None, "rulebook/?rule=generation:ignored&find=1"),
-    section("repair", &[], None, "exercises/?seed=1&question=occur"),
-    section("overlap", &[MajorityQuorum], None, "exercises/?seed=1&question=winners"),
-    section("old-entries", &[Boss], None, "exercises/?seed=1&question=safe"),
-    section("retry", &[IdempotentReceiver], Some(IdempotentReceiver), "rulebook/?rule=dedupe:leader-memory&find=1"),
-    section("reads", &[StaleReads], None, "stale-reads/"),
-    section("forgetting", &[], None, "rulebook/?rule=bug:old-snapshot-wins&find=1"),
-    section("members", &[NewMachines], None, "new-machines/"),
+    section("commit", &[WriteAheadLog, LeaderAndFollowers, HighWaterMark, UpdateQueue], "rulebook/?rule=quorum:one&find=1"),
+    section("takeover", &[Heartbeat], "rulebook/?rule=votes:many&find=1"),
+    section("old-leader", &[GenerationClock], "rulebook/?rule=generation:ignored&find=1"),
+    section("repair", &[], "exercises/?seed=1&question=occur"),
+    section("overlap", &[MajorityQuorum], "exercises/?seed=1&question=winners"),
+    section("old-entries", &[Boss], "exercises/?seed=1&question=safe"),
+    section("retry", &[IdempotentReceiver], "rulebook/?rule=dedupe:leader-memory&find=1"),
+    section("reads", &[StaleReads], "stale-reads/"),
+    section("forgetting", &[], "rulebook/?rule=bug:old-snapshot-wins&find=1"),
+    section("members", &[NewMachines], "new-machines/"),
 ];
+
+const PAPER: &str = "https://raft.github.io/raft.pdf";
 
 /// The summary follows this many sections, and the rest is optional.
 const ESSENTIAL: usize = 7;
 
 pub fn main(lang: &str, words: &Words) -> Result<Markup> {
     Ok(html! {
-        main.text.article data-figures=(figures::file_name(lang)) {
+        main.text.article data-films=(figures::file_name(lang)) data-next=(text("next", words)) data-skip=(text("skip", words))
+            data-replay=(text("replay", words)) data-another=(text("another", words)) {
             (heading(words, PageKind::Article))
             (prose(text("text", words), words)?)
+            (contents(words))
             @for (number, section) in (1..).zip(&SECTIONS) {
                 h2 id=(section.id) { (number) ". " (section.text("heading", words)) }
                 (prose(section.text("text", words), words)?)
                 p.remember { (section.text("remember", words)) }
-                @if let Some(lesson) = section.question { (question(lesson, words)?) }
                 (task(section.task, section.text("try", words), words))
                 @if number == ESSENTIAL { (summary(words)?) }
             }
@@ -88,25 +84,32 @@ fn prose(text: &str, words: &Words) -> Result<Markup> {
     Ok(html! {
         @for line in text.lines() {
             @match line.strip_prefix('{').and_then(|it| it.strip_suffix('}')) {
-                Some("two-majorities") => (figures::endings(MajorityQuorum, words)?),
-                Some(topic) => (figures::figure(topic, words)?),
-                None => p { @for (nth, part) in line.split('*').enumerate() { @if nth % 2 == 1 { dfn { (part) } } @else { (part) } } },
+                Some(film) => (figures::figure(film, words)?),
+                None => p { (paragraph(line)) },
             }
         }
     })
 }
 
-fn question(lesson: LessonId, words: &Words) -> Result<Markup> {
-    let right =
-        Lesson::of(lesson).question.as_ref().with_context(|| format!("{lesson} has no question"))?.right;
-    let answer = |nth| words.text(&format!("{lesson}.slide.answer-{nth}"));
-    Ok(html! {
-        div.self-test {
-            p { b { (words.text(&format!("{lesson}.aloud"))) } }
-            ol { @for nth in 1..=3 { li { (answer(nth)) } } }
-            details { summary { (text("answer", words)) } p { (right) ". " (answer(right)) } }
+/// Stars mark a new word, and underscores the link to the paper.
+fn paragraph(line: &str) -> Markup {
+    let marked = |text: &str| {
+        html! { @for (nth, part) in text.split('*').enumerate() { @if nth % 2 == 1 { dfn { (part) } } @else { (part) } } }
+    };
+    html! {
+        @for (nth, part) in line.split('_').enumerate() {
+            @if nth % 2 == 1 { a href=(PAPER) { (part) } } @else { (marked(part)) }
         }
-    })
+    }
+}
+
+fn contents(words: &Words) -> Markup {
+    html! {
+        nav aria-labelledby="contents" {
+            b #contents { (text("contents", words)) }
+            ol { @for section in &SECTIONS { li { a href={ "#" (section.id) } { (section.text("heading", words)) } } } }
+        }
+    }
 }
 
 fn task(page: &str, name: &str, words: &Words) -> Markup {

@@ -1,0 +1,164 @@
+//! Turns shots into the keyframes that `www/film.js` plays. A keyframe lists the parts of each layer of the picture,
+//! and a few poses for each moving part. The markup of a part is stored once.
+
+use std::collections::BTreeMap;
+
+use model::time::Time;
+use model::words::Words;
+use scene::cluster::motion::{self, Moment};
+use scene::export::svg;
+use scene::graphics::shape::{Content, Shape};
+use scene::{Scene, paint};
+use serde::Serialize;
+
+use super::Shot;
+
+/// How many times longer than in the simulation a shot lasts, by what moves in it.
+const SLOWDOWN_OF_MESSAGES: f64 = 7.0;
+const SLOWDOWN_OF_HEARTBEATS: f64 = 4.0;
+const SLOWDOWN_OF_TIMERS: f64 = 0.7;
+
+/// A shot in which nothing moves lasts at most this many milliseconds.
+const STILL_MAX_MS: f64 = 600.0;
+
+/// A moving part has a pose at least this often, in milliseconds of the film.
+const POSE_MS: f64 = 130.0;
+
+/// The class of the layer with the timers and the messages.
+const MOVING: &str = "moving";
+
+/// The parts of several films.
+#[derive(Default, Serialize)]
+pub struct Reel {
+    parts: Vec<String>,
+    #[serde(skip)]
+    numbers: BTreeMap<String, usize>,
+}
+
+/// The recording of one run.
+#[derive(Serialize)]
+pub struct Take {
+    frames: Vec<Keyframe>,
+    /// The times at which the film rests, in milliseconds.
+    stops: Vec<u32>,
+}
+
+/// Its duration in milliseconds, the parts of each layer, and the poses of each moving part at even intervals. A pose
+/// is a position, or the offset of a timer's dash.
+#[derive(Serialize)]
+struct Keyframe(u32, Vec<Vec<usize>>, Vec<Vec<Vec<i32>>>);
+
+impl Reel {
+    pub fn record(&mut self, shots: &[Shot], words: &Words) -> Take {
+        let mut take = Take { frames: Vec::new(), stops: Vec::new() };
+        for shot in shots {
+            if shot.is_stop {
+                take.stops.push(take.frames.iter().map(|frame| frame.0).sum());
+            }
+            take.frames.extend(self.keyframes(shot, words));
+        }
+        take
+    }
+
+    /// A shot has several keyframes if a part changes its look on the way, as a message does at a wall.
+    fn keyframes(&mut self, shot: &Shot, words: &Words) -> Vec<Keyframe> {
+        let (scene, ms) = (&shot.scene, duration_ms(shot));
+        let steps = (ms / POSE_MS).ceil().max(1.0) as i64;
+        let poses_at = |step: i64| -> Vec<motion::Pose> {
+            let now = Time::from_us(scene.at.us() + shot.until.since(scene.at).us() as i64 * step / steps);
+            motion::poses(scene, Moment { now, reduced_motion: false }).collect()
+        };
+        let (layers, shapes) = (paint::picture(scene, words), motion::shapes(scene, words));
+        let standing: Vec<Vec<usize>> = layers.iter().map(|layer| self.numbers_of(children(layer))).collect();
+        let moving = layers.iter().position(is_moving).expect("a picture has a moving layer");
+        let mut frames: Vec<Keyframe> = Vec::new();
+        for step in 0..steps {
+            let (from, to) = (poses_at(step), poses_at(step + 1));
+            let dressed = shapes.iter().zip(&from).map(|(shape, [(_, class), _])| shape.clone().class(class));
+            let mut parts = standing.clone();
+            parts[moving] = self.numbers_of(&Vec::from_iter(dressed));
+            if frames.last().is_none_or(|last| last.1 != parts) {
+                frames.push(Keyframe(0, parts, from.iter().map(|pose| vec![numbers_in(pose)]).collect()));
+            }
+            let Keyframe(duration, _, poses) = frames.last_mut().expect("a keyframe has begun");
+            *duration += (ms / steps as f64).round().max(1.0) as u32;
+            poses.iter_mut().zip(&to).for_each(|(poses, pose)| poses.push(numbers_in(pose)));
+        }
+        // A timer runs evenly, so its first and its last pose are enough.
+        for poses in frames.iter_mut().flat_map(|frame| &mut frame.2).filter(|poses| poses[0].len() == 1) {
+            poses.drain(1..poses.len() - 1);
+        }
+        frames
+    }
+
+    fn numbers_of(&mut self, shapes: &[Shape]) -> Vec<usize> {
+        let number = |shape: &Shape| {
+            *self.numbers.entry(svg::text(&without_titles(shape))).or_insert_with_key(|markup| {
+                self.parts.push(markup.clone());
+                self.parts.len() - 1
+            })
+        };
+        shapes.iter().filter(|shape| !is_for_clicks(shape)).map(number).collect()
+    }
+}
+
+/// A scene as an inline `<svg>` element with the layers of a keyframe, so that a film can go on in it.
+pub fn key_picture(scene: &Scene, words: &Words) -> String {
+    let layer = |layer: &Shape| {
+        let parts = children(layer).iter().filter(|shape| !is_for_clicks(shape)).map(without_titles);
+        layer.clone().with_children(parts.collect())
+    };
+    let picture =
+        svg::still("cluster still").with("viewBox", format!("0 0 {} {}", scene.width, scene.height));
+    svg::text(&picture.with_children(paint::picture(scene, words).iter().map(layer).collect()))
+}
+
+fn duration_ms(Shot { scene, until, .. }: &Shot) -> f64 {
+    let ms = until.since(scene.at).us() as f64 / 1_000.0;
+    let mut flying = scene.packets.iter().filter(|shape| !shape.packet.held).peekable();
+    match flying.peek().is_some() {
+        true if flying.all(|shape| shape.packet.kind.is_heartbeat()) => SLOWDOWN_OF_HEARTBEATS * ms,
+        true => SLOWDOWN_OF_MESSAGES * ms,
+        // A short wait between two messages keeps their pace.
+        false if scene.servers.iter().any(|server| server.timer.is_some()) => {
+            f64::max(SLOWDOWN_OF_TIMERS * ms, f64::min(SLOWDOWN_OF_HEARTBEATS * ms, 200.0))
+        }
+        false => STILL_MAX_MS.min(SLOWDOWN_OF_MESSAGES * ms),
+    }
+}
+
+/// The numbers in the attribute that moves a shape.
+fn numbers_in([_, (_, value)]: &motion::Pose) -> Vec<i32> {
+    let numbers = value.trim_start_matches("translate(").trim_end_matches(')').split(' ');
+    numbers.map(|number| number.parse::<f64>().expect("a pose has numbers").round() as i32).collect()
+}
+
+fn children(shape: &Shape) -> &[Shape] {
+    match &shape.content {
+        Content::Shapes(shapes) => shapes,
+        Content::Text(_) => &[],
+    }
+}
+
+fn has_class(shape: &Shape, class: &str) -> bool {
+    shape.attributes.iter().any(|(name, value)| *name == "class" && value == class)
+}
+
+fn is_moving(layer: &Shape) -> bool {
+    has_class(layer, MOVING)
+}
+
+/// The invisible line on which a link is pressed.
+fn is_for_clicks(shape: &Shape) -> bool {
+    has_class(shape, "reach")
+}
+
+/// A message's tooltip names entries and terms, so it would make nearly every part unique.
+fn without_titles(shape: &Shape) -> Shape {
+    match &shape.content {
+        Content::Shapes(shapes) => {
+            shape.clone().with_children(shapes.iter().filter(|it| it.tag != "title").cloned().collect())
+        }
+        Content::Text(_) => shape.clone(),
+    }
+}

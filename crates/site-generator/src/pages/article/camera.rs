@@ -1,0 +1,155 @@
+//! Draws a frame for a figure, with only the parts that the article has introduced by then. Two comments in the
+//! figure's script choose them:
+//!
+//! | comment | meaning |
+//! |---|---|
+//! | `# Shows: timers votes` | the [`Part`]s to draw besides servers, purchases and customers |
+//! | `# Logs: 2 5` | draws the logs of this many servers, with this many columns, instead of the ring |
+
+use anyhow::{Context, Result};
+use model::frame::{EventKind, Fact, Frame, MessageKind, Packet, Role};
+use model::ids::ServerId;
+use scene::Scene;
+use scene::cluster::layout::{Form, Layout};
+use scene::cluster::majority::{Majority, Subject};
+use scene::cluster::{LinkKind, Speech};
+use scene::story_view::episode_notes::Note;
+use scene::story_view::{self, shop};
+use strum::EnumString;
+
+#[derive(Clone, Copy, PartialEq, Eq, EnumString)]
+#[strum(serialize_all = "kebab-case")]
+enum Part {
+    /// The followers' answers to the leader's entries.
+    Acks,
+    /// Cheolsu's balance at each server, where they disagree.
+    Balances,
+    Heartbeats,
+    Timers,
+    /// The requests for votes, and their answers.
+    Votes,
+    /// The counts in the middle of the ring.
+    Ballots,
+    Copies,
+    Terms,
+    /// The numbers of orders, and the reply caches.
+    Receipts,
+    /// The entry that a message names as preceding its own, in the rows of logs.
+    Preceding,
+}
+
+pub(super) struct Camera {
+    parts: Vec<Part>,
+    /// The number of rows and of columns.
+    logs: Option<(usize, u8)>,
+    /// Routes take long to compute, so they are kept while the same servers are there.
+    layout: Option<(Vec<ServerId>, Layout)>,
+}
+
+impl Camera {
+    pub(super) fn of(script: &str) -> Result<Camera> {
+        let comment = |prefix| script.lines().find_map(|line| line.strip_prefix(prefix));
+        let names = comment("# Shows: ").unwrap_or_default().split_whitespace();
+        let parts = names.map(|name| name.parse().ok().with_context(|| format!("there is no part `{name}`")));
+        let grid = |text: &str| {
+            let (rows, columns) = text.split_once(' ')?;
+            rows.parse().ok().zip(columns.parse().ok())
+        };
+        let logs = comment("# Logs: ").map(|text| grid(text).context("`# Logs:` takes two numbers"));
+        Ok(Camera { parts: parts.collect::<Result<_>>()?, logs: logs.transpose()?, layout: None })
+    }
+
+    pub(super) fn shows_logs(&self) -> bool {
+        self.logs.is_some()
+    }
+
+    fn shows(&self, part: Part) -> bool {
+        self.parts.contains(&part)
+    }
+
+    pub(super) fn draw(&mut self, whole: &Frame) -> Scene {
+        let frame = self.simplified(whole);
+        let ids: Vec<_> = frame.servers.iter().map(|server| server.id).collect();
+        let layout = match self.layout.take() {
+            Some((same, layout)) if same == ids => layout,
+            _ => self.arrange(&frame),
+        };
+        let mut scene = story_view::draw(&frame, &layout);
+        scene.arrows.clear();
+        scene.links.retain(|link| link.kind != LinkKind::Working);
+        scene.center.take_if(|_| !self.shows(Part::Terms));
+        scene.notes.retain(|note| match note {
+            Note::Count { majority, .. } => majority.subject == Subject::Votes && self.shows(Part::Ballots),
+            Note::CutOff(_) => true,
+            Note::LostReceipt { .. } | Note::SavedReceipt { .. } => self.shows(Part::Receipts),
+            _ => false,
+        });
+        // The count stays for as long as its leader does.
+        let copies = Majority::of_own_purchase(whole).filter(|_| self.shows(Part::Copies));
+        let spot = layout.spot_inside(layout.middle);
+        scene.notes.extend(copies.map(|majority| Note::Count { majority, spot, pointer: Vec::new() }));
+        let terms =
+            || frame.servers.iter().filter(|server| server.role != Role::Down).map(|server| server.term);
+        let shows_terms = self.shows(Part::Terms) && terms().min() != terms().max();
+        for server in &mut scene.servers {
+            server.shown_term = (shows_terms && server.role != Role::Down).then_some(server.term);
+            server.speech.take_if(|_| !self.shows(Part::Balances));
+            // These numbers are not drawn, and would only split the shots.
+            (server.queue, server.entries_total, server.committed) = (0, 0, 0);
+        }
+        for client in &mut scene.clients {
+            client.speech.take_if(|speech| matches!(speech, Speech::Slogan(_)));
+        }
+        self.layout = Some((ids, layout));
+        scene
+    }
+
+    fn arrange(&self, frame: &Frame) -> Layout {
+        match self.logs {
+            Some((_, columns)) => {
+                let subject = shop::Subject::Logs { columns, marks_preceding: self.shows(Part::Preceding) };
+                Layout::of_shop(frame, subject, Form::Narrow)
+            }
+            None => Layout::of(frame, Form::Narrow),
+        }
+    }
+
+    /// The frame without what the figure hides.
+    fn simplified(&self, frame: &Frame) -> Frame {
+        let mut frame = frame.clone();
+        frame.servers.truncate(self.logs.map_or(usize::MAX, |(rows, _)| rows));
+        frame.packets.retain(|packet| self.shows_packet(packet));
+        for server in &mut frame.servers {
+            server.timer.take_if(|_| !self.shows(Part::Timers));
+            // No figure is about the moment before an entry is on disk.
+            server.durable_index = server.last_index;
+        }
+        if !self.shows(Part::Receipts) {
+            frame.answers.clear();
+            frame.packets.iter_mut().for_each(|packet| (packet.number, packet.is_saved) = (None, false));
+        }
+        // The captions tell the story. The picture needs only these lines, and dims nothing without the others.
+        if let Some(episode) = &mut frame.episode {
+            episode.lines.retain(|line| {
+                let is_receipt = matches!(line.fact, Fact::FindsInCache { .. }) && self.shows(Part::Receipts);
+                is_receipt || matches!(line.fact, Fact::Deletes { .. }) || line.kind == EventKind::Sees
+            });
+        }
+        frame
+    }
+
+    fn shows_packet(&self, packet: &Packet) -> bool {
+        match packet.kind {
+            MessageKind::Heartbeat => self.shows(Part::Heartbeats),
+            MessageKind::HeartbeatAnswer => false,
+            // The ring draws only purchases.
+            MessageKind::Append => packet.item.is_some() || self.shows_logs(),
+            MessageKind::AppendAnswer => self.shows(Part::Acks),
+            MessageKind::Vote
+            | MessageKind::VoteAnswer
+            | MessageKind::PreVote
+            | MessageKind::PreVoteAnswer => self.shows(Part::Votes),
+            _ => true,
+        }
+    }
+}
