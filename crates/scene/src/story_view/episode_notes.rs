@@ -79,6 +79,8 @@ pub(super) fn notes(episode: &Episode, frame: &Frame, layout: &Layout, scene: &S
     if counts.is_empty() || counts.iter().any(|one| counts.iter().any(|other| collides(one, other))) {
         counts = Vec::from_iter(Majority::of_story(frame));
     }
+    // A comparison has no line for a pre-vote.
+    counts.retain(|it| it.subject != Subject::PreVotes || !layout.form.is_comparison());
     let count = |majority: Majority| {
         // The place beside a leader belongs to its reply cache, so copies are counted inside the ring.
         if matches!(majority.subject, Subject::Copies(_)) && layout.has_room_inside() {

@@ -37,10 +37,9 @@ pub struct LineView {
 }
 
 impl LineView {
-    /// The frame's headline as a line.
-    pub(super) fn of_headline(frame: &Frame, words: &Words) -> Option<LineView> {
-        let [text, _] = wording(&frame.headline.as_ref()?.0, marked, words);
-        Some(LineView { event_number: 0, parts: parts(&text, &chips(frame)) })
+    /// A fact about this frame as a line.
+    pub(super) fn of_fact(fact: &Fact, frame: &Frame, words: &Words) -> LineView {
+        LineView { event_number: 0, parts: parts(&wording(fact, marked, words)[0], &chips(frame)) }
     }
 
     pub fn text(&self) -> String {

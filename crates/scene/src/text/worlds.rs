@@ -1,7 +1,7 @@
 //! Tells the two runs of a comparison. Each gets a few lines, preferably those in which it differs from the other, and
 //! a takeaway.
 
-use model::frame::{Client, Frame, Verdict};
+use model::frame::{Client, Fact, Frame, Verdict};
 use model::ids::ClientId;
 use model::promise::PromiseId;
 use model::shop::Item;
@@ -14,6 +14,7 @@ use super::episode::{EpisodeView, LineView};
 use super::labels::args;
 use super::promises::worst;
 use crate::cluster::customer::Mood;
+use crate::cluster::leader;
 
 const LINES_MAX: usize = 3;
 
@@ -38,7 +39,8 @@ pub fn lines(own: &Frame, other: &Frame, words: &Words) -> Vec<(Time, LineView)>
     let is_silent = lines.iter().all(|(_, line)| has(&theirs, line));
     if is_silent && theirs.iter().any(|(_, line)| !has(&lines, line)) {
         let since = theirs.last().map_or(own.at, |(at, _)| *at);
-        lines.extend(LineView::of_headline(own, words).filter(|it| !has(&lines, it)).map(|it| (since, it)));
+        let doing = state(own).map(|fact| LineView::of_fact(&fact, own, words));
+        lines.extend(doing.filter(|it| !has(&lines, it)).map(|it| (since, it)));
     }
     while lines.len() > LINES_MAX {
         // The newest line stays, because the picture shows it.
@@ -46,6 +48,16 @@ pub fn lines(own: &Frame, other: &Frame, words: &Words) -> Vec<(Time, LineView)>
         lines.remove(shared.unwrap_or(0));
     }
     lines
+}
+
+/// A fact about the present that lasts long enough to be read, unlike the headline of a step.
+fn state(frame: &Frame) -> Option<Fact> {
+    let waiting = frame.clients.iter().find(|client| client.requests.iter().any(|request| request.waiting));
+    match (waiting, leader(frame)) {
+        (Some(client), _) => Some(Fact::Waiting { client: client.id }),
+        (None, None) => frame.has_cluster().then_some(Fact::NoLeader),
+        (None, Some(_)) => None,
+    }
 }
 
 /// The promise that the changed rule has broken by now.

@@ -420,7 +420,8 @@ impl Rows {
         let deleted = row.deleted.map(|(tile, column)| {
             let cross = path_shape("struck", "M-7 -7 L7 7 M7 -7 L-7 7").at(outline.at(0.92, 0.08));
             let tile = group("deleted", vec![grid.tile(tile, words), cross]).with("transform", "rotate(6)");
-            let end = row.length() - 1;
+            // Under an index, it would look like the entry there.
+            let end = if grid.is_indexed { grid.count } else { row.length() } - 1;
             let way = grid.width * end.saturating_sub(column) as f64;
             group("", vec![moving("leaves", way, vec![tile])]).at(grid.cell(nth, end))
         });
@@ -443,8 +444,9 @@ impl Rows {
             label(text, Point::new(x, plan.corner.y - plan.font)).size(plan.font).stress(false)
         };
         let name = heading(words.text("raft.index").to_string(), plan.corner.x - 2.0).anchor(Anchor::End);
+        let longest = self.rows.iter().map(|row| row.snapshot + row.entries.len()).max().unwrap_or(0);
         let numbers =
-            (0..self.grid.count).map(|column| heading((column + 1).to_string(), self.grid.cell(0, column).x));
+            (0..longest).map(|column| heading((column + 1).to_string(), self.grid.cell(0, column).x));
         std::iter::once(name).chain(numbers).map(Label::shape).collect()
     }
 
