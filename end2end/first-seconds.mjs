@@ -2,8 +2,8 @@
 //
 //   cargo xtask dist && node end2end/first-seconds.mjs [dist of another release …]
 //
-// Prints the medians of five visits: the first paint, the simulation's first answer, the bytes loaded until then, and the
-// layout shift. With PLAIN=1, the server compresses nothing.
+// Prints the medians of five visits: the first paint, the recorded answer to a press that is made as soon as possible, the
+// live simulation's first answer, the bytes loaded until then, and the layout shift. With PLAIN=1, the server compresses nothing.
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { fileURLToPath } from 'node:url';
@@ -17,12 +17,12 @@ const TYPES = {
   html: 'text/html', js: 'text/javascript', json: 'application/json', css: 'text/css', wasm: 'application/wasm', svg: 'image/svg+xml',
 };
 
-/** @typedef {{ paint: number, answer: number, kb: number, shift: number }} Visit */
+/** @typedef {{ paint: number, recorded: number, answer: number, kb: number, shift: number }} Visit */
 
 const folders = [fileURLToPath(new URL('../dist/', import.meta.url)), ...process.argv.slice(2)];
 const sites = await Promise.all(folders.map(serve));
 const browser = await chromium.launch({ executablePath: process.env.CHROME });
-console.log('| site | page | first paint, s | first answer, s | KB until then | layout shift |\n|---|---|---|---|---|---|');
+console.log('| site | page | first paint, s | recorded answer, s | live answer, s | KB until then | layout shift |\n|---|---|---|---|---|---|---|');
 for (const name of /** @type {const} */ (['home', 'lesson', 'slide'])) {
   /** @type {Visit[][]} */
   const visits = sites.map(() => []);
@@ -35,7 +35,7 @@ for (const name of /** @type {const} */ (['home', 'lesson', 'slide'])) {
   for (const [site, all] of visits.entries()) {
     /** @param {keyof Visit} key */
     const median = key => all.map(one => one[key]).sort((one, other) => one - other)[VISITS >> 1];
-    const seconds = [median('paint'), median('answer')].map(ms => (ms / 1_000).toFixed(1));
+    const seconds = [median('paint'), median('recorded'), median('answer')].map(ms => ms ? (ms / 1_000).toFixed(2) : '–');
     console.log(`| ${[folders[site], name, ...seconds, Math.round(median('kb')), median('shift').toFixed(3)].join(' | ')} |`);
   }
 }
@@ -88,6 +88,7 @@ async function visit(address) {
   await devtools.send('Network.emulateNetworkConditions', slow);
   await devtools.send('Emulation.setCPUThrottlingRate', { rate: 4 });
   await page.addInitScript(markAnswerAndShifts);
+  await page.addInitScript(pressEarly);
   await page.goto(address, { waitUntil: 'commit' });
   const hasAnswered = () => ['playground-ready', 'answer'].every(name => performance.getEntriesByName(name).length);
   await page.waitForFunction(hasAnswered, null, { polling: 500 });
@@ -111,6 +112,23 @@ function markAnswerAndShifts() {
   }).observe({ type: 'layout-shift', buffered: true });
 }
 
+/** Runs in the page. Presses "Crash leader" or the clicker in the first frame that has them, and marks the frame with the answer. */
+function pressEarly() {
+  let hasPressed = false;
+  requestAnimationFrame(function look() {
+    const [button, slide] = [document.getElementById('button-crash-leader'), document.querySelector('.first-picture')];
+    const isHome = document.documentElement.dataset.page === 'home';
+    if ('ready' in document.documentElement.dataset) return;
+    if (hasPressed && document.querySelector('.first-picture svg, .streamed .server.down')) return void performance.mark('recorded');
+    if (!hasPressed && (slide || isHome && button?.checkVisibility())) {
+      hasPressed = true;
+      if (isHome) button?.click();
+      else dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown' }));
+    }
+    requestAnimationFrame(look);
+  });
+}
+
 /**
  * Runs in the page. An answer counts only once the app can draw it.
  * @returns {Visit}
@@ -121,5 +139,6 @@ function readMarks() {
   const files = performance.getEntries().filter(entry => entry instanceof PerformanceResourceTiming);
   const bytes = files.filter(file => file.responseEnd < answer).reduce((sum, file) => sum + file.encodedBodySize, 0);
   const shifts = /** @type {PerformanceMark[]} */ (performance.getEntriesByName('shift'));
-  return { paint: time('first-contentful-paint'), answer, kb: bytes / 1024, shift: shifts.reduce((sum, mark) => sum + mark.detail, 0) };
+  const [paint, recorded] = [time('first-contentful-paint'), performance.getEntriesByName('recorded')[0]?.startTime];
+  return { paint, recorded: recorded ? Math.max(recorded, paint) : 0, answer, kb: bytes / 1024, shift: shifts.reduce((sum, mark) => sum + mark.detail, 0) };
 }

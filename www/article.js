@@ -1,15 +1,20 @@
 // The controls of the figures in "How Raft works". `film.js` draws them. Without scripts, a figure is its captions and a
 // picture of each run.
-addEventListener('DOMContentLoaded', () => {
+addEventListener('DOMContentLoaded', async () => {
   'use strict';
 
   /**
    * @typedef {{stops: number[]}} Take
    * @typedef {(take: Take, time: number) => void} Projector
    * @typedef {[reel: object, takes: Record<string, Take[]>]} Films
-   * @typedef {{readJson: (name: string) => Promise<Films>, createProjector: (picture: Element, reel: object) => Projector}} Tools
+   * @typedef {object} Tools
+   * @property {{parsed: Promise<void>}} [playground]
+   * @property {(name: string) => Promise<Films>} readJson
+   * @property {(picture: Element, reel: object) => Projector} createProjector
    */
-  const { readJson, createProjector } = /** @type {Tools} */ (/** @type {unknown} */ (window));
+  const { playground, readJson, createProjector } = /** @type {Tools} */ (/** @type {unknown} */ (window));
+  // The single file unpacks its page after this event.
+  await playground?.parsed;
   const main = document.querySelector('main');
   if (!main?.dataset.films) return;
   const words = main.dataset;

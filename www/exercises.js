@@ -48,7 +48,9 @@
   let isStale = false;
   let urlTimer = 0;
 
-  addEventListener('DOMContentLoaded', () => {
+  addEventListener('DOMContentLoaded', async () => {
+    // The single file unpacks its page after this event.
+    await /** @type {any} */ (window).playground?.parsed;
     if (document.getElementById('exercises') && 'solve' in window) start();
   });
 

@@ -13,7 +13,8 @@
   let lecture = [];
 
   // In the site as one file the page may come later, so nothing is looked up before it is needed.
-  addEventListener('load', () => {
+  addEventListener('load', async () => {
+    await /** @type {any} */ (window).playground?.parsed;
     if (!document.querySelector('.lecture')) return;
     addSlideFromUrl();
     restore();

@@ -10,7 +10,9 @@
     if (button.matches('.copy')) copy(button);
     if (button.id === 'copy-homework') copyHomework(button);
   });
-  for (const event of ['DOMContentLoaded', 'pageshow', 'change']) addEventListener(event, showNeeds);
+  // The single file unpacks its page after this event.
+  addEventListener('DOMContentLoaded', () => /** @type {any} */ (window).playground?.parsed.then(showNeeds));
+  for (const event of ['pageshow', 'change']) addEventListener(event, showNeeds);
 
   /**
    * The chosen program's code with its placeholders, and the URLs of a page for it.

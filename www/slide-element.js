@@ -115,7 +115,8 @@
       if (!source || source !== this.#frame.contentWindow) return;
       foundPages.add(pageOf(this.#frame.src));
       if (data?.ev === 'state') this.#frame.dataset.shown = data.ref;
-      if (data?.ev !== 'ready') return;
+      // A prepared slide takes presses from its first sign of life on.
+      if (data?.ev !== 'ready' && data !== 'consensus-slide:found') return;
       this.#shown = undefined;
       this.#update();
     }

@@ -21,7 +21,7 @@
   // `slide-element.js` says what is missing unless its frame gives a sign of life.
   if (window.name === 'consensus-slide') window.parent.postMessage('consensus-slide:found', '*');
 
-  const parsed = new Promise(resolve => {
+  let parsed = new Promise(resolve => {
     if (document.readyState !== 'loading') resolve();
     else addEventListener('DOMContentLoaded', () => resolve(), { once: true });
   });
@@ -32,7 +32,6 @@
   if (query.get('links') === '0') switchLinksOff();
   if (query.get('autosize') === '1') reportHeight();
   markEarlyPresses();
-  parsed.then(playArrival);
   const { fail, failLater, atEnd } = watchForErrors();
   const listen = keepHostMessages();
   window.playground = Object.freeze({ parsed, listen, fail, failLater, atEnd });
@@ -133,21 +132,27 @@
     });
   }
 
-  /** The site as one file holds all pages as templates; `?page=en/heartbeat/` names one. */
+  /** The site as one file holds all pages as compressed templates; `?page=en/heartbeat/` names one. */
   function choosePage() {
-    showTemplate(() => {
+    const unpack = async template => {
+      const bytes = Uint8Array.from(atob(template.content.textContent), letter => letter.charCodeAt(0));
+      const plain = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));
+      return Object.assign(template.cloneNode(), { innerHTML: await new Response(plain).text() });
+    };
+    showTemplate(async () => {
       const pages = [...document.querySelectorAll('template[data-path]')];
       const languages = wantedLanguages(pages.map(({ lang }) => lang));
       const wanted = [query.get('page')?.replace(/(step-by-step|gallery)\/$/, 'lecturers/'), ...languages.map(lang => `${lang}/`)];
       const find = path => pages.find(({ dataset }) => dataset.path === path);
-      const page = (wanted.map(find).find(Boolean) ?? pages[0]).cloneNode(true);
+      const page = await unpack(wanted.map(find).find(Boolean) ?? pages[0]);
       html.lang = page.lang;
       Object.assign(html.dataset, page.dataset);
       followLinks(page.dataset.path, find);
       // A saved lecture brings its pages for paper. Any other prints a handout for each of its questions.
       page.content.append(...document.querySelectorAll('.handouts'));
       const lecture = (query.get('deck') ?? '').split(',');
-      const shelf = find(`${page.lang}/lecturers/`)?.content;
+      const lecturers = query.has('deck') ? find(`${page.lang}/lecturers/`) : undefined;
+      const shelf = lecturers && (await unpack(lecturers)).content;
       const handouts = lecture.map(name => shelf?.getElementById(name)).filter(Boolean);
       if (handouts.length) {
         const all = element('ul', { className: 'shelf handouts' });
@@ -168,12 +173,10 @@
   /** Puts the content of a template in the place of the page, and paints nothing until then. */
   function showTemplate(choose) {
     html.hidden = true;
-    parsed.then(() => {
-      const template = choose();
+    parsed = parsed.then(choose).then(template => {
       document.title = template.dataset.title;
       document.body.replaceChildren(template.content);
-      html.hidden = false;
-    });
+    }).finally(() => { html.hidden = false; });
   }
 
   /** In the site as one file, a link to another page becomes `?page=…`. */
@@ -207,31 +210,11 @@
   function markEarlyPresses() {
     addEventListener('click', event => {
       const button = event.target.closest?.('button.live');
-      if (!button?.id || 'ready' in html.dataset || 'early' in button.dataset) return;
+      // A film answers the first press at once, but the second click of a double click is still no further press.
+      if (!button?.id || 'ready' in html.dataset || 'early' in button.dataset || event.detail > 1) return;
       button.dataset.early = '';
       html.dataset.early = `${html.dataset.early ?? ''} ${button.id}`;
     }, true);
-  }
-
-  /**
-   * Plays the home page's arrival from stills (`crates/site-generator/src/stills.rs`). It stops at a press, and
-   * when the app takes over, which removes `data-still-us` and goes on from that time.
-   */
-  function playArrival() {
-    const stills = [...document.querySelectorAll('template[data-still-us]')];
-    const isPlain = [...query.keys()].every(name => /^(lang|theme|motion|utm_\w+|\w+clid)$/.test(name));
-    if (!stills.length || !isPlain || location.hash.includes('=') || window.parent !== window) return;
-    const show = ({ content, dataset }) => {
-      for (const shown of document.querySelectorAll('#stage :is(.pictures, .episode)')) shown.replaceWith(content.children[0]);
-      html.dataset.stillUs = dataset.stillUs;
-    };
-    const { motion = matchMedia('(prefers-reduced-motion: reduce)').matches ? 'reduce' : 'full' } = html.dataset;
-    if (motion === 'reduce') return show(stills.at(-1));
-    html.dataset.stillUs = '';
-    const timer = setInterval(() => {
-      if (!stills.length || !('stillUs' in html.dataset) || html.dataset.early) clearInterval(timer);
-      else if (!document.hidden) show(stills.shift());
-    }, 2000);
   }
 
   function reportHeight() {

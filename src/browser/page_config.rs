@@ -8,7 +8,7 @@ use super::{fresh_seed, session_state};
 use model::time::Time;
 use model::wire::unpack;
 use player::host::url_params::{PageContext, read, shared_run};
-use player::{PageData, Visit};
+use player::{Early, EarlyButton, PageData, Visit};
 
 /// Invalid values in the URL are reported in the console.
 pub fn read_visit() -> Visit {
@@ -28,16 +28,22 @@ pub fn read_visit() -> Visit {
     // Include the URL in the session key, so that editing the URL opens the new run rather than the
     // saved one.
     settings.id = settings.id.map(|id| format!("{id} {}", location.href().unwrap_or_default()));
-    // Without this attribute, `start.js` stops showing stills.
-    let still = attribute("data-still-us").and_then(|us| us.parse().ok()).map(Time::from_us);
-    set_attribute("data-still-us", None);
+    // Without this attribute, `early.js` stops playing.
+    set_attribute("data-plays", None);
+    let early = Early {
+        answered: EarlyButton::ALL
+            .into_iter()
+            .find(|button| attribute("data-answered").is_some_and(|id| id == button.id())),
+        at: attribute("data-played-us").and_then(|us| us.parse().ok()).map(Time::from_us),
+        press: attribute("data-played-press").and_then(|press| press.parse().ok()),
+    };
     Visit {
         session: session_state::read(&settings),
         data,
         settings,
         link,
         random_seed: fresh_seed(),
-        still,
+        early,
         code: None,
     }
 }

@@ -33,6 +33,8 @@ pub fn mount_page(store: Store) {
     visibility::watch(store);
     reload_on_run_fragment();
     language_switch::listen(store);
+    // The live buttons replace those of the static page, and one of these may have the focus.
+    let focused = document().active_element().map(|element| element.id());
     match store.page() {
         Page::Write => {
             return spawn_local(
@@ -69,6 +71,9 @@ pub fn mount_page(store: Store) {
     presenter_pointer::install();
     leptos::task::spawn_local(async move {
         leptos::task::tick().await;
+        if let Some(element) = focused.and_then(|id| document().get_element_by_id(&id)) {
+            let _ = element.unchecked_into::<HtmlElement>().focus();
+        }
         announce_ready(store);
         visibility::when_near("panels", move || mount("panels", move || later::inside(store)));
         follow_url(store).await;

@@ -116,7 +116,8 @@ fn side_name(store: Store, frame: &Frame, is_wrong: bool) -> (String, String) {
         _ => "rule",
     };
     let differing = if mistakes.is_empty() { frame.rules.non_default() } else { mistakes };
-    let changed = changed_words(&differing, frame.servers.len(), &store.words.read_value());
+    let changed =
+        changed_words(&differing, frame.servers.len(), &frame.function_names, &store.words.read_value());
     let names: Vec<&str> = changed.iter().map(|sides| sides[usize::from(is_wrong)].as_str()).collect();
     // A bug has no correct word of its own.
     let unnamed = ["comparison.right", "comparison.default"].map(|key| store.text(key));

@@ -82,7 +82,12 @@ pub fn Worlds(
 #[component]
 fn Title(store: Store, is_changed: bool, home_rule: RuleBuilder) -> impl IntoView {
     let changed = frame_memo(store, move |frame| {
-        changed_words(&frame.rules.non_default(), frame.servers.len(), &store.words.read_value())
+        changed_words(
+            &frame.rules.non_default(),
+            frame.servers.len(),
+            &frame.function_names,
+            &store.words.read_value(),
+        )
     });
     let word = move |[right, wrong]: [String; 2]| {
         view! { <span class="gold" class:wrong=is_changed>{if is_changed { wrong } else { right }}</span> }

@@ -149,7 +149,7 @@ impl Decision {
 }
 
 /// The names of the decision functions defined in this code, separated by commas. It does not compile the
-/// code, so that the page does not need the parser.
+/// code.
 pub fn defined_function_names(code: Program) -> String {
     let defined = find_definitions(code.text(), &SIGNATURES);
     let is_defined =
@@ -161,6 +161,15 @@ pub fn defined_function_names(code: Program) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn defined_functions_are_named_in_the_order_of_the_decisions() {
+        let code = "fn may_buy(customer, price, shop) { true } fn is_majority(count, servers) { true }";
+        let crate::rules::Rule::Written(Some(code)) = crate::rules::Rule::written(code) else {
+            unreachable!()
+        };
+        assert_eq!(defined_function_names(code), "is_majority, may_buy");
+    }
 
     #[test]
     fn a_name_may_have_dashes() {

@@ -10,7 +10,7 @@ use crate::host::incoming::bad;
 use crate::host::url_params::Page;
 use crate::task::Task;
 use crate::worker::Purpose;
-use crate::{Action, Effect, Mode, Notice, NoticeKind, Player, Session};
+use crate::{Action, Early, Effect, Mode, Notice, NoticeKind, Player, Session};
 
 /// Where a run comes from.
 #[derive(Clone, Debug, PartialEq)]
@@ -64,8 +64,13 @@ impl Player {
                 }
             }
             None if is_last => self.then(Task::JumpToPress(u16::MAX)),
-            None if is_slide && presses_once => self.actions.push_back(Action::ShowPress(1)),
+            None if is_slide && presses_once && self.visit.early.press.is_none() => {
+                self.actions.push_back(Action::ShowPress(1))
+            }
             None => {}
+        }
+        if let Some(press) = self.visit.early.press.take() {
+            self.then(Task::JumpToPress(press));
         }
         self.then(Task::Ready);
         self.then(Task::Refresh);
@@ -211,7 +216,8 @@ impl Player {
     }
 
     fn go_to_first_picture(&mut self) {
-        let (still, settings) = (self.visit.still.take(), &self.visit.settings);
+        let (Early { answered, at, .. }, settings) =
+            (std::mem::take(&mut self.visit.early), &self.visit.settings);
         if matches!(self.mode, Mode::Slide { .. }) {
             // The clicker steps through a history from its beginning.
             if matches!(self.source, Source::Logs(_)) {
@@ -220,12 +226,14 @@ impl Player {
             self.then(Task::JumpToPress(0));
         } else if self.source.start() == Some(&Start::lost_receipt()) {
             // An embedded page opens at its first picture, as the contract says.
-            match still {
-                _ if settings.reduced_motion && !settings.is_embedded => {
-                    self.then_move(ToWorker::FinishEpisode)
-                }
-                Some(at) => self.then_move(ToWorker::Seek { at }),
-                None => {}
+            if answered.is_some() || settings.reduced_motion && !settings.is_embedded {
+                self.then_move(ToWorker::FinishEpisode);
+            }
+            if let Some(button) = answered {
+                self.then_move(ToWorker::Press(vec![button.command()]));
+            }
+            if let Some(at) = at {
+                self.then_move(ToWorker::Seek { at });
             }
         }
     }

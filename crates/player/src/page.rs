@@ -1,5 +1,7 @@
 //! What the player knows about its page before it starts, and the run and the mode that follow from it.
 
+use model::command::Command;
+use model::ids::ClientId;
 use model::lesson::LessonId;
 use model::rules::Rule;
 use model::time::Time;
@@ -52,6 +54,42 @@ pub struct Session {
     pub is_at_press: bool,
 }
 
+/// What `www/early.js` has shown while the app was loading. The app goes on from there.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Early {
+    /// The button that the home page's film has answered, and the simulated time at which the film stands.
+    pub answered: Option<EarlyButton>,
+    pub at: Option<Time>,
+    /// The press of a slide, if there has been one.
+    pub press: Option<u16>,
+}
+
+/// The buttons of the home page whose first answer the build has recorded.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum EarlyButton {
+    CrashLeader,
+    Retry,
+}
+
+impl EarlyButton {
+    pub const ALL: [EarlyButton; 2] = [EarlyButton::CrashLeader, EarlyButton::Retry];
+
+    /// The id of its element.
+    pub const fn id(self) -> &'static str {
+        match self {
+            EarlyButton::CrashLeader => "button-crash-leader",
+            EarlyButton::Retry => "button-retry",
+        }
+    }
+
+    pub const fn command(self) -> Command {
+        match self {
+            EarlyButton::CrashLeader => Command::CrashLeader,
+            EarlyButton::Retry => Command::Retry { client: ClientId::of_customer(1) },
+        }
+    }
+}
+
 /// Everything that the page has read from the build, the URL and the browser.
 #[derive(Clone, Debug)]
 pub struct Visit {
@@ -62,8 +100,8 @@ pub struct Visit {
     pub session: Option<Session>,
     /// For a page that has a new run on each visit.
     pub random_seed: u32,
-    /// How far the home page's stills have come while the app was loading.
-    pub still: Option<Time>,
+    /// How far the page has come without the app.
+    pub early: Early,
     /// The code with which the editor opens.
     pub code: Option<Rule>,
 }

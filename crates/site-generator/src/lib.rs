@@ -4,6 +4,7 @@
 //! picture until the app has loaded.
 
 mod films;
+mod home_film;
 mod pages;
 mod preview;
 mod routes;
@@ -44,10 +45,8 @@ const IN_ROOT: [&str; 5] = ["_headers", "favicon.svg", "preview.png", "embed.d.t
 const REQUIRED_CSS_FEATURES: &str = "selector(&) and selector(:has(a)) and (grid-template-rows: subgrid)";
 
 /// Scripts of `www/` that only our own pages load.
-const SCRIPTS: [&str; 10] = [
+const SCRIPTS: [&str; 8] = [
     "article.js",
-    "film.js",
-    "launch.js",
     "boot.js",
     "exercises.js",
     "grading.js",
@@ -56,6 +55,10 @@ const SCRIPTS: [&str; 10] = [
     "lecturers.js",
     "your-raft.js",
 ];
+
+/// The style sheets that home, the lessons and the sandbox do without.
+const NOT_FOR_STAGES: [&str; 6] =
+    ["article.css", "exercises.css", "lecturers.css", "task-bar.css", "write.css", "your-raft.css"];
 
 static NOTICES: LazyLock<Result<String>> =
     LazyLock::new(|| notices::generate(&["page", "worker"], "wasm32-unknown-unknown"));
@@ -97,20 +100,23 @@ pub fn write_site(folder: &Path, wasm_files: Files, settings: &Settings) -> Resu
         write(folder, name, read(&www.join(name))?)?;
     }
     let joined =
-        |names: [&str; 2]| names.iter().map(|name| read_text(&www.join(name))).collect::<Result<String>>();
+        |names: &[&str]| names.iter().map(|name| read_text(&www.join(name))).collect::<Result<String>>();
     let notices = NOTICES.as_ref().map_err(|why| anyhow!("{why:#}"))?;
-    let texts = [("embed.js", joined(["embed.js", "slide-element.js"])?), (notices::FILE, notices.clone())];
+    let texts = [("embed.js", joined(&["embed.js", "slide-element.js"])?), (notices::FILE, notices.clone())];
     texts.iter().try_for_each(|(name, text)| write(folder, name, text))?;
     let mut app = wasm_files;
-    app.insert("start.js".to_string(), joined(["site.js", "start.js"])?.into_bytes());
-    for name in SCRIPTS {
-        app.insert(name.to_string(), read(&www.join(name))?);
+    let parts: [&[&str]; 2] = [&["site.js", "start.js"], &["film.js", "early.js", "launch.js"]];
+    for names in parts.into_iter().chain(SCRIPTS.iter().map(std::slice::from_ref)) {
+        app.insert(names[names.len() - 1].to_string(), without_comment_lines(&joined(names)?).into_bytes());
     }
     app.extend(languages.iter().map(words::language_file).collect::<Result<Files>>()?);
     app.extend(languages.iter().map(words::solver_file).collect::<Result<Files>>()?);
-    app.extend(languages.iter().map(prepared_slides::first_pictures).collect::<Result<Files>>()?);
+    for language in &languages {
+        app.extend(home_film::files(language)?.into_iter().chain(prepared_slides::early_files(language)?));
+    }
     app.extend(languages.iter().map(article::figures::file).collect::<Result<Files>>()?);
-    app.insert("style.css".to_string(), styles(&www.join("css"))?.into_bytes());
+    app.insert("style.css".to_string(), styles(&www.join("css"), &[])?.into_bytes());
+    app.insert(template::STAGE_STYLES.to_string(), styles(&www.join("css"), &NOT_FOR_STAGES)?.into_bytes());
     let html = [folder, Path::new(ROOT)].iter().find_map(|folder| read_text(&folder.join("index.html")).ok());
     let html = html.context("there is no index.html")?;
     let template = Template::new(&with_origin(&html, address), app)?;
@@ -157,9 +163,10 @@ pub fn write_site(folder: &Path, wasm_files: Files, settings: &Settings) -> Resu
 }
 
 /// Concatenates the style sheets that `style.css` imports, so that browsers need only one request.
-fn styles(folder: &Path) -> Result<String> {
+fn styles(folder: &Path, left_out: &[&str]) -> Result<String> {
     let list = read_text(&folder.join("style.css"))?;
     let names = list.lines().filter_map(|line| line.strip_prefix("@import \"")?.strip_suffix("\";"));
+    let names = names.filter(|name| !left_out.contains(name));
     let sheets: String = names.map(|name| read_text(&folder.join(name))).collect::<Result<_>>()?;
     let sheets = without_comments(&sheets);
     let light = only_light(&read_text(&folder.join("tokens.css"))?);
@@ -174,6 +181,16 @@ fn without_comments(sheet: &str) -> String {
     let code: String =
         sheet.split("*/").map(|part| part.split_once("/*").map_or(part, |(code, _)| code)).collect();
     code.lines().map(str::trim).filter(|line| !line.is_empty()).flat_map(|line| [line, "\n"]).collect()
+}
+
+/// Removes the lines of a script that hold only a comment, and the indentation. That is a third of the download.
+fn without_comment_lines(script: &str) -> String {
+    let is_comment = |line: &str| {
+        let is_whole = line.starts_with("/*") && line.find("*/").is_none_or(|end| end + 2 == line.len());
+        is_whole || line == "*" || ["//", "* ", "*/"].iter().any(|start| line.starts_with(start))
+    };
+    let lines = script.lines().map(str::trim).filter(|line| !line.is_empty() && !is_comment(line));
+    lines.flat_map(|line| [line, "\n"]).collect()
 }
 
 /// Replaces each `light-dark()` with its light colour, for browsers that lack the function.

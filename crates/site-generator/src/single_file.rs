@@ -16,7 +16,7 @@ use model::escape::Escaped;
 
 use crate::pages::Site;
 use crate::routes::Route;
-use crate::template::Page;
+use crate::template::{Page, STAGE_STYLES};
 
 /// The file's name in the root of the site.
 pub const NAME: &str = "playground.html";
@@ -27,11 +27,10 @@ const POLICY: &str = "default-src 'none'; script-src 'unsafe-inline' 'wasm-unsaf
     base-uri 'none'; form-action 'none'";
 
 /// The files that are inlined uncompressed, because the browser needs them at startup.
-const INLINED: [&str; 10] = [
+const INLINED: [&str; 9] = [
     "style.css",
     "start.js",
     "launch.js",
-    "film.js",
     "article.js",
     "exercises.js",
     "lecture.js",
@@ -57,7 +56,8 @@ pub fn file(site: &Site, pages: &[(Route, Page)], texts: &[(&str, String)]) -> R
         template.text("style.css")
     );
     // Embed the other files as compressed data, which `launch.js` unpacks.
-    let is_copy = |name: &str| name.contains(".wasm.");
+    // The app is at hand, so nothing needs to answer before it.
+    let is_copy = |name: &str| name.contains(".wasm.") || name.starts_with("early-") || name == STAGE_STYLES;
     let is_embedded = |name: &str| !INLINED.contains(&name) && !LEFT_OUT.contains(&name) && !is_copy(name);
     for (name, content) in template.app.iter().filter(|(name, _)| is_embedded(name)) {
         let encoded = gzip_base64(name, content)?;
@@ -79,17 +79,17 @@ pub fn file(site: &Site, pages: &[(Route, Page)], texts: &[(&str, String)]) -> R
         let (path, title) = (route.path(), Escaped(&page.title));
         let _ = write!(html, "<template data-path=\"{path}\" data-title=\"{title}\"");
         for (name, value) in &page.attributes {
-            if !["data-root", "data-build"].contains(name) {
+            if !["data-root", "data-build", "data-topics"].contains(name) {
                 let _ = write!(html, " {name}=\"{}\"", Escaped(value));
             }
         }
-        let _ = writeln!(html, ">{}</template>", page.body.0);
+        let _ = writeln!(html, ">{}</template>", gzip_base64(&path, page.body.0.as_bytes())?);
     }
     html.push_str("</body>\n</html>\n");
     Ok(html)
 }
 
-/// Compresses a file with gzip and encodes it as Base64. That takes seconds for the wasm modules, so a resident
+/// Compresses a file with gzip and encodes it as Base64. That takes seconds for the wasm modules and the pages, so a resident
 /// generator keeps the last result for each name.
 fn gzip_base64(name: &str, content: &[u8]) -> Result<String> {
     static ENCODED: Mutex<BTreeMap<String, (Vec<u8>, String)>> = Mutex::new(BTreeMap::new());

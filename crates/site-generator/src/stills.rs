@@ -71,24 +71,18 @@ fn pictures(frame: &Frame, words: &Words) -> Markup {
     }
 }
 
-/// The home page's stage, and a template for each later line of the arrival and for its end. `start.js` shows
-/// them in turn until the app has loaded.
+/// The home page's stage at the start of the arrival, from which its film goes on.
 fn arrival(words: &Words) -> Result<Markup> {
-    let mut run = Driver::new();
-    let first = frame(&mut run, ToWorker::Load(start(PageKind::Home)))?;
-    let end = frame(&mut run, ToWorker::FinishEpisode)?;
-    let lines = end.episode.iter().flat_map(|episode| &episode.lines).map(|line| line.at);
-    let later = lines.filter(|at| *at > first.at).chain([end.at]);
-    let later: Vec<Frame> = later.map(|at| frame(&mut run, ToWorker::Seek { at })).collect::<Result<_>>()?;
-    let moment = |frame| html! { (pictures(frame, words)) (episode(frame, words)) };
+    let first = first_frame(start(PageKind::Home))?;
     Ok(html! {
-        div.stage.streamed { (early_buttons(words)) (moment(&first)) }
-        @for frame in &later { template data-still-us=(frame.at.us()) { (moment(frame)) } }
+        div.stage.streamed { (early_buttons(words)) (pictures(&first, words)) (episode(&first, words)) }
+        // The style sheet shows the stage once an element follows it.
+        template {}
     })
 }
 
 /// The same elements as in `src/stage/episode.rs`, but the lines cannot be chosen yet.
-fn episode(frame: &Frame, words: &Words) -> Markup {
+pub fn episode(frame: &Frame, words: &Words) -> Markup {
     let view = EpisodeView::of(frame, words).unwrap_or_default();
     html! {
         div.episode role="status" aria-atomic="false" data-suggests=(view.suggests) {

@@ -31,6 +31,9 @@ pub struct Template {
     pub app: Files,
 }
 
+/// The styles of a page that is mostly its stage. They are the others without those of single pages.
+pub const STAGE_STYLES: &str = "stage.css";
+
 const HTML: &str = "<html lang=\"en\">";
 const HEAD: &str = "<!--page:head-->";
 const BODY: &str = "<!--page:body-->";
@@ -60,7 +63,14 @@ impl Template {
         let attribute = |(name, value): &(&str, String)| format!(" {name}=\"{}\"", Escaped(value));
         let mut attributes: String = page.attributes.iter().map(attribute).collect();
         attributes.extend(self.app.contains_key("page_bg.wasm.brotli").then_some(" data-packed"));
+        let is_stage = |(name, value): &(&str, String)| {
+            *name == "data-page" && ["home", "lesson", "sandbox"].contains(&value.as_str())
+        };
         self.html
+            .replace(
+                "style.css",
+                if page.attributes.iter().any(is_stage) { STAGE_STYLES } else { "style.css" },
+            )
             .replace("=\"./", &format!("=\"{}", Escaped(&page.root)))
             .replacen(HTML, &format!("<html{attributes}>"), 1)
             .replacen(HEAD, &format!("<title>{}</title>{}", Escaped(&page.title), page.head.0), 1)

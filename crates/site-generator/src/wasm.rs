@@ -130,12 +130,11 @@ impl WasmModule {
                     .into_bytes(),
             );
         }
-        let main = out.join(format!("{name}_bg.wasm"));
-        let mut files = vec![main.clone()];
+        let mut files = vec![out.join(format!("{name}_bg.wasm"))];
         files.extend(parts.into_iter().flat_map(|parts| parts.split_modules));
         if is_release {
             files.par_iter().try_for_each(|wasm| optimize(wasm, self.opt_level))?;
-            files.extend(compress(&main)?);
+            files.extend(compress(&files)?);
         }
         for file in &files {
             all.insert(file_name(file), read(file)?);
@@ -191,11 +190,15 @@ fn file_name(path: &Path) -> String {
     path.file_name().unwrap_or_default().to_string_lossy().into_owned()
 }
 
-/// Writes the compressed copies of a module, which `launch.js` prefers, and returns their paths.
-fn compress(wasm: &Path) -> Result<[PathBuf; 2]> {
-    let status = Command::new("node").arg(Path::new(ROOT).join("end2end/compress.mjs")).arg(wasm).status()?;
+/// Writes the compressed copies of wasm files, which `launch.js` prefers, and returns their paths.
+fn compress(files: &[PathBuf]) -> Result<Vec<PathBuf>> {
+    let status =
+        Command::new("node").arg(Path::new(ROOT).join("end2end/compress.mjs")).args(files).status()?;
     ensure!(status.success(), "compress.mjs failed; `cargo xtask setup` installs its packages");
-    Ok(["wasm.brotli", "wasm.gzip"].map(|extension| wasm.with_extension(extension)))
+    Ok(files
+        .iter()
+        .flat_map(|file| ["wasm.brotli", "wasm.gzip"].map(|end| file.with_extension(end)))
+        .collect())
 }
 
 /// Runs `wasm-opt`, which is installed with the npm packages of the browser tests.

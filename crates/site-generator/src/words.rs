@@ -18,8 +18,11 @@ pub fn own(language: &Language, kind: PageKind) -> Result<Markup> {
         PageKind::YourRaft => "recording.",
         _ => "card.",
     };
-    let is_own =
-        |key: &str| [CODE, "button.play"].contains(&key) || key.starts_with("card.") || key.starts_with(own);
+    let is_own = |key: &str| {
+        [CODE, "button.play", "button.back", "button.step"].contains(&key)
+            || key.starts_with("card.")
+            || key.starts_with(own)
+    };
     let own = language.words.iter().filter(|(key, _)| is_own(key));
     let instead =
         language.words.iter().filter_map(|(key, text)| Some((key.strip_prefix("recording.instead.")?, text)));

@@ -3,6 +3,7 @@
 //! disks.
 
 use model::command::Refusal;
+use model::decisions;
 use model::ids::{Ask, ClientId, Endpoint, Index, RequestNumber, ServerId};
 use model::promise::PromiseId;
 use model::shop::Item;
@@ -85,6 +86,7 @@ pub fn frame(
             .collect(),
         promises: verdicts(sim, promises),
         rules: *sim.rules(),
+        function_names: sim.rules().written.map(decisions::defined_function_names).unwrap_or_default(),
         prices: sim.options().prices,
         score: ledger.score(),
         crash_leader_refusal: sim.leader().is_none().then_some(Refusal::NoLeader),

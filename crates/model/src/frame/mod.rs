@@ -104,6 +104,8 @@ pub struct Frame {
     pub answers: Vec<SavedAnswer>,
     pub promises: Vec<Promise>,
     pub rules: Rules,
+    /// The names of the functions in the rules' user code, so that the page need not read it. Empty without such code.
+    pub function_names: String,
     pub prices: Prices,
     /// The fictional time of day, if the lesson shows one.
     pub story_clock: Option<StoryClock>,

@@ -4,7 +4,7 @@
 /// "Unidentified", so fall back to the physical key code.
 pub fn normalize_key(key: String, code: &str) -> String {
     match code.strip_prefix("Key") {
-        Some(letter) if key.len() != 1 => letter.to_lowercase(),
+        Some(letter) if key.len() != 1 => letter.to_ascii_lowercase(),
         _ => key,
     }
 }

@@ -7,7 +7,7 @@ pub mod note;
 pub mod saboteur;
 mod slots;
 
-use model::decisions::{self, Decision};
+use model::decisions::Decision;
 use model::rules::{Rule, Rules, WRITTEN};
 use model::sort::SortFew;
 use model::wire::Start;
@@ -257,7 +257,12 @@ pub enum Segment {
 
 /// The correct and the current wording for each wrong rule. Rules without a slot, and user code, are
 /// given by name.
-pub fn changed_words(wrong: &[Rule], servers: usize, words: &Words) -> Vec<[String; 2]> {
+pub fn changed_words(
+    wrong: &[Rule],
+    servers: usize,
+    function_names: &str,
+    words: &Words,
+) -> Vec<[String; 2]> {
     let book = book_of(wrong, servers);
     if let Some(variant) = note::variant_name(&book.rules, words) {
         return vec![[words.text("comparison.default").to_string(), variant]];
@@ -267,15 +272,14 @@ pub fn changed_words(wrong: &[Rule], servers: usize, words: &Words) -> Vec<[Stri
     let changed = changed.map(|(slot, now, right)| [right, now].map(|word| book.word(slot, word, words)));
     let named_bugs = named_bugs().into_iter().filter(|bug| wrong.contains(bug));
     let name = |bug: Rule| words.text(&format!("bug.{}.name", bug.value())).to_string();
-    let code = wrong.iter().filter_map(|rule| user_function_names(*rule));
+    let code = wrong.iter().filter_map(|rule| name_of_code(*rule, function_names));
     let unslotted = named_bugs.map(name).chain(code);
     changed.chain(unslotted.map(|name| [words.text("comparison.right").to_string(), name])).collect()
 }
 
-/// The names of the functions in a user code rule, which has no sentence of its own. `None` for other
-/// rules.
-fn user_function_names(rule: Rule) -> Option<String> {
-    if let Rule::Written(Some(code)) = rule { Some(decisions::defined_function_names(code)) } else { None }
+/// User code has no sentence of its own, so the names of its functions stand for it. `None` for other rules.
+fn name_of_code(rule: Rule, function_names: &str) -> Option<String> {
+    matches!(rule, Rule::Written(Some(_))).then(|| function_names.to_string())
 }
 
 /// The book for a run with these wrong rules. `servers` is 0 in lessons 1 and 2, which have no cluster,
@@ -287,13 +291,14 @@ fn book_of(wrong: &[Rule], servers: usize) -> RulebookState {
 
 /// The rulebook sentences that state these wrong rules. A rule without a sentence contributes its
 /// description, and user code its function names.
-pub fn wrong_sentences(wrong: &[Rule], servers: usize, words: &Words) -> String {
+pub fn wrong_sentences(wrong: &[Rule], servers: usize, function_names: &str, words: &Words) -> String {
     let book = book_of(wrong, servers);
     let mut sentences: Vec<String> = Vec::new();
     for rule in wrong {
         let bug = || words.text(&format!("bug.{}.what", rule.value())).to_string();
-        let sentence =
-            user_function_names(*rule).or_else(|| book.sentence_with(*rule, words)).unwrap_or_else(bug);
+        let sentence = name_of_code(*rule, function_names)
+            .or_else(|| book.sentence_with(*rule, words))
+            .unwrap_or_else(bug);
         // One sentence may contain two of the rules.
         if !sentences.contains(&sentence) {
             sentences.push(sentence);
@@ -387,7 +392,7 @@ mod tests {
     #[test]
     fn a_wrong_rule_is_described_by_its_sentence() {
         let words = tests::words("ko");
-        let describe = |rules: &[Rule]| wrong_sentences(rules, 5, &words);
+        let describe = |rules: &[Rule]| wrong_sentences(rules, 5, "is_majority, may_buy", &words);
         assert_eq!(describe(&[Rule::Dedupe(Dedupe::Off)]), "재시도하면 새 검을 받는다.");
         for rule in wrong_rules() {
             assert!(describe(&[rule]).contains(' '), "{rule}");
@@ -395,14 +400,13 @@ mod tests {
         let (old, cut_off) = (Rule::TermRule(TermRule::Ignored), Rule::CheckQuorum(CheckQuorum::Off));
         assert_eq!(describe(&[old, cut_off]), describe(&[cut_off, old]), "one sentence contains both");
         for servers in 2..=9 {
-            let describe = wrong_sentences(&[Rule::Quorum(Quorum::One)], servers, &words);
+            let describe = wrong_sentences(&[Rule::Quorum(Quorum::One)], servers, "", &words);
             assert!(describe.contains(&format!(" {servers}대 중 1대가 ")), "{describe}");
         }
-        let alone = wrong_sentences(&[Rule::LogRule(LogRule::AckBeforeSync)], 1, &words);
+        let alone = wrong_sentences(&[Rule::LogRule(LogRule::AckBeforeSync)], 1, "", &words);
         assert!(alone.contains(" 하나뿐인 서버가 "), "{alone}");
-        let code = "fn may_buy(customer, price, shop) { true } fn is_majority(count, servers) { true }";
-        let code = [Rule::read_from("written", code).unwrap()];
+        let code = [Rule::written("fn is_majority(count, servers) { true }")];
         assert_eq!(describe(&code), "is_majority, may_buy");
-        assert_eq!(changed_words(&code, 5, &words)[0][1], "is_majority, may_buy");
+        assert_eq!(changed_words(&code, 5, "is_majority, may_buy", &words)[0][1], "is_majority, may_buy");
     }
 }

@@ -53,7 +53,8 @@ pub fn unnamed_note(frame: &Frame, words: &Words) -> Option<RuleNote> {
 /// The note that states the wrong rules.
 pub fn named_note(frame: &Frame, words: &Words) -> Option<RuleNote> {
     note(frame, words, || {
-        let rules = wrong_sentences(&frame.rules.non_default(), frame.servers.len(), words);
+        let rules =
+            wrong_sentences(&frame.rules.non_default(), frame.servers.len(), &frame.function_names, words);
         words.fill("alert.wrong", &args([("rules", plain(rules))]))
     })
 }

@@ -3,7 +3,6 @@
 
 use std::collections::BTreeMap;
 
-use model::time::Time;
 use model::words::Words;
 use scene::cluster::motion::{self, Moment};
 use scene::export::svg;
@@ -12,17 +11,6 @@ use scene::{Scene, paint};
 use serde::Serialize;
 
 use super::Shot;
-
-/// How many times longer than in the simulation a shot lasts, by what moves in it.
-const SLOWDOWN_OF_MESSAGES: f64 = 7.0;
-const SLOWDOWN_OF_HEARTBEATS: f64 = 4.0;
-const SLOWDOWN_OF_TIMERS: f64 = 0.7;
-
-/// A shot in which nothing moves lasts at most this many milliseconds.
-const STILL_MAX_MS: f64 = 600.0;
-
-/// A moving part has a pose at least this often, in milliseconds of the film.
-const POSE_MS: f64 = 130.0;
 
 /// The class of the layer with the timers and the messages.
 const MOVING: &str = "moving";
@@ -62,17 +50,15 @@ impl Reel {
 
     /// A shot has several keyframes if a part changes its look on the way, as a message does at a wall.
     fn keyframes(&mut self, shot: &Shot, words: &Words) -> Vec<Keyframe> {
-        let (scene, ms) = (&shot.scene, duration_ms(shot));
-        let steps = (ms / POSE_MS).ceil().max(1.0) as i64;
-        let poses_at = |step: i64| -> Vec<motion::Pose> {
-            let now = Time::from_us(scene.at.us() + shot.until.since(scene.at).us() as i64 * step / steps);
-            motion::poses(scene, Moment { now, reduced_motion: false }).collect()
+        let scene = &shot.scene;
+        let poses_at = |step: usize| -> Vec<motion::Pose> {
+            motion::poses(scene, Moment { now: shot.times[step], reduced_motion: false }).collect()
         };
         let (layers, shapes) = (paint::picture(scene, words), motion::shapes(scene, words));
         let standing: Vec<Vec<usize>> = layers.iter().map(|layer| self.numbers_of(children(layer))).collect();
         let moving = layers.iter().position(is_moving).expect("a picture has a moving layer");
         let mut frames: Vec<Keyframe> = Vec::new();
-        for step in 0..steps {
+        for step in 0..shot.times.len() - 1 {
             let (from, to) = (poses_at(step), poses_at(step + 1));
             let dressed = shapes.iter().zip(&from).map(|(shape, [(_, class), _])| shape.clone().class(class));
             let mut parts = standing.clone();
@@ -81,7 +67,7 @@ impl Reel {
                 frames.push(Keyframe(0, parts, from.iter().map(|pose| vec![numbers_in(pose)]).collect()));
             }
             let Keyframe(duration, _, poses) = frames.last_mut().expect("a keyframe has begun");
-            *duration += (ms / steps as f64).round().max(1.0) as u32;
+            *duration += shot.step_ms;
             poses.iter_mut().zip(&to).for_each(|(poses, pose)| poses.push(numbers_in(pose)));
         }
         // A timer runs evenly, so its first and its last pose are enough.
@@ -111,20 +97,6 @@ pub fn key_picture(scene: &Scene, words: &Words) -> String {
     let picture =
         svg::still("cluster still").with("viewBox", format!("0 0 {} {}", scene.width, scene.height));
     svg::text(&picture.with_children(paint::picture(scene, words).iter().map(layer).collect()))
-}
-
-fn duration_ms(Shot { scene, until, .. }: &Shot) -> f64 {
-    let ms = until.since(scene.at).us() as f64 / 1_000.0;
-    let mut flying = scene.packets.iter().filter(|shape| !shape.packet.held).peekable();
-    match flying.peek().is_some() {
-        true if flying.all(|shape| shape.packet.kind.is_heartbeat()) => SLOWDOWN_OF_HEARTBEATS * ms,
-        true => SLOWDOWN_OF_MESSAGES * ms,
-        // A short wait between two messages keeps their pace.
-        false if scene.servers.iter().any(|server| server.timer.is_some()) => {
-            f64::max(SLOWDOWN_OF_TIMERS * ms, f64::min(SLOWDOWN_OF_HEARTBEATS * ms, 200.0))
-        }
-        false => STILL_MAX_MS.min(SLOWDOWN_OF_MESSAGES * ms),
-    }
 }
 
 /// The numbers in the attribute that moves a shape.

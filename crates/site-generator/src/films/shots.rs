@@ -7,54 +7,90 @@ use model::time::{Span, Time};
 use model::wire::{FromWorker, ToWorker};
 use scene::Scene;
 
+use crate::stills;
+
 /// Events that are closer together than this appear at once.
 const TICK: Span = Span::from_ms(4);
 
-/// A scene that lasts from `scene.at` to `until`. Meanwhile only its messages and timers move.
+/// How many times longer than in the simulation a shot lasts, by what moves in it.
+const SLOWDOWN_OF_MESSAGES: f64 = 7.0;
+const SLOWDOWN_OF_HEARTBEATS: f64 = 4.0;
+const SLOWDOWN_OF_TIMERS: f64 = 0.7;
+
+/// A shot in which nothing moves lasts at most this many milliseconds.
+const STILL_MAX_MS: f64 = 600.0;
+
+/// A moving part has a pose at least this often, in milliseconds of the film.
+const POSE_MS: f64 = 130.0;
+
+/// A scene in which only the messages and the timers move.
 pub struct Shot {
     pub scene: Scene,
-    pub until: Time,
-    /// Whether the film rests on this shot, which then takes no time.
+    /// The simulated times of their poses, which are `step_ms` of the film apart. There are at least two.
+    pub times: Vec<Time>,
+    pub step_ms: u32,
+    /// Whether the film rests on this shot.
     pub is_stop: bool,
+}
+
+impl Shot {
+    fn new((scene, until, is_stop): (Scene, Time, bool)) -> Shot {
+        let us = until.since(scene.at).us() as i64;
+        let ms = duration_ms(&scene, us as f64 / 1_000.0);
+        let steps = (ms / POSE_MS).ceil().max(1.0) as i64;
+        let times = (0..=steps).map(|step| Time::from_us(scene.at.us() + us * step / steps)).collect();
+        Shot { scene, times, step_ms: (ms / steps as f64).round().max(1.0) as u32, is_stop }
+    }
 }
 
 /// The shots from the first of `stops`, at which `driver` stands, to the last.
 pub fn shots(mut driver: Driver, stops: &[Time], mut draw: impl FnMut(&Frame) -> Scene) -> Result<Vec<Shot>> {
-    let (mut shots, mut now): (Vec<Shot>, Time) = (Vec::new(), stops[0]);
+    // Each scene with the time until which it lasts, and whether it is a stop.
+    let (mut cuts, mut now): (Vec<(Scene, Time, bool)>, Time) = (Vec::new(), stops[0]);
     for &stop in stops {
         loop {
             now = stop.min(now + TICK);
             let is_stop = now == stop;
             let frame = match driver.receive(ToWorker::Advance { to: now }) {
                 FromWorker::Frame(frame) => Some(frame),
-                FromWorker::Unchanged { .. } if is_stop => {
-                    Some(crate::stills::frame(&mut driver, ToWorker::State)?)
-                }
+                FromWorker::Unchanged { .. } if is_stop => Some(stills::frame(&mut driver, ToWorker::State)?),
                 FromWorker::Unchanged { .. } => None,
                 _ => bail!("the simulation did not advance"),
             };
-            if let Some(last) = shots.last_mut() {
-                last.until = now;
+            if let Some((_, until, _)) = cuts.last_mut() {
+                *until = now;
             }
             let is_new = |scene: &Scene| {
                 is_stop
-                    || shots
-                        .last()
-                        .is_none_or(|last| last.scene != Scene { at: last.scene.at, ..scene.clone() })
+                    || cuts.last().is_none_or(|(last, ..)| *last != Scene { at: last.at, ..scene.clone() })
             };
             if let Some(scene) = frame.map(|frame| draw(&frame)).filter(is_new) {
                 if is_stop {
                     // A heartbeat that stands still would look like news.
-                    let mut scene = scene.clone();
-                    scene.packets.retain(|shape| !shape.packet.kind.is_heartbeat());
-                    shots.push(Shot { scene, until: now, is_stop });
+                    let mut calm = scene.clone();
+                    calm.packets.retain(|shape| !shape.packet.kind.is_heartbeat());
+                    cuts.push((calm, now, true));
                 }
-                shots.push(Shot { scene, until: now, is_stop: false });
+                cuts.push((scene, now, false));
             }
             if is_stop {
                 break;
             }
         }
     }
-    Ok(shots)
+    Ok(cuts.into_iter().map(Shot::new).collect())
+}
+
+/// How long the film takes for this many milliseconds of a scene.
+fn duration_ms(scene: &Scene, ms: f64) -> f64 {
+    let mut flying = scene.packets.iter().filter(|shape| !shape.packet.held).peekable();
+    match flying.peek().is_some() {
+        true if flying.all(|shape| shape.packet.kind.is_heartbeat()) => SLOWDOWN_OF_HEARTBEATS * ms,
+        true => SLOWDOWN_OF_MESSAGES * ms,
+        // A short wait between two messages keeps their pace.
+        false if scene.servers.iter().any(|server| server.timer.is_some()) => {
+            f64::max(SLOWDOWN_OF_TIMERS * ms, f64::min(SLOWDOWN_OF_HEARTBEATS * ms, 200.0))
+        }
+        false => STILL_MAX_MS.min(SLOWDOWN_OF_MESSAGES * ms),
+    }
 }

@@ -159,6 +159,8 @@ impl Site<'_> {
         attributes.extend(route.kind.lesson().map(|lesson| ("data-lesson", lesson.name().to_string())));
         attributes.extend(data.first.is_some().then(|| ("data-first", String::new())));
         attributes.extend(data.wrong_word.is_some().then(|| ("data-view", "run".to_string())));
+        attributes
+            .extend((route.kind == PageKind::Sandbox).then(|| ("data-topics", prepared_slides::topics())));
         attributes.push((PageData::ATTRIBUTE, STANDARD.encode(pack(&data))));
         attributes
     }
@@ -278,7 +280,7 @@ impl Site<'_> {
         let names: &[&str] = match kind {
             PageKind::Lecturers => &["lecturers.js", "lecture.js", "lecture-export.js"],
             PageKind::Homework => &["lecturers.js", "grading.js"],
-            PageKind::Article => &["film.js", "article.js"],
+            PageKind::Article => &["article.js"],
             PageKind::Exercises => &["exercises.js"],
             PageKind::YourRaft => &["your-raft.js"],
             _ => &[],

@@ -20,8 +20,10 @@ use scene::slide::panels::Panels;
 use scene::slide::presses::Presses;
 use scene::text::labels::args;
 use scene::text::slide::Caption;
+use serde_json::json;
 
 use super::lecturers::{SLIDE_MINUTES, card_controls};
+use crate::Files;
 
 /// The name and the script of each slide, and the kind of step that its card shows, in the order of a
 /// lecture.
@@ -114,8 +116,10 @@ impl Prepared {
     }
 
     fn picture(&self, press: usize, words: &Words) -> String {
-        let caption = Caption::of_press(&self.slide.presses, press as u16, &self.frames[press], words);
-        raft_view::still(&self.frames[press], &caption, self.slide.panels, words)
+        // The point keeps the picture of the last step.
+        let frame = &self.frames[press.min(self.frames.len() - 1)];
+        let caption = Caption::of_press(&self.slide.presses, press as u16, frame, words);
+        raft_view::still(frame, &caption, self.slide.panels, words)
     }
 
     fn card(&self, words: &Words) -> Result<Markup> {
@@ -171,13 +175,22 @@ pub fn slide_list(words: &Words) -> Result<Markup> {
     })
 }
 
-/// The name and contents of the file from which `launch.js` takes a slide's first picture, by its share string.
-pub fn first_pictures(language: &Language) -> Result<(String, Vec<u8>)> {
-    let mut pictures = BTreeMap::new();
-    for prepared in Prepared::all()? {
-        pictures.insert(prepared.slide.share.clone(), prepared.picture(0, &language.words));
-    }
-    Ok((format!("slides-{}.json", language.lang), serde_json::to_vec(&pictures)?))
+/// The names of the prepared slides, separated by spaces.
+pub fn topics() -> String {
+    SCRIPTS.map(|(name, ..)| name).join(" ")
+}
+
+/// A file for each slide, from which `early.js` shows its presses until the app has loaded.
+pub fn early_files(language: &Language) -> Result<Files> {
+    let file = |prepared: &Prepared| {
+        let Prepared { name, slide, .. } = prepared;
+        let parameters: BTreeMap<_, _> =
+            slide.parameters().into_iter().chain([("s", slide.share.clone())]).collect();
+        let pictures = (0..=slide.presses.count).map(|press| prepared.picture(press.into(), &language.words));
+        let content = json!({ "parameters": parameters, "pictures": pictures.collect::<Vec<_>>() });
+        (format!("early-slide-{name}-{}.json", language.lang), content.to_string().into_bytes())
+    };
+    Ok(Prepared::all()?.iter().map(file).collect())
 }
 
 #[cfg(test)]

@@ -1,0 +1,147 @@
+//! Records what the home page shows before the app has loaded: the arrival, and the answer to each of the two buttons.
+//! `www/early.js` plays them.
+
+use std::sync::LazyLock;
+
+use anyhow::{Result, anyhow, bail};
+use driver::Driver;
+use model::frame::{Frame, Stride};
+use model::time::Time;
+use model::wire::{FromWorker, Start, ToWorker};
+use model::words::Words;
+use model::words::toml_loader::Language;
+use player::EarlyButton;
+use scene::cluster::layout::{Form, Layout};
+use scene::playback::pacer::{Pacer, Viewer};
+use scene::story_view::draw;
+use scene::text::episode::EpisodeView;
+use serde::Serialize;
+
+use crate::Files;
+use crate::films::{Reel, Shot, Take};
+use crate::stills::{self, frame};
+
+/// The interval of the animation frames that the pacer is given.
+const TICK_MS: u32 = 16;
+
+/// A moving part has a pose at least this often, in ticks.
+const POSE_TICKS: usize = 8;
+
+/// No episode of the home page takes this long.
+const TICKS_MAX: usize = 4_000;
+
+/// A frame, and the simulated time at each tick for as long as it is shown. The last is that of the next frame.
+struct Shown {
+    frame: Frame,
+    times: Vec<Time>,
+}
+
+#[derive(Serialize)]
+struct Film {
+    /// The id of the button that it answers. Empty for the arrival.
+    button: &'static str,
+    take: Take,
+    /// Pairs of a time of the film in milliseconds, and the simulated time then in microseconds.
+    clock: Vec<(u32, i64)>,
+    /// The heading and the markup of the episode, each from this time of the film on.
+    words: Vec<(u32, Option<String>, String)>,
+}
+
+/// One file for each size of the picture.
+pub fn files(language: &Language) -> Result<Files> {
+    static PLAYED: LazyLock<Result<Vec<(&str, Vec<Shown>)>>> = LazyLock::new(|| {
+        let pressed = EarlyButton::ALL.map(|button| Ok((button.id(), play(Some(button))?)));
+        std::iter::once(play(None).map(|shown| ("", shown))).chain(pressed).collect()
+    });
+    let played = PLAYED.as_ref().map_err(|why| anyhow!("{why:#}"))?;
+    let file = |(name, form)| {
+        let (mut reel, layout) = (Reel::default(), Layout::of(&played[0].1[0].frame, form));
+        let film = |(button, shown): &(&'static str, Vec<Shown>)| {
+            record(button, shown, &layout, &mut reel, &language.words)
+        };
+        let films: Vec<Film> = played.iter().map(film).collect();
+        Ok((format!("early-home-{name}-{}.json", language.lang), serde_json::to_vec(&(reel, films))?))
+    };
+    [("wide", Form::Wide), ("narrow", Form::Narrow)].into_iter().map(file).collect()
+}
+
+/// Plays an episode to its end at the app's own pace. The app finishes the arrival before it presses a button, so the
+/// answer does not depend on the time of the press.
+fn play(button: Option<EarlyButton>) -> Result<Vec<Shown>> {
+    let open = || -> Result<(Driver, Frame)> {
+        let mut run = Driver::new();
+        let mut first = frame(&mut run, ToWorker::Load(Start::lost_receipt()))?;
+        if let Some(button) = button {
+            frame(&mut run, ToWorker::FinishEpisode)?;
+            first = frame(&mut run, ToWorker::Press(vec![button.command()]))?;
+        }
+        Ok((run, first))
+    };
+    let (end, (mut run, first)) = (frame(&mut open()?.0, ToWorker::FinishEpisode)?, open()?);
+    let (mut pacer, viewer) = (Pacer::default(), Viewer { stride: Stride::Episode, speed: None, goal: None });
+    let (mut wanted, mut reached) = (first.at, first.at);
+    let mut shown = vec![Shown { times: vec![first.at], frame: first }];
+    for tick in 0..TICKS_MAX {
+        let current = shown.last_mut().expect("there is a first frame");
+        wanted = pacer
+            .tick(f64::from(TICK_MS) * tick as f64, &current.frame, [wanted, reached], viewer)
+            .min(end.at);
+        let next = match run.receive(pacer.request(wanted, &current.frame, viewer)) {
+            FromWorker::Frame(frame) => Some(frame),
+            FromWorker::Unchanged { at } => {
+                reached = at;
+                None
+            }
+            _ => bail!("the simulation did not advance"),
+        };
+        // The run stops at each line, even if more time was asked for.
+        if let Some(frame) = &next {
+            (wanted, reached) = (frame.at, frame.at);
+        }
+        current.times.push(reached);
+        if reached >= end.at {
+            shown.push(Shown { times: vec![end.at; 2], frame: end });
+            return Ok(shown);
+        }
+        shown.extend(next.map(|frame| Shown { times: vec![frame.at], frame }));
+    }
+    bail!("an episode of the home page does not end")
+}
+
+fn record(button: &'static str, shown: &[Shown], layout: &Layout, reel: &mut Reel, words: &Words) -> Film {
+    let (mut shots, mut clock, mut told, mut ms) = (Vec::new(), Vec::new(), Vec::<(u32, _, _)>::new(), 0);
+    for Shown { frame, times } in shown {
+        let (question, markup) =
+            (EpisodeView::of(frame, words).and_then(|it| it.question), stills::episode(frame, words).0);
+        if told.last().is_none_or(|last| last.2 != markup) {
+            told.push((ms, question, markup));
+        }
+        let ticks = times.len() - 1;
+        let steps = ticks.div_ceil(POSE_TICKS);
+        let step_ms = TICK_MS * ticks as u32 / steps as u32;
+        let times: Vec<Time> = (0..=steps).map(|step| times[step * ticks / steps]).collect();
+        clock.extend((0..).zip(&times[..steps]).map(|(step, time)| (ms + step * step_ms, time.us())));
+        ms += step_ms * steps as u32;
+        shots.push(Shot { scene: draw(frame, layout), step_ms, times, is_stop: false });
+    }
+    Film { button, take: reel.record(&shots, words), clock, words: told }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_film_gives_every_line_time_to_be_read_and_ends_with_a_takeaway() {
+        for button in [None, Some(EarlyButton::CrashLeader), Some(EarlyButton::Retry)] {
+            let shown = play(button).unwrap();
+            let last = shown.last().unwrap().frame.episode.as_ref().unwrap();
+            let ms = shown.iter().map(|it| it.times.len() - 1).sum::<usize>() * TICK_MS as usize;
+            assert!(last.takeaway.is_some(), "{button:?}");
+            assert!(
+                (1_500..4_000).contains(&(ms / (last.lines.len() - 1).max(1))),
+                "{button:?} takes {ms} ms"
+            );
+        }
+    }
+}
