@@ -54,7 +54,7 @@ pub struct Session {
     pub is_at_press: bool,
 }
 
-/// What `www/early.js` has shown while the app was loading. The app goes on from there.
+/// The position that `www/early.js` has reached while the app was loading. The app goes on from there.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Early {
     /// The button that the home page's film has answered, and the simulated time at which the film stands.

@@ -68,7 +68,7 @@ pub fn broken(changed: &Frame, counterexample: Option<&Counterexample>) -> Optio
     worst(&changed.promises).map(|promise| promise.name).or(delay.map(|found| found.promise))
 }
 
-/// What Raft's rule has achieved where the changed one has `broken` a promise. `None` while its customer still waits,
+/// The takeaway of the correct run, where the changed rule has `broken` a promise. `None` while its customer still waits,
 /// and if it has broken the promise too.
 pub fn kept(correct: &Frame, changed: &Frame, broken: PromiseId, words: &Words) -> Option<String> {
     let shown = customer(changed);

@@ -36,7 +36,7 @@ pub struct Seat {
 }
 
 impl Seat {
-    /// What servers and their strips must leave free: the figure with its texts, the hand, and the speech bubble.
+    /// The areas that servers and their strips must leave free: the figure with its texts, the hand, and the speech bubble.
     pub(super) fn room(&self) -> Vec<Rect> {
         let hand = self.facing * (self.anchor.x - self.corner.x) + 16.0;
         let sizes = match (self.style, self.has_name) {
