@@ -23,7 +23,7 @@ test('without scripts the text and a picture are there', { tag: '@core' }, async
 
 test('an old browser gets a sentence and plain text, without black shapes', { tag: '@core' }, async ({ page }) => {
   await page.addInitScript(() => { CSS.supports = () => false; });
-  await page.route(/style\.css/, route => route.fulfill({ contentType: 'text/css', body: '' }));
+  await page.route(/(style|stage)\.css/, route => route.fulfill({ contentType: 'text/css', body: '' }));
   await page.goto('en/heartbeat/');
   await expect(page.getByRole('alert')).toContainText('This browser is too old');
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible();

@@ -36,6 +36,9 @@ struct Shown {
     times: Vec<Time>,
 }
 
+/// The id of a button, and everything that the page shows after a press of it.
+type Played = (&'static str, Vec<Shown>);
+
 #[derive(Serialize)]
 struct Film {
     /// The id of the button that it answers. Empty for the arrival.
@@ -49,7 +52,7 @@ struct Film {
 
 /// One file for each size of the picture.
 pub fn files(language: &Language) -> Result<Files> {
-    static PLAYED: LazyLock<Result<Vec<(&str, Vec<Shown>)>>> = LazyLock::new(|| {
+    static PLAYED: LazyLock<Result<Vec<Played>>> = LazyLock::new(|| {
         let pressed = EarlyButton::ALL.map(|button| Ok((button.id(), play(Some(button))?)));
         std::iter::once(play(None).map(|shown| ("", shown))).chain(pressed).collect()
     });
