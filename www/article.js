@@ -87,6 +87,7 @@ addEventListener('DOMContentLoaded', async () => {
       forward.textContent = (!rests ? words.skip : coming ? coming.dataset.button ?? words.next : atEnd) ?? '';
       forward.classList.toggle('leads-on', Boolean(coming));
       forward.classList.toggle('harms', coming?.dataset.harms !== undefined);
+      if (rests) screen.setAttribute('aria-label', caption.dataset.picture ?? '');
       back.setAttribute('aria-disabled', String(now === 0));
       slider.setAttribute('aria-valuetext', caption.querySelector('b')?.textContent ?? '');
     }

@@ -18,6 +18,26 @@ use player::host::url_params::SPEEDS;
 use scene::cluster::focus_target;
 use scene::playback::keys::normalize_key;
 
+/// Present in `localStorage` while the shortcuts of single characters are turned off.
+const CHARACTERS_OFF: &str = "playground.shortcuts-off";
+
+pub fn are_characters_on() -> bool {
+    window()
+        .local_storage()
+        .ok()
+        .flatten()
+        .is_none_or(|it| !matches!(it.get_item(CHARACTERS_OFF), Ok(Some(_))))
+}
+
+/// Without storage, the choice lasts until the page is left.
+pub fn switch_characters(store: Store, is_on: bool) {
+    store.letter_shortcuts.set(is_on);
+    if let Ok(Some(storage)) = window().local_storage() {
+        let _ =
+            if is_on { storage.remove_item(CHARACTERS_OFF) } else { storage.set_item(CHARACTERS_OFF, "1") };
+    }
+}
+
 /// Runs the shortcut, unless the focused element needs the key itself.
 pub fn on_key(store: Store, event: &KeyboardEvent) {
     if event.default_prevented() || is_needed_by_target(event) {
@@ -106,10 +126,14 @@ fn plain_shortcut(store: Store, key: &str) -> Shortcut {
         "PageUp" if takes_page_keys(store) => action(Action::Back),
         "Home" => action(Action::Seek(Time::ZERO)),
         "End" => Some(Box::new(move || go_to_end(store))),
+        // Speech input types whole words, which would trigger these.
+        character if character.len() == 1 && character != " " && !store.letter_shortcuts.get_untracked() => {
+            None
+        }
         "+" | "=" => action(Action::SetSpeed(Some(next_speed(store.speed.get_untracked(), true)))),
         "-" => action(Action::SetSpeed(Some(next_speed(store.speed.get_untracked(), false)))),
         letter if letter.len() == 1 && letter.chars().all(|c| c.is_ascii_alphabetic()) => {
-            store.letter_shortcuts.get_untracked().then(|| letter_shortcut(store, letter)).flatten()
+            letter_shortcut(store, letter).filter(|_| store.abilities().act)
         }
         "?" => Some(Box::new(move || store.overflow_open.set(true))),
         "Escape" if store.overflow_open.get_untracked() => {
@@ -134,8 +158,6 @@ pub fn go_to_end(store: Store) {
     }
 }
 
-/// The single-letter shortcuts. Users can turn them off, because speech input types whole words and
-/// would trigger them.
 fn letter_shortcut(store: Store, letter: &str) -> Shortcut {
     match letter {
         "c" | "C" if has_cluster(store) => Some(Box::new(move || buttons::crash_leader(store))),

@@ -10,6 +10,7 @@ use crate::browser::page_config::{attribute, is_framed, set_attribute};
 use crate::browser::{files, mount, reload_on_run_fragment, visibility};
 use crate::later::{self, Own, Part, later, own};
 use crate::slides::{clicker, export, question};
+use crate::stage::announcer::Announcer;
 use crate::stage::episode::Question;
 use crate::stage::headline::Headline;
 use crate::stage::{PageViews, Stage};
@@ -33,6 +34,7 @@ pub fn mount_page(store: Store) {
     visibility::watch(store);
     reload_on_run_fragment();
     language_switch::listen(store);
+    leptos::mount::mount_to(main_element(), move || view! { <Announcer store/> }).forget();
     // The live buttons replace those of the static page, and one of these may have the focus.
     let focused = document().active_element().map(|element| element.id());
     match store.page() {
@@ -44,8 +46,6 @@ pub fn mount_page(store: Store) {
         Page::Recording => {
             mount("lesson", || ());
             mount("stage", move || own(store, Own::Recording));
-            // The letter shortcuts send commands, which a recording does not accept.
-            store.letter_shortcuts.set(false);
         }
         page => {
             if page == Page::Rulebook {
@@ -78,6 +78,10 @@ pub fn mount_page(store: Store) {
         visibility::when_near("panels", move || mount("panels", move || later::inside(store)));
         follow_url(store).await;
     });
+}
+
+fn main_element() -> HtmlElement {
+    document().query_selector("main").ok().flatten().expect("a page has a main element").unchecked_into()
 }
 
 /// Does what the URL asks for beyond opening a run.

@@ -15,13 +15,14 @@ use crate::later;
 use crate::store::Store;
 use model::frame::Frame;
 use model::wire::{FromWorker, Start, ToWorker};
-use model::words::Words;
+use model::words::{CODE, Words};
 use player::{Action, Player, press_request};
 use scene::export::{pptx, zip};
 use scene::raft_view;
 use scene::slide::Slide;
 use scene::slide::panels::Panels;
 use scene::slide::presses::Presses;
+use scene::text::description::{Detail, describe};
 use scene::text::slide::Caption;
 
 /// An SVG document of 16:9, and the words in it.
@@ -181,10 +182,19 @@ pub fn draw(
         let (text, height) =
             (caption.line.plain_lines().join("\n"), raft_view::heading_height(&caption.line));
         let (title, caption) = (caption.line.decision, caption.line.reasons);
+        let description = Some(describe(frame, Detail::Entries, words).join(" "));
+        let language = words.text(CODE).to_string();
         Some(Picture {
             svg,
             text,
-            heading: Some(pptx::Heading { title, caption, height, is_dark: theme == Some("dark") }),
+            heading: Some(pptx::Heading {
+                title,
+                caption,
+                height,
+                is_dark: theme == Some("dark"),
+                description,
+                language,
+            }),
         })
     };
     // The colours come from the page's styles. Its own theme is back before the browser paints.

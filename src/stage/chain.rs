@@ -6,6 +6,7 @@ use std::sync::Arc;
 use leptos::prelude::*;
 
 use super::raft_view::rule_line::sentences;
+use crate::stage::announcer::{Speaker, speak};
 use crate::store::Store;
 use crate::widgets::concept::VerdictTag;
 use crate::widgets::shapes::StaticPicture;
@@ -41,13 +42,14 @@ fn Stops(store: Store, chain: Arc<Chain>) -> impl IntoView {
         let nth = if is_last() { 0 } else { nth.get() + 1 };
         store.dispatch(Action::GoToStop(chain.get_value(), nth));
     };
+    speak(store, Speaker::Step, move || heading().map(|text| (0, text)).into());
     let play = move |_| {
         store.dispatch(Action::ShowView(StageView::Ring));
         store.dispatch(Action::PlayFromStart);
     };
     view! {
         <div class="chain" class:shows-correct=shows_correct>
-            <div class="chain-heading" role="status">
+            <div class="chain-heading" role="status" aria-live="off">
                 <h1 prop:textContent=move || heading()[0].clone()></h1>
                 <p>
                     <span prop:textContent=move || heading()[1].clone()></span>

@@ -3,6 +3,7 @@
 
 use leptos::prelude::*;
 
+use super::announcer::{Speaker, speak};
 use super::bar_items::WhyButton;
 use super::worlds::broken;
 use crate::store::Store;
@@ -44,8 +45,11 @@ pub fn Outcome(store: Store) -> impl IntoView {
     };
     // The takeaway below the picture shows the violation.
     let violation = move || broken.get().map(|promise| store.text(&format!("violation.{promise}")));
+    speak(store, Speaker::Step, move || {
+        [headline(), violation().unwrap_or_default()].map(|text| (0, text)).into()
+    });
     view! {
-        <div class="outcome" role="status">
+        <div class="outcome" role="status" aria-live="off">
             <h1 id=store.has_live_heading().then_some("heading") prop:textContent=headline></h1>
             <p class="unseen" prop:textContent=move || violation().unwrap_or_default()></p>
         </div>

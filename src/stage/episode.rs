@@ -4,6 +4,7 @@
 use leptos::prelude::*;
 use leptos::web_sys::Element;
 
+use super::announcer::{Speaker, speak};
 use super::raft_view::rule_line::reason;
 use crate::store::Store;
 use crate::widgets::concept::source_link;
@@ -11,6 +12,7 @@ use crate::widgets::frame_memo;
 use model::frame::Stride;
 use player::host::url_params::Page;
 use player::{Action, ChosenLine};
+use scene::text::announcement;
 use scene::text::episode::{EpisodeView, LineView};
 use scene::text::headline::headline;
 
@@ -122,18 +124,19 @@ pub fn Episode(store: Store) -> impl IntoView {
         Some(_) => String::new(),
         None => episode.with(|it| it.hint.clone()),
     });
-    // Screen readers announce only what is added. In a lesson, the heading is the status.
+    speak(store, Speaker::Episode, move || episode.with(announcement::of_episode));
+    // In a lesson, the heading is the status.
     let role = move || store.lesson.get().is_none().then_some("status");
-    // The contract promises the current step or state in the status. Home announces only its lines.
+    // The contract promises the current step or state in the status.
     let now = frame_memo(store, move |frame| role().and_then(|_| headline(frame, &store.words.read_value())));
     let now = move || now.get().flatten().map(|sentences| sentences.join(" "));
     view! {
-        <div class="episode" role=role aria-atomic="false" data-suggests=move || episode.with(|it| it.suggests)>
+        <div class="episode" role=role aria-live="off" data-suggests=move || episode.with(|it| it.suggests)>
             <p class="question" prop:textContent=question></p>
             <Lines store episode/>
             <p class="takeaway" prop:textContent=move || takeaway.get()></p>
             <p class="hint" prop:textContent=move || hint.get()></p>
-            <div class="now" aria-live=(store.page() == Page::Home).then_some("off") prop:textContent=now></div>
+            <div class="now" prop:textContent=now></div>
         </div>
     }
 }

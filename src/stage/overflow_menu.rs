@@ -121,7 +121,7 @@ pub fn Opened(store: Store) -> impl IntoView {
                 <input
                     type="checkbox"
                     prop:checked=move || store.letter_shortcuts.get()
-                    on:change:target=move |event| store.letter_shortcuts.set(event.target().checked())
+                    on:change:target=move |event| crate::controls::shortcuts::switch_characters(store, event.target().checked())
                 />
                 <span>{store.text("view.letters")}</span>
             </label>

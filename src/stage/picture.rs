@@ -8,6 +8,7 @@ use leptos::web_sys::{Element, MouseEvent};
 use wasm_bindgen::JsCast;
 
 use super::animation::animate;
+use super::description::Description;
 use super::lesson_input::LessonInput;
 use super::partition::{self, PartitionLine};
 use super::selection::{self, Selection, SelectionPopup};
@@ -25,6 +26,8 @@ use scene::cluster::{customer, motion};
 use scene::graphics::geometry::Point;
 use scene::graphics::shape::{Shape, circle};
 use scene::panels::inspector::InspectTarget;
+use scene::story_view::shop::Subject;
+use scene::text::description::Detail;
 use scene::text::labels;
 use scene::{Scene, paint};
 
@@ -91,7 +94,15 @@ pub fn Picture(
             _ => {}
         }
     };
+    // The description says what a picture's loose labels say, except in the pictures of single lessons.
+    let subject = Memo::new(move |_| layout.with(|layout| layout.shop));
+    let is_described = move || matches!(subject.get(), None | Some(Subject::Rows)).then_some("true");
+    let detail = Signal::derive(move || match is_raft || subject.get() == Some(Subject::Rows) {
+        true => Detail::Entries,
+        false => Detail::Orders,
+    });
     view! {
+        <Description store detail/>
         <svg
             class=if is_raft { "cluster raft" } else { "cluster" }
             on:click=press
@@ -103,18 +114,18 @@ pub fn Picture(
             aria-label=name
             viewBox=move || layout.with(|layout| format!("0 0 {} {}", layout.width, layout.height))
         >
-            <ShapeGroup class="floors" shapes=layer(paint::floors)/>
-            <ShapeGroup class="props" shapes=layer(paint::props)/>
+            <ShapeGroup class="floors" shapes=layer(paint::floors) attr:aria-hidden="true"/>
+            <ShapeGroup class="props" shapes=layer(paint::props) attr:aria-hidden=is_described/>
             <ShapeGroup class="links" shapes=layer(paint::links)/>
             // Screen readers get the same facts from the servers' names and from the tables.
             <g aria-hidden="true"><ShapeGroup class="state" shapes=layer(|scene, _| scene.overlay.clone())/></g>
             // A message that finds no way round a server or a count passes behind it.
             <g class="moving" aria-hidden="true" node_ref=moving></g>
-            <ShapeGroup class="counts" shapes=layer(paint::counts)/>
+            <ShapeGroup class="counts" shapes=layer(paint::counts) attr:aria-hidden="true"/>
             <Servers store scene menu selected/>
             <ShapeGroup class="mark-of-card" shapes=opened/>
             {overlay.map(|shapes| view! { <ShapeGroup class="overlay" shapes/> })}
-            <ShapeGroup class="clients" shapes=layer(customer::customers)/>
+            <ShapeGroup class="clients" shapes=layer(customer::customers) attr:aria-hidden=is_described/>
             {(!is_raft).then(|| view! { <LessonInput store layout/> })}
             <PartitionLine drawn=drawn_wall/>
         </svg>

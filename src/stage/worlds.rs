@@ -5,6 +5,7 @@
 use leptos::html::Div;
 use leptos::prelude::*;
 
+use super::announcer::{Speaker, speak};
 use super::{Picture, layout, ratio, scene_of};
 use crate::store::Store;
 use crate::widgets::concept::VerdictTag;
@@ -61,7 +62,8 @@ pub fn Worlds(
             </div>
         }
     };
-    let searching = move || view! { <p class="searching" role="status">{store.text("home.searching")}</p> };
+    let searching =
+        move || view! { <p class="searching" aria-live="polite">{store.text("home.searching")}</p> };
     view! {
         <div class="pictures" class:has-two-corners=has_two_corners class:worlds=shown class:both-correct=both_correct class:searches=is_searching node_ref=area>
             {move || shown.get().then(correct)}
@@ -111,6 +113,12 @@ fn Lines(store: Store, is_changed: bool) -> impl IntoView {
         let (own, other) = if is_changed { (changed, correct) } else { (correct, changed) };
         worlds::lines(own, other, &store.words.read_value())
     });
+    // The run under the changed rule is the story. The other one is there to be read.
+    if is_changed {
+        speak(store, Speaker::Episode, move || {
+            lines.read().iter().map(|(_, it)| (it.event_number, it.text())).collect()
+        });
+    }
     let line = move |(at, LineView { parts, .. }): (Time, LineView)| {
         let part = |(text, class): (String, Option<String>)| view! { <span class=class>{text}</span> };
         let go_back =

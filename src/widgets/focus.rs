@@ -26,11 +26,11 @@ pub fn focus_stage_if_lost() {
     }
 }
 
-/// Moves the focus from the stage to a lesson's main button. Returns false while there is no such button.
-pub fn pass_focus_to_main_button() -> bool {
-    let Some(main) = document().query_selector(".moves .main").ok().flatten() else { return false };
+/// Moves the focus from the stage to a button. Returns false while there is no such button.
+pub fn pass_focus_to(selector: &str) -> bool {
+    let Some(button) = document().query_selector(selector).ok().flatten() else { return false };
     if document().active_element().is_some_and(|active| active.class_list().contains("stage")) {
-        focus_without_scroll(&main);
+        focus_without_scroll(&button);
     }
     true
 }

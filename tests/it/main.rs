@@ -37,6 +37,7 @@ mod sentences;
 mod share;
 mod shop_pictures;
 mod shrink;
+mod spoken;
 mod text_keys;
 mod texts;
 mod time_travel;

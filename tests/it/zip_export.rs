@@ -26,7 +26,7 @@ fn another_program_can_unpack_the_pictures() {
 fn part(name: &str) -> String {
     let text = "<b>\"A\"\u{7}&".to_string();
     let caption = vec![Reason { parts: vec![(text.clone(), false)], is_skipped: true }];
-    let heading = Heading { title: text.clone(), caption, ..Heading::default() };
+    let heading = Heading { title: text.clone(), caption, language: "ko".to_string(), ..Heading::default() };
     let file = presentation(vec![Slide { png: vec![1], text, heading }]);
     let mut archive = zip::ZipArchive::new(Cursor::new(file)).unwrap();
     std::io::read_to_string(archive.by_name(name).expect(name)).unwrap()
@@ -43,6 +43,13 @@ fn markup_stays_text_in_the_title_the_caption_the_alternative_text_and_the_notes
         );
     }
     assert!(part("ppt/notesSlides/notesSlide1.xml").contains(escaped));
+}
+
+#[test]
+fn every_text_names_its_language() {
+    for xml in ["ppt/slides/slide1.xml", "ppt/notesSlides/notesSlide1.xml"].map(part) {
+        assert_eq!(xml.matches(r#"<a:rPr lang="ko""#).count(), xml.matches("<a:t>").count(), "{xml}");
+    }
 }
 
 #[test]

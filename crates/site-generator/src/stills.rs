@@ -85,7 +85,7 @@ fn arrival(words: &Words) -> Result<Markup> {
 pub fn episode(frame: &Frame, words: &Words) -> Markup {
     let view = EpisodeView::of(frame, words).unwrap_or_default();
     html! {
-        div.episode role="status" aria-atomic="false" data-suggests=(view.suggests) {
+        div.episode role="status" aria-live="off" data-suggests=(view.suggests) {
             ol.story-lines {
                 @for line in &view.lines {
                     li { div { @for (text, class) in &line.parts { span class=[class] { (text) } } } }

@@ -1,7 +1,9 @@
 //! Localized labels and sentences that describe frames, commands and promises.
 
+pub mod announcement;
 pub mod commands;
 pub mod concepts;
+pub mod description;
 pub mod episode;
 pub mod explanation;
 pub mod fact;

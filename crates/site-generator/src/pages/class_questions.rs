@@ -273,6 +273,8 @@ impl Slide<'_> {
             caption: caption.map(|part| Reason { parts: vec![part], is_skipped: false }).collect(),
             height: top * 720.0 / f64::from(HEIGHT),
             is_dark: false,
+            description: None,
+            language: self.words.text(model::words::CODE).to_string(),
         };
         let picture = Shape::new("svg")
             .with("data-heading", serde_json::json!(heading))

@@ -34,6 +34,7 @@ pub fn main(words: &Words) -> Markup {
                     }
                 }
                 p #task {}
+                p #announced .unseen aria-live="polite" {}
                 (noscript_note(words))
                 div.work {
                     div.input.checking {

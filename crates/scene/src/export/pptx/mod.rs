@@ -23,7 +23,7 @@ const ACCENTS: [&str; 8] =
 pub struct Slide {
     /// A picture of 16:9.
     pub png: Vec<u8>,
-    /// The speaker's notes, and the picture's alternative text.
+    /// The speaker's notes. They are also the alternative text of a picture without a description.
     pub text: String,
     pub heading: Heading,
 }
@@ -36,6 +36,10 @@ pub struct Heading {
     /// Their height in a picture of 1280 by 720.
     pub height: f64,
     pub is_dark: bool,
+    /// The rest of the picture, in words.
+    pub description: Option<String>,
+    /// A code such as `ko`, from which a screen reader takes its voice.
+    pub language: String,
 }
 
 pub fn presentation(slides: Vec<Slide>) -> Vec<u8> {
@@ -43,11 +47,12 @@ pub fn presentation(slides: Vec<Slide>) -> Vec<u8> {
     package.add_outline(slides.len());
     package.add_masters();
     for (number, Slide { png, text, heading }) in (1..).zip(slides) {
+        let description = heading.description.as_ref().unwrap_or(&text);
         let image = format!("ppt/media/image{number}.png");
         let links = [part("slideLayout", 1), ("image", image.clone()), part("notesSlide", number)];
-        package.add(part("slide", number), "p:sld", &shapes::slide(&heading, &text), &links);
+        package.add(part("slide", number), "p:sld", &shapes::slide(&heading, description), &links);
         let links = [part("notesMaster", 1), part("slide", number)];
-        package.add(part("notesSlide", number), "p:notes", &shapes::notes(&text), &links);
+        package.add(part("notesSlide", number), "p:notes", &shapes::notes(&text, &heading.language), &links);
         package.files.push((image, png));
     }
     package.finish()
@@ -101,7 +106,7 @@ impl Package {
         self.add(
             part("notesMaster", 1),
             "p:notesMaster",
-            &(shapes::notes("") + &colours),
+            &(shapes::notes("", "") + &colours),
             &[part("theme", 2)],
         );
         (1..=2).for_each(|number| self.add(part("theme", number), r#"a:theme name="Plain""#, &theme(), &[]));

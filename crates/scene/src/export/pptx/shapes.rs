@@ -32,8 +32,8 @@ pub fn slide(heading: &Heading, description: &str) -> String {
     // `theme` has the colours of the dark theme as its second pair.
     let (background, ink) = if heading.is_dark { ("tx2", "bg2") } else { ("bg1", "tx1") };
     let title = [Reason { parts: vec![(heading.title.clone(), true)], is_skipped: false }];
-    let (title, title_height) = paragraphs(&title, TITLE_SIZES, ink);
-    let (caption, caption_height) = paragraphs(&heading.caption, CAPTION_SIZES, ink);
+    let (title, title_height) = paragraphs(&title, TITLE_SIZES, ink, &heading.language);
+    let (caption, caption_height) = paragraphs(&heading.caption, CAPTION_SIZES, ink, &heading.language);
     let caption_top = TITLE_TOP + title_height;
     let picture_top = heading.height.max(caption_top + caption_height);
     let shapes = words(&title, caption_top, &caption, picture_top)
@@ -45,9 +45,14 @@ pub fn layout() -> String {
     page("bg1", &words("", 70.0, "", 152.0))
 }
 
-pub fn notes(text: &str) -> String {
-    let lines: String =
-        text.lines().map(|line| format!("<a:p><a:r><a:t>{}</a:t></a:r></a:p>", escaped(line))).collect();
+pub fn notes(text: &str, language: &str) -> String {
+    let language = escaped(language);
+    let lines: String = text
+        .lines()
+        .map(|line| {
+            format!(r#"<a:p><a:r><a:rPr lang="{language}"/><a:t>{}</a:t></a:r></a:p>"#, escaped(line))
+        })
+        .collect();
     let slide = placeholder((2, "Slide"), r#"type="sldImg" idx="2""#, [72.0, 72.0, 576.0, 324.0], "");
     page("bg1", &(slide + &placeholder((3, "Notes"), BODY, [72.0, 430.0, 576.0, 458.0], &text_body(&lines))))
 }
@@ -67,7 +72,13 @@ fn words(title: &str, caption_top: f64, caption: &str, bottom: f64) -> String {
 }
 
 /// Sets long lines in smaller type before it wraps them. Also returns their height.
-fn paragraphs(lines: &[Reason], (smallest, largest): (f64, f64), colour: &str) -> (String, f64) {
+fn paragraphs(
+    lines: &[Reason],
+    (smallest, largest): (f64, f64),
+    colour: &str,
+    language: &str,
+) -> (String, f64) {
+    let language = escaped(language);
     let texts: Vec<String> =
         lines.iter().map(|line| line.parts.iter().map(|(text, _)| text.as_str()).collect()).collect();
     let widest = texts.iter().map(|text| text_width(text, 1.0, true)).fold(1.0, f64::max);
@@ -78,7 +89,11 @@ fn paragraphs(lines: &[Reason], (smallest, largest): (f64, f64), colour: &str) -
         let strike = if line.is_skipped { "sngStrike" } else { "noStrike" };
         let run = |(text, is_bold): &(String, bool)| {
             // The size is in hundredths of a point.
-            let style = format!(r#"sz="{}" b="{}" strike="{strike}""#, size * 75.0, u8::from(*is_bold));
+            let style = format!(
+                r#"lang="{language}" sz="{}" b="{}" strike="{strike}""#,
+                size * 75.0,
+                u8::from(*is_bold)
+            );
             format!("<a:r><a:rPr {style}>{}</a:rPr><a:t>{}</a:t></a:r>", fill(colour), escaped(text))
         };
         xml += &format!("<a:p>{}</a:p>", line.parts.iter().map(run).collect::<String>());

@@ -9,12 +9,14 @@
 use anyhow::{Context, Result};
 use model::frame::{EventKind, Fact, Frame, MessageKind, Packet, Role};
 use model::ids::ServerId;
+use model::words::Words;
 use scene::Scene;
 use scene::cluster::layout::{Form, Layout};
 use scene::cluster::majority::{Majority, Subject};
 use scene::cluster::{LinkKind, Speech};
 use scene::story_view::episode_notes::Note;
 use scene::story_view::{self, shop};
+use scene::text::description::{Detail, describe};
 use strum::EnumString;
 
 #[derive(Clone, Copy, PartialEq, Eq, EnumString)]
@@ -102,6 +104,12 @@ impl Camera {
         }
         self.layout = Some((ids, layout));
         scene
+    }
+
+    /// The picture in words.
+    pub(super) fn describe(&self, frame: &Frame, words: &Words) -> String {
+        let detail = if self.shows_logs() { Detail::Entries } else { Detail::Orders };
+        describe(&self.simplified(frame), detail, words).join(" ")
     }
 
     fn arrange(&self, frame: &Frame) -> Layout {

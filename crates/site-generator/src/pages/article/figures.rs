@@ -8,8 +8,9 @@ use anyhow::{Context, Result, anyhow, ensure};
 use driver::{Driver, slide};
 use maud::{Markup, PreEscaped, html};
 use model::command::Command;
+use model::frame::Frame;
 use model::time::Time;
-use model::wire::ToWorker;
+use model::wire::{Start, ToWorker};
 use model::words::Words;
 use model::words::toml_loader::Language;
 use scene::Scene;
@@ -18,6 +19,7 @@ use scene::text::headline::sentences;
 use super::camera::Camera;
 use super::text;
 use crate::films::{Reel, Run, Scenario, Shot, Take, key_picture, shots};
+use crate::stills;
 
 macro_rules! scripts {
     ($($name:literal),* $(,)?) => { &[$(($name, include_str!(concat!("../../../films/", $name, ".txt")))),*] };
@@ -38,7 +40,9 @@ struct Film {
     scenario: Scenario,
     /// Those of each run.
     shots: Vec<Vec<Shot>>,
-    shows_logs: bool,
+    /// The frame at each stop of each run.
+    frames: Vec<Vec<Frame>>,
+    camera: Camera,
     starts: bool,
 }
 
@@ -63,8 +67,14 @@ impl Film {
             shots(driver, &stops, |frame| camera.draw(frame))
         };
         let shots = scenario.runs.iter().map(&mut play).collect::<Result<_>>()?;
-        let film =
-            Film { name, scenario, shots, shows_logs: camera.shows_logs(), starts: script.contains(STARTS) };
+        let at_stops = |run: &Run| {
+            run.stops
+                .iter()
+                .map(|stop| stills::first_frame(Start { at: stop.at, ..run.start.clone() }))
+                .collect()
+        };
+        let frames = scenario.runs.iter().map(at_stops).collect::<Result<_>>()?;
+        let film = Film { name, scenario, shots, frames, camera, starts: script.contains(STARTS) };
         // A choice must not change the picture by itself.
         if let Some(shared) = film.scenario.shared_stops {
             let picture = |run| key_picture(film.scene_at(run, shared - 1), &Words::default());
@@ -83,7 +93,8 @@ impl Film {
     }
 
     /// The caption of a stop, with the name of the button that leads there. Its first sentence is bold.
-    fn caption(&self, run: &Run, nth: usize, words: &Words) -> Markup {
+    fn caption(&self, run: usize, nth: usize, words: &Words) -> Markup {
+        let (picture, run) = (self.camera.describe(&self.frames[run][nth], words), &self.scenario.runs[run]);
         let stop = &run.stops[nth];
         let button = words.get(&format!("how-raft-works.film.{}.{}-button", self.name, stop.name));
         let since = nth.checked_sub(1).map(|before| run.stops[before].at);
@@ -93,7 +104,7 @@ impl Film {
         let harms = matches!(actions[..], [Command::Crash { .. }, ..] | [Command::Partition { .. }]);
         let sentences = sentences(self.text(&stop.name, words));
         html! {
-            li data-button=[button] data-harms[harms && button.is_some()] {
+            li data-picture=(picture) data-button=[button] data-harms[harms && button.is_some()] {
                 b { (sentences[0]) } " " span { (sentences[1..].join(" ")) }
             }
         }
@@ -103,7 +114,10 @@ impl Film {
     fn live(&self, run: &Run) -> Result<String> {
         let share = slide::share(run.start.clone())
             .with_context(|| format!("{} is too long for a link", self.name))?;
-        Ok(format!("../sandbox/?{}s={share}", if self.shows_logs { "view=raft&panels=logs&" } else { "" }))
+        Ok(format!(
+            "../sandbox/?{}s={share}",
+            if self.camera.shows_logs() { "view=raft&panels=logs&" } else { "" }
+        ))
     }
 
     /// The stops of a run after the shared ones, beside its last picture.
@@ -113,8 +127,8 @@ impl Film {
         Ok(html! {
             div.branch {
                 @if let Some(choice) = &run.choice { p.branch-name { (self.text(choice, words)) } }
-                ol { @for stop in first..run.stops.len() { (self.caption(run, stop, words)) } }
-                div.key-picture aria-hidden="true" {
+                ol { @for stop in first..run.stops.len() { (self.caption(nth, stop, words)) } }
+                div.key-picture role="img" aria-label=(self.camera.describe(&self.frames[nth][run.stops.len() - 1], words)) {
                     (PreEscaped(key_picture(self.scene_at(nth, run.stops.len() - 1), words)))
                 }
                 a.live-run href=(self.live(run)?) { (text("live", words)) }
@@ -155,9 +169,9 @@ pub(super) fn figure(name: &str, words: &Words) -> Result<Markup> {
     let shared = film.scenario.shared_stops.unwrap_or(0);
     Ok(html! {
         figure.film data-film=(name) data-starts[film.starts] {
-            div.film-picture aria-hidden="true" { (PreEscaped(key_picture(film.scene_at(0, 0), words))) }
+            div.film-picture role="img" aria-label=(film.camera.describe(&film.frames[0][0], words)) { (PreEscaped(key_picture(film.scene_at(0, 0), words))) }
             div.captions {
-                @if shared > 0 { ol { @for stop in 0..shared { (film.caption(&film.scenario.runs[0], stop, words)) } } }
+                @if shared > 0 { ol { @for stop in 0..shared { (film.caption(0, stop, words)) } } }
                 @for run in 0..film.shots.len() { (film.branch(run, words)?) }
             }
             div.film-controls {

@@ -1,0 +1,122 @@
+//! Describes the picture of a frame for those who cannot see it: a sentence or two for each server and each customer.
+
+use model::frame::{Client, DETAILED_CLIENTS_MAX, Entry, Frame, Role, Server};
+use model::ids::{ClientId, ServerId};
+use model::words::{Words, plain, word};
+
+use super::labels::{args, entry, money, role};
+use crate::cluster::{is_refused, partition};
+
+/// A longer log is described from this many entries before its end.
+const ENTRIES_MAX: usize = 12;
+
+/// What a picture draws of the logs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Detail {
+    /// Only the orders, as on the ring of the Story view.
+    Orders,
+    /// Every entry with its index and term, and the votes.
+    Entries,
+}
+
+pub fn describe(frame: &Frame, detail: Detail, words: &Words) -> Vec<String> {
+    let groups = partition::groups(frame);
+    let sides: Vec<String> =
+        groups.iter().map(|group| Vec::from_iter(group.iter().map(ServerId::to_string)).join(", ")).collect();
+    let split = (sides.len() > 1)
+        .then(|| words.fill("described.split", &args([("groups", plain(sides.join("; ")))])));
+    let servers = frame.servers.iter().map(|server| of_server(frame, server, detail, words));
+    let customers = frame.clients.iter().filter(|_| frame.clients.len() <= DETAILED_CLIENTS_MAX);
+    split.into_iter().chain(servers).chain(customers.map(|client| of_customer(client, words))).collect()
+}
+
+fn of_server(frame: &Frame, server: &Server, detail: Detail, words: &Words) -> String {
+    let values = args([
+        ("server", plain(server.id)),
+        ("role", plain(role(server.role, server.paused, words))),
+        ("term", plain(server.term)),
+    ]);
+    let is_running = !matches!(server.role, Role::Down | Role::Unknown);
+    let mut sentences =
+        vec![words.fill(if is_running { "described.server" } else { "described.stopped" }, &values)];
+    if let Some(candidate) = server.voted_for.filter(|_| detail == Detail::Entries) {
+        sentences.push(words.fill("described.voted", &args([("server", plain(candidate))])));
+    }
+    sentences.push(match detail {
+        Detail::Orders => orders(frame, server, words),
+        Detail::Entries => entries(server, words),
+    });
+    let saved = frame.answers.iter().filter(|saved| saved.server == server.id);
+    if let Some(newest) = saved.max_by_key(|saved| (saved.index, saved.number)) {
+        let values = args([("name", plain(name(newest.client, words))), ("number", plain(newest.number))]);
+        sentences.push(words.fill("described.cache", &values));
+    }
+    sentences.join(" ")
+}
+
+fn orders(frame: &Frame, server: &Server, words: &Words) -> String {
+    let order = |entry: &Entry| {
+        let item = word(format!("item.{}", entry.item?.name()));
+        let state =
+            word(if entry.index <= server.commit_index { "log.committed" } else { "log.uncommitted" });
+        Some(words.fill("described.order", &args([("item", item), ("state", state)])))
+    };
+    let shown = server.log.iter().filter(|entry| !is_refused(frame, server, entry));
+    let orders: Vec<String> = shown.filter_map(order).collect();
+    match orders.len() {
+        0 => words.text("described.no-orders").to_string(),
+        count => {
+            let key = if count > ENTRIES_MAX { "described.newest-orders" } else { "described.orders" };
+            words
+                .fill(key, &args([("orders", plain(orders[count.saturating_sub(ENTRIES_MAX)..].join("; ")))]))
+        }
+    }
+}
+
+/// The terms of the entries in a row, and then those that hold a trade.
+fn entries(server: &Server, words: &Words) -> String {
+    let log: Vec<&Entry> = server.log.iter().filter(|entry| entry.index > server.snapshot).collect();
+    let log = &log[log.len().saturating_sub(ENTRIES_MAX)..];
+    let mut sentences = Vec::new();
+    if server.snapshot > 0 {
+        sentences.push(words.fill("described.snapshot", &args([("index", plain(server.snapshot))])));
+    }
+    match log.first() {
+        None => sentences.push(words.text("described.no-entries").to_string()),
+        Some(first) => {
+            let terms: Vec<String> = log.iter().map(|entry| entry.term.to_string()).collect();
+            let values = args([("index", plain(first.index)), ("terms", plain(terms.join(", ")))]);
+            sentences.push(words.fill("described.terms", &values));
+        }
+    }
+    let trade = |it: &&Entry| {
+        words.fill("described.trade", &args([("index", plain(it.index)), ("entry", plain(entry(it, words)))]))
+    };
+    sentences.extend(log.iter().filter(|it| it.item.is_some()).map(trade));
+    if server.commit_index > 0 {
+        sentences.push(words.fill("described.committed", &args([("index", plain(server.commit_index))])));
+    }
+    sentences.join(" ")
+}
+
+fn of_customer(client: &Client, words: &Words) -> String {
+    let owned = client.account.items.iter().filter(|(_, count)| **count > 0);
+    let owned: Vec<String> = owned
+        .map(|(item, count)| format!("{count} × {}", words.text(&format!("item.{}", item.name()))))
+        .collect();
+    let values = args([
+        ("name", plain(words.name(&client.name))),
+        ("money", plain(money(client.account.money, words))),
+        ("items", plain(owned.join(", "))),
+    ]);
+    let mut text =
+        words.fill(if owned.is_empty() { "described.customer" } else { "described.owner" }, &values);
+    if client.requests.iter().any(|request| request.waiting) {
+        text = format!("{text} {}", words.text("described.waits"));
+    }
+    text
+}
+
+fn name(client: ClientId, words: &Words) -> String {
+    words.name(&client.owner().name())
+}

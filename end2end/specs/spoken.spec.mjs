@@ -1,0 +1,52 @@
+// The page for people who use a screen reader, the keyboard alone, or a large zoom.
+import { test, expect } from '../support/test.mjs';
+
+async function open(page, path) {
+  await page.goto(path);
+  await page.locator('html[data-ready]').waitFor();
+}
+
+const button = (page, name) => page.getByRole('button', { name, exact: true });
+
+test('each step is announced as one whole text, and its visible markup is silent', async ({ page }) => {
+  await open(page, 'en/');
+  await button(page, 'Crash leader').click();
+  await expect(page.locator('.announcer')).toContainText('Who takes over? A crashes. Its heartbeats stop.');
+  await expect(page.locator('.announcer *')).toHaveCount(1);
+  await expect(page.locator('.episode')).toHaveAttribute('aria-live', 'off');
+});
+
+test('the description follows a run that plays', async ({ page }) => {
+  await open(page, 'en/sandbox/?view=raft');
+  const description = page.getByRole('list', { name: 'What the picture shows' });
+  await expect(description).toContainText(', leader, term 1.');
+  await button(page, 'Crash leader').click();
+  await expect(description).toContainText(', down.');
+});
+
+test('the focus moves to another button when the pressed one goes', async ({ page }) => {
+  await open(page, 'en/');
+  await button(page, 'Crash leader').click();
+  await page.locator('#button-bring-back').press('Enter');
+  await expect(page.locator('#button-bring-back')).toHaveCount(0);
+  await expect(page.locator('.dock button').first()).toBeFocused();
+});
+
+test('the Raft view keeps its controls at a zoom of 400%', async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 256 });
+  await open(page, 'en/sandbox/?view=raft');
+  await button(page, 'Pause').click();
+  await expect(button(page, 'Play')).toBeVisible();
+});
+
+test('the switch for shortcuts covers every character, and is remembered', async ({ page }) => {
+  const toggle = page.getByRole('checkbox', { name: 'Single-letter shortcuts' });
+  await open(page, 'en/sandbox/');
+  await page.keyboard.press('?');
+  await toggle.uncheck();
+  await open(page, 'en/sandbox/');
+  await page.keyboard.press('?');
+  await page.keyboard.press('Space');
+  await expect(button(page, 'Play')).toBeVisible();
+  await expect(toggle).toBeHidden();
+});

@@ -1,0 +1,50 @@
+//! The one live region through which a screen reader hears the run. The headline and the episode keep their role of
+//! `status`, but are silent, because a reader would speak each of their elements by itself.
+
+use std::collections::BTreeMap;
+
+use leptos::prelude::*;
+
+use crate::store::Store;
+use scene::text::announcement::{Sentence, news};
+
+/// The parts of the page that have something to say, in the order in which they say it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Speaker {
+    Episode,
+    Step,
+    Headline,
+}
+
+pub type Spoken = BTreeMap<Speaker, Vec<Sentence>>;
+
+/// Announces each of these sentences when it appears, for as long as the calling component is shown.
+pub fn speak(store: Store, speaker: Speaker, sentences: impl Fn() -> Vec<Sentence> + 'static) {
+    Effect::new(move |_| {
+        let sentences = sentences();
+        if store.spoken.read_untracked().get(&speaker) != Some(&sentences) {
+            store.spoken.write().insert(speaker, sentences);
+        }
+    });
+    on_cleanup(move || drop(store.spoken.try_update(|spoken| spoken.remove(&speaker))));
+}
+
+#[component]
+pub fn Announcer(store: Store) -> impl IntoView {
+    // Each announcement gets a new element, so that the same words can be announced twice.
+    let newest = RwSignal::new((0_u32, String::new()));
+    Effect::new(move |before: Option<Vec<Sentence>>| {
+        let now: Vec<Sentence> = store.spoken.read().values().flatten().cloned().collect();
+        // What is there when the page opens is read with the page.
+        let text = before.map(|before| news(&before, &now)).unwrap_or_default();
+        if !text.is_empty() {
+            newest.update(|newest| *newest = (newest.0 + 1, text));
+        }
+        now
+    });
+    view! {
+        <div class="announcer unseen" aria-live="polite">
+            <For each=move || [newest.get()] key=|(nth, _)| *nth children=|(_, text)| view! { <p>{text}</p> }/>
+        </div>
+    }
+}

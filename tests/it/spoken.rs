@@ -1,0 +1,54 @@
+//! What a screen reader gets: the announcements of an episode, and the description of a frame.
+
+use model::frame::Role;
+use model::wire::Start;
+use scene::text::announcement::{news, of_episode};
+use scene::text::description::{Detail, describe};
+use scene::text::episode::EpisodeView;
+use tests::{World, sample_size, words};
+
+use crate::episodes::press_at_random;
+
+#[test]
+fn each_line_and_takeaway_is_announced_whole_when_it_appears() {
+    let words = words("en");
+    for seed in 0..sample_size(10, 200) {
+        let mut before = EpisodeView::default();
+        press_at_random(World::start(Start::lost_receipt()), seed, |frame| {
+            let now = EpisodeView::of(frame, &words).unwrap();
+            let said = news(&of_episode(&before), &of_episode(&now));
+            let is_old = |line: &&_| before.lines.iter().any(|old| old == *line);
+            let mut rest = said.as_str();
+            for line in now.lines.iter().filter(|line| !is_old(line)) {
+                rest = rest.split_once(&line.text()).unwrap_or_else(|| panic!("seed {seed}: {said}")).1;
+            }
+            assert!(before.takeaway == now.takeaway || rest.ends_with(&now.takeaway), "seed {seed}: {said}");
+            assert!(before != now || said.is_empty(), "seed {seed}: {said} is said again");
+            before = now;
+        });
+    }
+}
+
+#[test]
+fn the_description_has_each_role_log_and_cache() {
+    let words = words("en");
+    for seed in 0..sample_size(6, 100) {
+        press_at_random(World::start(Start::lost_receipt()), seed, |frame| {
+            let sentences = describe(frame, Detail::Entries, &words);
+            for server in &frame.servers {
+                let text = sentences.iter().find(|it| it.starts_with(&format!("{}, ", server.id))).unwrap();
+                assert_eq!(
+                    text.contains(", leader,"),
+                    server.role == Role::Leader && !server.paused,
+                    "{text}"
+                );
+                let last = server.log.last().filter(|entry| entry.index > server.snapshot);
+                assert!(last.is_none_or(|entry| text.contains(&format!(" {}.", entry.term))), "{text}");
+                let committed = format!("Committed up to entry {}.", server.commit_index);
+                assert_eq!(text.contains(&committed), server.commit_index > 0, "{text}");
+                let has_cache = frame.answers.iter().any(|saved| saved.server == server.id);
+                assert_eq!(text.contains("reply cache"), has_cache, "{text}");
+            }
+        });
+    }
+}
