@@ -141,10 +141,7 @@ mod tests {
             let last = shown.last().unwrap().frame.episode.as_ref().unwrap();
             let ms = shown.iter().map(|it| it.times.len() - 1).sum::<usize>() * TICK_MS as usize;
             assert!(last.takeaway.is_some(), "{button:?}");
-            assert!(
-                (1_500..4_000).contains(&(ms / (last.lines.len() - 1).max(1))),
-                "{button:?} takes {ms} ms"
-            );
+            assert!((1_500..4_000).contains(&(ms / last.lines.len())), "{button:?} takes {ms} ms");
         }
     }
 }

@@ -193,7 +193,7 @@ fn nested_rules_do_not_begin_with_an_element_name() {
 fn old_browsers_get_plain_text_or_light_colours() {
     let site = &*WITHOUT_URL;
     let page = site.page("index.html");
-    let styles = values(&page, "href").into_iter().find(|link| link.ends_with("style.css")).unwrap();
+    let styles = values(&page, "href").into_iter().find(|link| link.ends_with(".css")).unwrap();
     let styles = site.page(styles);
     let needed = styles.strip_prefix("@supports ").and_then(|rest| rest.split_once(" {")).unwrap().0;
     let launch = fs::read_to_string(Path::new(ROOT).join("www/launch.js")).unwrap();

@@ -129,6 +129,7 @@ pub(crate) fn frame() -> Frame {
     let server_at = |index| Endpoint::Server(id(index));
     let cheolsu = Endpoint::Client(ClientId::of_customer(1));
     Frame {
+        function_names: Default::default(),
         lesson: None,
         prices: Default::default(),
         at: Time::from_ms(2_150),

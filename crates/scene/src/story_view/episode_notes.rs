@@ -138,7 +138,9 @@ pub(super) fn notes(episode: &Episode, frame: &Frame, layout: &Layout, scene: &S
                 if matches!(episode.takeaway, Some(Takeaway::SavedReceipt | Takeaway::Done))
                     || frame.game.as_ref().is_some_and(|game| game.ending.is_some()) =>
             {
-                Some(Note::SavedReceipt { at: Point::new(at.x - 18.0 * facing, at.y), number })
+                // It stands close to the items, unless their count needs that place.
+                let closer = if client.account.items.values().any(|count| *count > 1) { 0.0 } else { 18.0 };
+                Some(Note::SavedReceipt { at: Point::new(at.x - closer * facing, at.y), number })
             }
             _ => None,
         },

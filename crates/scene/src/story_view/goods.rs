@@ -17,6 +17,8 @@ use crate::text::labels::{args, money};
 pub struct Shelf {
     pub place: Rect,
     pub swords: i64,
+    /// The middle of its label, which is wider than a small shelf and must stay inside the picture.
+    label_x: f64,
 }
 
 /// The price of each item in won, in the top right corner.
@@ -45,13 +47,18 @@ pub fn is_about_last_sword(frame: &Frame) -> bool {
 
 pub(super) fn shelves(frame: &Frame, layout: &Layout) -> Vec<Shelf> {
     let size = if layout.form.is_small() { Point::new(70.0, 56.0) } else { Point::new(80.0, 76.0) };
+    let shelf = |(place, swords): (Rect, i64)| Shelf {
+        place,
+        swords,
+        label_x: place.center().x.clamp(42.0, layout.width - 42.0),
+    };
     let mut shelves: Vec<Shelf> = Vec::new();
     for leader in frame.servers.iter().filter(|server| server.role == Role::Leader) {
         let taken: Vec<Rect> = shelves.iter().map(|shelf| shelf.place).collect();
         // It stands outside the outline of a server that is cut off, unless that takes too much room.
         let beside = |at| [16.0, 2.0].into_iter().find_map(|gap| layout.place_beside(at, size, gap, &taken));
         let place = layout.at(Endpoint::Server(leader.id)).and_then(beside);
-        shelves.extend(place.zip(swords_at(frame, leader.id)).map(|(place, swords)| Shelf { place, swords }));
+        shelves.extend(place.zip(swords_at(frame, leader.id)).map(shelf));
     }
     shelves
 }
@@ -83,7 +90,7 @@ impl Shelf {
                 "board",
                 &line(&[Point::new(x - 0.6 * size, board), Point::new(x + 0.6 * size, board)]),
             ),
-            Label::new(text, x, self.place.bottom() - LINE / 2.0 + 2.0).bold().shape(),
+            Label::new(text, self.label_x, self.place.bottom() - LINE / 2.0 + 2.0).bold().shape(),
         ];
         group("stock", shapes)
     }
