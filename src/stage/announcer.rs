@@ -35,7 +35,7 @@ pub fn Announcer(store: Store) -> impl IntoView {
     let newest = RwSignal::new((0_u32, String::new()));
     Effect::new(move |before: Option<Vec<Sentence>>| {
         let now: Vec<Sentence> = store.spoken.read().values().flatten().cloned().collect();
-        // What is there when the page opens is read with the page.
+        // The first sentences are read with the page.
         let text = before.map(|before| news(&before, &now)).unwrap_or_default();
         if !text.is_empty() {
             newest.update(|newest| *newest = (newest.0 + 1, text));

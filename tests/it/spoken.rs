@@ -1,4 +1,4 @@
-//! What a screen reader gets: the announcements of an episode, and the description of a frame.
+//! The texts for screen readers: the announcements of an episode, and the description of a frame.
 
 use model::frame::Role;
 use model::wire::Start;

@@ -10,7 +10,7 @@ use crate::cluster::{is_refused, partition};
 /// A longer log is described from this many entries before its end.
 const ENTRIES_MAX: usize = 12;
 
-/// What a picture draws of the logs.
+/// The parts of the logs that a picture draws.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Detail {
     /// Only the orders, as on the ring of the Story view.
