@@ -50,7 +50,7 @@ impl Seat {
     }
 }
 
-/// The customers that the picture shows. Of three to five, those are Cheolsu and whoever else was named last.
+/// The customers that the picture shows. If there are three to five, it shows Cheolsu and the one named last.
 pub fn seated_customers(frame: &Frame) -> Vec<ClientId> {
     let all: Vec<ClientId> = frame.clients.iter().map(|client| client.id).collect();
     if !(3..=DETAILED_CLIENTS_MAX).contains(&all.len()) {
