@@ -15,7 +15,7 @@ pub mod worker;
 use leptos::prelude::*;
 use player::host::url_params::contains_shared_run;
 use wasm_bindgen::JsCast;
-use web_sys::HtmlElement;
+use web_sys::{HtmlElement, Storage};
 
 pub fn fresh_seed() -> u32 {
     getrandom::u32().unwrap_or(1)
@@ -24,6 +24,11 @@ pub fn fresh_seed() -> u32 {
 /// A seed for a new game of "Spot the saboteur". It is short because it appears in shared links.
 pub fn fresh_saboteur_seed() -> u32 {
     fresh_seed() % 100_000
+}
+
+/// `None` where the browser forbids storage, as in a sandboxed frame.
+pub fn local_storage() -> Option<Storage> {
+    window().local_storage().ok().flatten()
 }
 
 pub fn mount<V: IntoView + 'static>(id: &str, view: impl FnOnce() -> V + 'static) {

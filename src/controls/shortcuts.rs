@@ -8,7 +8,7 @@ use leptos::web_sys::{Element, KeyboardEvent};
 use wasm_bindgen::JsCast;
 
 use super::buttons;
-use crate::browser::toggle_full_screen;
+use crate::browser::{local_storage, toggle_full_screen};
 use crate::store::Store;
 use crate::widgets::focus::focus_server;
 use model::frame::Frame;
@@ -22,17 +22,13 @@ use scene::playback::keys::normalize_key;
 const CHARACTERS_OFF: &str = "playground.shortcuts-off";
 
 pub fn are_characters_on() -> bool {
-    window()
-        .local_storage()
-        .ok()
-        .flatten()
-        .is_none_or(|it| !matches!(it.get_item(CHARACTERS_OFF), Ok(Some(_))))
+    local_storage().and_then(|storage| storage.get_item(CHARACTERS_OFF).ok()?).is_none()
 }
 
 /// Without storage, the choice lasts until the page is left.
 pub fn switch_characters(store: Store, is_on: bool) {
     store.letter_shortcuts.set(is_on);
-    if let Ok(Some(storage)) = window().local_storage() {
+    if let Some(storage) = local_storage() {
         let _ =
             if is_on { storage.remove_item(CHARACTERS_OFF) } else { storage.set_item(CHARACTERS_OFF, "1") };
     }
@@ -133,6 +129,7 @@ fn plain_shortcut(store: Store, key: &str) -> Shortcut {
         "+" | "=" => action(Action::SetSpeed(Some(next_speed(store.speed.get_untracked(), true)))),
         "-" => action(Action::SetSpeed(Some(next_speed(store.speed.get_untracked(), false)))),
         letter if letter.len() == 1 && letter.chars().all(|c| c.is_ascii_alphabetic()) => {
+            // These send commands, which a recording does not accept.
             letter_shortcut(store, letter).filter(|_| store.abilities().act)
         }
         "?" => Some(Box::new(move || store.overflow_open.set(true))),

@@ -2,9 +2,7 @@
 //! different tasks do not overwrite each other. The rulebook and the home page also read the code from
 //! here.
 
-use leptos::prelude::window;
-use leptos::web_sys::Storage;
-
+use crate::browser::local_storage;
 use model::decisions::Decision;
 
 /// The values that are stored for each function.
@@ -18,10 +16,6 @@ pub enum StoredItem {
     Revealed,
 }
 
-fn storage() -> Option<Storage> {
-    window().local_storage().ok().flatten()
-}
-
 fn key(item: StoredItem, decision: Decision) -> String {
     let part = match item {
         StoredItem::Body => "",
@@ -32,12 +26,12 @@ fn key(item: StoredItem, decision: Decision) -> String {
 }
 
 pub fn read(item: StoredItem, decision: Decision) -> Option<String> {
-    storage()?.get_item(&key(item, decision)).ok()?
+    local_storage()?.get_item(&key(item, decision)).ok()?
 }
 
 /// Returns false if storage is unavailable or full.
 pub fn write(item: StoredItem, decision: Decision, value: &str) -> bool {
-    storage().is_some_and(|storage| storage.set_item(&key(item, decision), value).is_ok())
+    local_storage().is_some_and(|storage| storage.set_item(&key(item, decision), value).is_ok())
 }
 
 /// The user's saved body for this function, whether or not it has passed.

@@ -3,9 +3,10 @@
 use std::collections::BTreeSet;
 
 use leptos::prelude::*;
-use leptos::web_sys::{Element, Storage};
+use leptos::web_sys::Element;
 use wasm_bindgen::JsCast;
 
+use crate::browser::local_storage;
 use crate::pages::editor::solved_line;
 use crate::store::Store;
 use crate::widgets::frame_memo;
@@ -37,7 +38,7 @@ pub fn track_endings(store: Store) {
         store.found_endings.update(|known| known.extend(stored_endings(lesson).into_iter().chain([ending])));
         let all: Vec<String> = store.found_endings.with_untracked(|found| found.iter().cloned().collect());
         // If storage is unavailable, progress is simply not saved.
-        let _ = storage().map(|storage| storage.set_item(&key(lesson), &all.join(" ")));
+        let _ = local_storage().map(|storage| storage.set_item(&key(lesson), &all.join(" ")));
     });
 }
 
@@ -45,13 +46,9 @@ fn key(lesson: LessonId) -> String {
     format!("playground.{lesson}")
 }
 
-fn storage() -> Option<Storage> {
-    window().local_storage().ok().flatten()
-}
-
 /// Loads the names of the endings that the user has found in a lesson.
 pub fn stored_endings(lesson: LessonId) -> BTreeSet<String> {
-    let stored = storage().and_then(|storage| storage.get_item(&key(lesson)).ok().flatten());
+    let stored = local_storage().and_then(|storage| storage.get_item(&key(lesson)).ok().flatten());
     stored.unwrap_or_default().split_whitespace().map(str::to_string).collect()
 }
 
