@@ -109,9 +109,9 @@ pub fn write_site(folder: &Path, wasm_files: Files, settings: &Settings) -> Resu
     for names in parts.into_iter().chain(SCRIPTS.iter().map(std::slice::from_ref)) {
         app.insert(names[names.len() - 1].to_string(), without_comment_lines(&joined(names)?).into_bytes());
     }
-    app.extend(languages.iter().map(words::language_file).collect::<Result<Files>>()?);
     app.extend(languages.iter().map(words::solver_file).collect::<Result<Files>>()?);
     for language in &languages {
+        app.extend(words::language_files(language)?);
         app.extend(home_film::files(language)?.into_iter().chain(prepared_slides::early_files(language)?));
     }
     app.extend(languages.iter().map(article::figures::file).collect::<Result<Files>>()?);

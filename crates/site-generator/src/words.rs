@@ -1,4 +1,4 @@
-//! Packages the translations that the app needs at run time as JSON. Most go into one cacheable file per
+//! Packages the translations that the app needs at run time as JSON. Most go into two cacheable files per
 //! language, and the rest are embedded in the pages.
 
 use std::collections::BTreeMap;
@@ -8,20 +8,22 @@ use maud::{Markup, PreEscaped, html};
 use model::words::CODE;
 use model::words::toml_loader::Language;
 
+use crate::Files;
 use crate::routes::PageKind;
 
-/// The texts to embed in a page. They are needed either on this page only, or before the file from
-/// `language_file` has loaded.
+/// The texts to embed in a page. They are needed either on this page only, or before the files from
+/// [`language_files`] have loaded.
 pub fn own(language: &Language, kind: PageKind) -> Result<Markup> {
     let own = match kind {
-        PageKind::Editor => "write.",
-        PageKind::YourRaft => "recording.",
-        _ => "card.",
+        PageKind::Editor => "write.".to_string(),
+        PageKind::YourRaft => "recording.".to_string(),
+        PageKind::Lesson(id) => format!("{id}.game."),
+        _ => "card.".to_string(),
     };
     let is_own = |key: &str| {
         [CODE, "button.play", "button.back", "button.step"].contains(&key)
             || key.starts_with("card.")
-            || key.starts_with(own)
+            || key.starts_with(&own)
     };
     let own = language.words.iter().filter(|(key, _)| is_own(key));
     let instead =
@@ -36,14 +38,19 @@ pub fn json_script(id: &str, texts: &BTreeMap<&str, &str>) -> Result<Markup> {
     Ok(html! { script type="application/json" id=(id) { (PreEscaped(json)) } })
 }
 
-/// The name and contents of a language's file of common texts. All pages share it, so browsers load it
-/// only once.
-pub fn language_file(language: &Language) -> Result<(String, Vec<u8>)> {
-    let texts = serde_json::to_vec(&language.live)?;
-    Ok((format!("{}.json", language.lang), texts))
+/// A language's common texts, and those of all lessons' games and prepared slides. A page that opens with its own run
+/// starts without the second file.
+pub fn language_files(language: &Language) -> Result<Files> {
+    let is_of_run = |key: &str| key.contains(".game.") || key.starts_with("topic.");
+    let (of_runs, common): (BTreeMap<_, _>, BTreeMap<_, _>) =
+        language.live.iter().partition(|(key, _)| is_of_run(key));
+    Ok(Files::from([
+        (format!("{}.json", language.lang), serde_json::to_vec(&common)?),
+        (format!("runs-{}.json", language.lang), serde_json::to_vec(&of_runs)?),
+    ]))
 }
 
-/// Like [`language_file`], for the texts that only the solver's worker needs.
+/// The name and contents of the file with the texts that only the solver's worker needs.
 pub fn solver_file(language: &Language) -> Result<(String, Vec<u8>)> {
     let texts = language.words.iter().filter(|(key, _)| *key == CODE || key.starts_with("solver."));
     Ok((format!("solver-{}.json", language.lang), serde_json::to_vec(&texts.collect::<BTreeMap<_, _>>())?))

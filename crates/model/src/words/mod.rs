@@ -54,6 +54,10 @@ impl Words {
         Words { on_missing: Some(handler), ..self }
     }
 
+    pub fn extend(&mut self, texts: BTreeMap<String, String>) {
+        self.texts.extend(texts);
+    }
+
     /// Sorted by key.
     pub fn iter(&self) -> impl Iterator<Item = (&str, &str)> {
         self.texts.iter().map(|(key, text)| (key.as_str(), text.as_str()))
