@@ -28,6 +28,10 @@
   /** After a longer gap between two animation frames, a film goes on from where it was. */
   const GAP_MAX_MS = 100;
 
+  /** Speaks for `src/stage/announcer.rs` until the app has loaded. */
+  const announcer = element('div', { className: 'unseen', ariaLive: 'polite' });
+  const announce = (/** @type {string} */ textContent) => announcer.replaceChildren(element('p', { textContent }));
+
   /** True until the app has taken over, or has failed to load. */
   const isEarly = () => 'plays' in html.dataset && !html.dataset.failed;
 
@@ -39,6 +43,7 @@
     const [[reel, films]] = await Promise.all([loading, parsed]);
     const picture = document.querySelector(isWide ? '#stage .pictures svg' : '#stage .for-phones svg');
     if (!picture || !isEarly()) return;
+    document.getElementById('stage')?.append(announcer);
     const project = createProjector(picture, reel);
     const { motion = matchMedia('(prefers-reduced-motion: reduce)').matches ? 'reduce' : 'full' } = html.dataset;
     let [film, now, last, request, told] = [films[0], 0, 0, 0, ''];
@@ -97,7 +102,9 @@
   function tell(question, markup) {
     const [heading, episode] = [document.getElementById('heading'), document.querySelector('#stage .episode')];
     const fresh = Object.assign(document.createElement('template'), { innerHTML: markup }).content.children[0];
-    // The element stays, because it is a live region.
+    const sentences = (/** @type {Element | null} */ list) => [...list?.querySelectorAll('li, .takeaway') ?? []].map(it => it.textContent);
+    const known = [heading?.textContent, ...sentences(episode)];
+    announce([question, ...sentences(fresh)].filter(text => text && !known.includes(text)).join(' '));
     episode?.replaceChildren(...fresh.childNodes);
     episode?.setAttribute('data-suggests', fresh.getAttribute('data-suggests') ?? '');
     const list = episode?.querySelector('ol');
@@ -147,9 +154,10 @@
     const bar = element('div', { className: 'early-presses' });
     bar.append(counter, ...deckCounts || query.get('controls') === 'none' ? [] : [button('‹', 'button.back', -1), button('›', 'button.step', 1)]);
     if (!isEarly()) return;
-    document.getElementById('stage')?.append(first, ...query.has('step') ? [] : [bar]);
+    document.getElementById('stage')?.append(first, announcer, ...query.has('step') ? [] : [bar]);
     show = () => {
       if (pictures[press]) first.innerHTML = pictures[press];
+      if (press) announce(first.querySelector('[data-says]')?.getAttribute('data-says') ?? '');
       counter.textContent = pictures.length || !press ? '' : `${press} / ${count} …`;
     };
     show();

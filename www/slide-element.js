@@ -193,7 +193,8 @@
       this.#loadingSince = performance.now();
       this.#root.replaceChildren();
       const { svg, text } = (await picturesOf(src))[press] ?? { svg: '', text: this.getAttribute('label') };
-      const image = Object.assign(new Image(), { src: `data:image/svg+xml,${encodeURIComponent(svg)}`, alt: text });
+      const alt = new DOMParser().parseFromString(svg, 'image/svg+xml').documentElement.getAttribute('aria-label') ?? text;
+      const image = Object.assign(new Image(), { src: `data:image/svg+xml,${encodeURIComponent(svg)}`, alt });
       image.style.cssText = FILLS;
       image.dataset.shown = String(press);
       this.#root.replaceChildren(image);

@@ -67,6 +67,7 @@
       faces: ['0', '1'],
     };
     html.classList.toggle('embed', asks || query.get('embed') === '1');
+    html.classList.toggle('framed', window.parent !== window);
     html.classList.add('scripted'); // without scripts, `.live` buttons are hidden
     // The app removes this again if the page has no cluster.
     if (query.get('view') === 'raft' && ['home', 'lesson', 'sandbox'].includes(html.dataset.page)) html.dataset.raft = '';

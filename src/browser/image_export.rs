@@ -7,6 +7,7 @@ use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlImageElement, XmlSerializer};
 
+use model::escape::Escaped;
 use scene::export::poster::Poster;
 use scene::graphics::qr;
 
@@ -68,17 +69,21 @@ pub fn export_svg(svg: &Element) -> Option<(String, (f64, f64))> {
 }
 
 /// Exports the markup of an `<svg>` element that is not on screen, on the page's background colour.
+/// It keeps its accessible name.
 pub fn export_markup(markup: &str) -> Option<String> {
     let (body, holder) = (document().body()?, document().create_element("div").ok()?);
     holder.set_inner_html(markup);
     body.append_child(&holder).ok()?;
-    let exported = holder.first_element_child().and_then(|svg| export_svg(&svg));
+    let svg = holder.first_element_child()?;
+    let exported = export_svg(&svg);
     holder.remove();
     let (picture, (width, height)) = exported?;
     let ground = window().get_computed_style(&body).ok()??.get_property_value("background-color").ok()?;
     let size = format!(r#"width="{width}" height="{height}""#);
     let root = format!(r#"xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {width} {height}" {size}"#);
-    Some(format!(r#"<svg {root}><rect {size} fill="{ground}"/>{picture}</svg>"#))
+    let name = svg.get_attribute("aria-label").unwrap_or_default();
+    let name = format!(r#"role="img" aria-label="{}""#, Escaped(&name));
+    Some(format!(r#"<svg {root} {name}><rect {size} fill="{ground}"/>{picture}</svg>"#))
 }
 
 fn view_box(svg: &Element) -> Option<(f64, f64)> {

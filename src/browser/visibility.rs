@@ -1,6 +1,6 @@
 //! Suspends playback while the page cannot be seen: in a hidden tab, or with less than a tenth of it on
 //! screen, as in an iframe that is scrolled away or on another slide. It also detects when a section
-//! nears the viewport, so that the panels can load lazily.
+//! nears the viewport, so that the panels can rest until then.
 
 use std::cell::Cell;
 use std::rc::Rc;

@@ -75,7 +75,9 @@ pub fn mount_page(store: Store) {
             let _ = element.unchecked_into::<HtmlElement>().focus();
         }
         announce_ready(store);
-        visibility::when_near("panels", move || mount("panels", move || later::inside(store)));
+        if !store.is_embedded() {
+            mount("panels", move || later::inside(store));
+        }
         follow_url(store).await;
     });
 }

@@ -1,6 +1,6 @@
 //! "Look inside", the tabbed panels below the stage that show the current frame in detail. One panel is
-//! open at a time, and the lesson determines the default. They are loaded lazily when the user scrolls
-//! near them.
+//! open at a time, and the lesson determines the default. Until the user scrolls near them, only the
+//! tables for screen readers are there.
 
 pub mod accounts;
 mod command_button;
@@ -17,9 +17,10 @@ pub mod servers;
 
 use leptos::prelude::*;
 
+use crate::browser::visibility;
 use crate::store::Store;
 use crate::store::types::Panel;
-use crate::widgets::frame_memo;
+use crate::widgets::{frame_memo, reading_moment};
 use accounts::Accounts;
 use events::Events;
 use inspector::Inspector;
@@ -71,6 +72,16 @@ impl Panel {
     }
 }
 
+/// A store whose frame changes less often while the panels are out of sight, so that they cost the picture no time.
+fn calm_store(store: Store, is_near: RwSignal<bool>) -> Store {
+    let (frame, moment) = (RwSignal::new(store.frame.get_untracked()), reading_moment(store));
+    Effect::new(move |_| {
+        moment.get();
+        frame.set(if is_near.get() { store.frame.get() } else { store.frame.get_untracked() });
+    });
+    Store { frame, ..store }
+}
+
 #[component]
 pub fn Panels(store: Store) -> impl IntoView {
     disk::request_selected_disk(store);
@@ -93,7 +104,11 @@ pub fn Panels(store: Store) -> impl IntoView {
             </button>
         }
     };
+    let is_near = RwSignal::new(false);
+    visibility::when_near("panels", move || is_near.set(true));
+    let for_tables = calm_store(store, is_near);
     let content = move || match open.get() {
+        _ if !is_near.get() => ().into_any(),
         Panel::Events => view! { <Events store/> }.into_any(),
         Panel::Accounts => view! { <Accounts store/> }.into_any(),
         Panel::Tables => ().into_any(),
@@ -113,9 +128,9 @@ pub fn Panels(store: Store) -> impl IntoView {
             // Screen readers need these tables in every view, because they cannot read the picture.
             <Show when=move || has_cluster.get() != Some(false)>
                 <div class="tables" class:closed=move || open.get() != Panel::Tables>
-                    <Servers store/>
-                    <Logs store/>
-                    {store.abilities().customers.then(|| view! { <ReplyCache store/> })}
+                    <Servers store=for_tables/>
+                    <Logs store=for_tables/>
+                    {store.abilities().customers.then(|| view! { <ReplyCache store=for_tables/> })}
                 </div>
             </Show>
         </div>

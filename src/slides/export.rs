@@ -22,7 +22,6 @@ use scene::raft_view;
 use scene::slide::Slide;
 use scene::slide::panels::Panels;
 use scene::slide::presses::Presses;
-use scene::text::description::{Detail, describe};
 use scene::text::slide::Caption;
 
 /// An SVG document of 16:9, and the words in it.
@@ -182,7 +181,7 @@ pub fn draw(
         let (text, height) =
             (caption.line.plain_lines().join("\n"), raft_view::heading_height(&caption.line));
         let (title, caption) = (caption.line.decision, caption.line.reasons);
-        let description = Some(describe(frame, Detail::Entries, words).join(" "));
+        let description = Some(raft_view::description(frame, words));
         let language = words.text(CODE).to_string();
         Some(Picture {
             svg,

@@ -21,6 +21,7 @@ use scene::chain::{self, Receipt};
 use scene::cluster::customer::face;
 use scene::rulebook::changed_words;
 use scene::rulebook::note::mistakes;
+use scene::text::announcement::Sentence;
 use scene::text::labels::args;
 
 #[component]
@@ -42,7 +43,7 @@ fn Stops(store: Store, chain: Arc<Chain>) -> impl IntoView {
         let nth = if is_last() { 0 } else { nth.get() + 1 };
         store.dispatch(Action::GoToStop(chain.get_value(), nth));
     };
-    speak(store, Speaker::Step, move || heading().map(|text| (0, text)).into());
+    speak(store, Speaker::Step, move || heading().map(Sentence::plain).into());
     let play = move |_| {
         store.dispatch(Action::ShowView(StageView::Ring));
         store.dispatch(Action::PlayFromStart);

@@ -11,6 +11,7 @@ use crate::widgets::clock_memo;
 use model::time::Time;
 use player::Action;
 use scene::playback::counterexample::is_violation_shown;
+use scene::text::announcement::Sentence;
 
 /// Pauses playback once the violation has been shown. The user can resume it.
 fn pause_after_violation(store: Store, now: Memo<Option<Time>>) {
@@ -46,7 +47,7 @@ pub fn Outcome(store: Store) -> impl IntoView {
     // The takeaway below the picture shows the violation.
     let violation = move || broken.get().map(|promise| store.text(&format!("violation.{promise}")));
     speak(store, Speaker::Step, move || {
-        [headline(), violation().unwrap_or_default()].map(|text| (0, text)).into()
+        [headline(), violation().unwrap_or_default()].map(Sentence::plain).into()
     });
     view! {
         <div class="outcome" role="status" aria-live="off">

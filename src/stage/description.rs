@@ -3,23 +3,23 @@
 use leptos::prelude::*;
 
 use crate::store::Store;
-use crate::widgets::frame_memo;
-use scene::text::description::{Detail, describe};
+use crate::widgets::reading_moment;
+use scene::Scene;
+use scene::text::description::{Detail, describe, describe_story};
 
 #[component]
-pub fn Description(store: Store, detail: Signal<Detail>) -> impl IntoView {
-    // Nobody can read it at the rate of the events, so while the run plays it follows the lines and the seconds.
-    let moment = frame_memo(store, move |frame| match store.playing.get() {
-        true => {
-            (frame.at.ms() / 1_000, frame.episode.as_ref().and_then(|it| Some(it.lines.last()?.event_number)))
-        }
-        false => (frame.at.us(), Some(frame.event_count)),
-    });
+pub fn Description(store: Store, scene: Memo<Option<Scene>>, is_raft: bool) -> impl IntoView {
+    let moment = reading_moment(store);
     let sentences = Memo::new(move |_| {
         // A memo that was never read follows nothing, so tracking it is not enough.
         moment.get();
-        let (frame, detail) = (store.frame.read_untracked(), detail.get());
-        frame.as_ref().map(|frame| describe(frame, detail, &store.words.read_value())).unwrap_or_default()
+        let (scene, frame, words) =
+            (scene.read_untracked(), store.frame.read_untracked(), store.words.read_value());
+        match frame.as_ref().zip(scene.as_ref()) {
+            Some((frame, _)) if is_raft => describe(frame, Detail::Entries, &words),
+            Some((frame, scene)) => describe_story(frame, scene, &words),
+            None => Vec::new(),
+        }
     });
     // An item keeps its element, so that a reader keeps its place.
     let item = move |nth: usize| view! { <li prop:textContent=move || sentences.read().get(nth).cloned().unwrap_or_default()></li> };

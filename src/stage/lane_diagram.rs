@@ -130,6 +130,7 @@ pub fn Timeline(
         selected.set(step.and_then(|step| step.get_attribute("data-step")?.parse().ok()));
     };
     let on_key = move |event| on_key(&event, picture, selected, scroller, now.get_untracked());
+    let option_id = move || format!("event-{}", selected.get().map_or(0, |step| step + 1));
     view! {
         <div class="picture long" class:downwards=is_upright style=("--breadth", move || format!("{}px", breadth.get()))>
             <div
@@ -137,11 +138,17 @@ pub fn Timeline(
                 tabindex="0"
                 role="application"
                 aria-label=store.text("history.name")
-                aria-describedby="told-step"
+                aria-activedescendant=option_id
                 node_ref=scroller.element
                 on:scroll=move |_| scroller.measure()
                 on:keydown=on_key
             >
+                // A screen reader leaves the arrow keys to the page only while the focus is inside the application.
+                <div class="unseen" role="listbox" aria-label=store.text("table.events")>
+                    <For each=move || [option_id()] key=Clone::clone children=move |id| view! {
+                        <p id=id role="option" aria-selected="true" prop:textContent=move || sentence(store, picture)></p>
+                    }/>
+                </div>
                 <div class="run" style:width=move || size(false) style:height=move || size(true)>
                     <svg class="heads" viewBox=heads_box aria-hidden="true">
                         <ShapeGroup class="names" shapes=heads/>
@@ -302,6 +309,16 @@ fn ExportButtons(store: Store) -> impl IntoView {
     }
 }
 
+fn timed_text(store: Store, line: &Line) -> String {
+    format!("{} {}", labels::time(line.at, &store.words.read_value()), store.fill(&line.text, &line.args))
+}
+
+/// The selected event, or else a hint.
+fn sentence(store: Store, picture: Memo<Option<Diagram>>) -> String {
+    let selected = picture.with(|picture| Some(timed_text(store, picture.as_ref()?.selected()?)));
+    selected.unwrap_or_else(|| store.text("history.hint"))
+}
+
 /// Describes the selected event, and lists its causes and effects.
 #[component]
 fn EventDetails(
@@ -309,13 +326,8 @@ fn EventDetails(
     picture: Memo<Option<Diagram>>,
     selected: RwSignal<Option<usize>>,
 ) -> impl IntoView {
-    let describe = move |line: &Line| {
-        let at = store.words.with_value(|words| labels::time(line.at, words));
-        format!("{at} {}", store.fill(&line.text, &line.args))
-    };
+    let describe = move |line: &Line| timed_text(store, line);
     let line = Memo::new(move |_| picture.with(|picture| picture.as_ref()?.selected().cloned()));
-    let sentence =
-        move || line.with(|line| line.as_ref().map_or_else(|| store.text("history.hint"), describe));
     let heard = Memo::new(move |_| {
         picture.with(|picture| store.words.with_value(|words| picture.as_ref()?.describe_trigger(words)))
     });
@@ -347,7 +359,7 @@ fn EventDetails(
         }
     };
     view! {
-        <p id="told-step" role="status" prop:textContent=sentence></p>
+        <p id="told-step" role="status" aria-live="off" prop:textContent=move || sentence(store, picture)></p>
         {move || heard.get().map(|heard| view! { <p><b prop:textContent=heard></b></p> })}
         {move || line.get().map(|line| view! {
             <p class="quiet">{store.text("history.legend")}</p>

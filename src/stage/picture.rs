@@ -26,8 +26,6 @@ use scene::cluster::{customer, motion};
 use scene::graphics::geometry::Point;
 use scene::graphics::shape::{Shape, circle};
 use scene::panels::inspector::InspectTarget;
-use scene::story_view::shop::Subject;
-use scene::text::description::Detail;
 use scene::text::labels;
 use scene::{Scene, paint};
 
@@ -94,15 +92,9 @@ pub fn Picture(
             _ => {}
         }
     };
-    // The description says what a picture's loose labels say, except in the pictures of single lessons.
-    let subject = Memo::new(move |_| layout.with(|layout| layout.shop));
-    let is_described = move || matches!(subject.get(), None | Some(Subject::Rows)).then_some("true");
-    let detail = Signal::derive(move || match is_raft || subject.get() == Some(Subject::Rows) {
-        true => Detail::Entries,
-        false => Detail::Orders,
-    });
     view! {
-        <Description store detail/>
+        // It stands for all shapes that are hidden from screen readers.
+        <Description store scene is_raft/>
         <svg
             class=if is_raft { "cluster raft" } else { "cluster" }
             on:click=press
@@ -115,9 +107,8 @@ pub fn Picture(
             viewBox=move || layout.with(|layout| format!("0 0 {} {}", layout.width, layout.height))
         >
             <ShapeGroup class="floors" shapes=layer(paint::floors) attr:aria-hidden="true"/>
-            <ShapeGroup class="props" shapes=layer(paint::props) attr:aria-hidden=is_described/>
+            <ShapeGroup class="props" shapes=layer(paint::props) attr:aria-hidden="true"/>
             <ShapeGroup class="links" shapes=layer(paint::links)/>
-            // Screen readers get the same facts from the servers' names and from the tables.
             <g aria-hidden="true"><ShapeGroup class="state" shapes=layer(|scene, _| scene.overlay.clone())/></g>
             // A message that finds no way round a server or a count passes behind it.
             <g class="moving" aria-hidden="true" node_ref=moving></g>
@@ -125,7 +116,7 @@ pub fn Picture(
             <Servers store scene menu selected/>
             <ShapeGroup class="mark-of-card" shapes=opened/>
             {overlay.map(|shapes| view! { <ShapeGroup class="overlay" shapes/> })}
-            <ShapeGroup class="clients" shapes=layer(customer::customers) attr:aria-hidden=is_described/>
+            <ShapeGroup class="clients" shapes=layer(customer::customers) attr:aria-hidden="true"/>
             {(!is_raft).then(|| view! { <LessonInput store layout/> })}
             <PartitionLine drawn=drawn_wall/>
         </svg>

@@ -18,6 +18,7 @@ use player::Action;
 use scene::rulebook::changed_words;
 use scene::rulebook::note::mistakes;
 use scene::story_view::episode_notes::Note;
+use scene::text::announcement::Sentence;
 use scene::text::episode::LineView;
 use scene::text::worlds;
 
@@ -116,7 +117,7 @@ fn Lines(store: Store, is_changed: bool) -> impl IntoView {
     // The run under the changed rule is the story. The other one is there to be read.
     if is_changed {
         speak(store, Speaker::Episode, move || {
-            lines.read().iter().map(|(_, it)| (it.event_number, it.text())).collect()
+            lines.read().iter().map(|(_, it)| Sentence::Line(it.event_number, it.text())).collect()
         });
     }
     let line = move |(at, LineView { parts, .. }): (Time, LineView)| {

@@ -123,7 +123,7 @@ pub fn frame(run: &mut Driver, request: ToWorker) -> Result<Frame> {
 pub fn picture(frame: &Frame, form: Form, words: &Words) -> Markup {
     // A game opens at rest. Any other run plays on from its still.
     let draw = if frame.game.is_some() { draw_at_rest } else { draw };
-    PreEscaped(svg::svg(&draw(frame, &Layout::of(frame, form)), words))
+    PreEscaped(svg::svg(frame, &draw(frame, &Layout::of(frame, form)), words))
 }
 
 /// The static version of the note that the page shows above a run with a wrong rule.

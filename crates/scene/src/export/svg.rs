@@ -4,6 +4,7 @@
 use std::fmt::Write;
 
 use model::escape::Escaped;
+use model::frame::Frame;
 use model::words::Words;
 
 use crate::Scene;
@@ -11,15 +12,16 @@ use crate::graphics::geometry::Point;
 use crate::graphics::inline_styles::inline;
 use crate::graphics::shape::{Content, Shape, group, units};
 use crate::paint;
+use crate::text::description::describe_story;
 
-/// The picture as an inline `<svg>` element. It needs the rules of `stage.css`. All text is
+/// The Story view's scene of this frame as an inline `<svg>` element. It needs the rules of `stage.css`. All text is
 /// escaped.
-pub fn svg(scene: &Scene, words: &Words) -> String {
+pub fn svg(frame: &Frame, scene: &Scene, words: &Words) -> String {
     let picture = still("cluster still")
         .with("xmlns", "http://www.w3.org/2000/svg")
         .with("viewBox", format!("0 0 {} {}", scene.width, scene.height))
         .with("role", "img")
-        .with("aria-label", words.text("stage.still"))
+        .with("aria-label", describe_story(frame, scene, words).join(" "))
         .with_children(paint::picture(scene, words));
     text(&picture)
 }
@@ -82,17 +84,17 @@ mod tests {
             ["en", "ko"].iter().flat_map(|lang| frames.iter().map(move |frame| (lang, frame)))
         {
             // The words of a test panic on a missing text.
-            svg(&draw(frame, &Layout::of(frame, Form::Wide)), &words(lang));
+            svg(frame, &draw(frame, &Layout::of(frame, Form::Wide)), &words(lang));
         }
     }
 
     #[test]
     fn texts_are_escaped() {
         let hostile = "<script>\"&'</text>";
-        let texts = ["stage.still", "role.leader", "role.follower", "name.Cheolsu"];
+        let texts = ["described.server", "role.leader", "role.follower", "name.Cheolsu"];
         let words = Words::new(texts.map(|key| (key.to_string(), hostile.to_string())).into());
         let frame = tests::frame();
-        let text = svg(&draw(&frame, &Layout::of(&frame, Form::Wide)), &words);
+        let text = svg(&frame, &draw(&frame, &Layout::of(&frame, Form::Wide)), &words);
         assert!(!text.contains("<script"), "{text}");
         assert!(text.contains("&lt;script&gt;&quot;&amp;'&lt;/text&gt;"));
     }

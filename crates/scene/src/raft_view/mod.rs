@@ -28,7 +28,7 @@ use crate::graphics::shape::group;
 use canvas::Canvas;
 pub use canvas::Focus;
 pub use layout::RaftLayout;
-pub use still::{heading_height, picture, still};
+pub use still::{description, heading_height, picture, still};
 pub use viewport::Viewport;
 
 pub fn draw(frame: &Frame, layout: &RaftLayout, focus: Focus, words: &Words) -> Scene {

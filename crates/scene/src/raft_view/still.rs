@@ -10,6 +10,7 @@ use crate::graphics::label::{Anchor, Label, text_width, wrap};
 use crate::graphics::shape::{Shape, group, units};
 use crate::paint;
 use crate::rulebook::note::named_note;
+use crate::text::description::{Detail, describe};
 use crate::text::explanation::{Reason, RuleLine};
 use crate::text::slide::Caption;
 
@@ -39,11 +40,13 @@ pub fn still(frame: &Frame, caption: &Caption, panels: Panels, words: &Words) ->
     let zoom = (WIDTH / scene.width).min(viewport.height / scene.height);
     let transform = format!("translate({MARGIN} {}) scale({zoom:.3})", units(top));
     shapes.push(group("", paint::picture(&scene, words)).with("transform", transform));
+    let said = line.plain_lines().join(" ");
     let picture = svg::still("cluster still raft")
         .with("xmlns", "http://www.w3.org/2000/svg")
         .with("viewBox", "0 0 1280 720")
         .with("role", "img")
-        .with("aria-label", &line.decision);
+        .with("aria-label", format!("{said} {}", description(frame, words)))
+        .with("data-says", said);
     svg::text(&picture.with_children([shapes, footer].concat()))
 }
 
@@ -53,8 +56,13 @@ pub fn picture(frame: &Frame, viewport: Viewport, focus: Focus, words: &Words) -
     let picture = svg::still("cluster still raft")
         .with("viewBox", format!("0 0 {} {}", scene.width, scene.height))
         .with("role", "img")
-        .with("aria-label", words.text("stage.still"));
+        .with("aria-label", description(frame, words));
     svg::text(&picture.with_children(paint::picture(&scene, words)))
+}
+
+/// The picture without its rule line, in words.
+pub fn description(frame: &Frame, words: &Words) -> String {
+    describe(frame, Detail::Entries, words).join(" ")
 }
 
 /// The height of the words above the picture in a [`still`].

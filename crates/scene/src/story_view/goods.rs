@@ -10,11 +10,13 @@ use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::items::draw_item;
 use crate::graphics::label::{Anchor, LINE, Label};
 use crate::graphics::shape::{Shape, group, line, path_shape};
+use crate::text::description::labelled;
 use crate::text::labels::{args, money};
 
 /// The stock of swords, as one leader knows it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Shelf {
+    leader: ServerId,
     pub place: Rect,
     pub swords: i64,
     /// The middle of its label, which is wider than a small shelf and must stay inside the picture.
@@ -47,18 +49,16 @@ pub fn is_about_last_sword(frame: &Frame) -> bool {
 
 pub(super) fn shelves(frame: &Frame, layout: &Layout) -> Vec<Shelf> {
     let size = if layout.form.is_small() { Point::new(70.0, 56.0) } else { Point::new(80.0, 76.0) };
-    let shelf = |(place, swords): (Rect, i64)| Shelf {
-        place,
-        swords,
-        label_x: place.center().x.clamp(42.0, layout.width - 42.0),
-    };
     let mut shelves: Vec<Shelf> = Vec::new();
     for leader in frame.servers.iter().filter(|server| server.role == Role::Leader) {
         let taken: Vec<Rect> = shelves.iter().map(|shelf| shelf.place).collect();
         // It stands outside the outline of a server that is cut off, unless that takes too much room.
         let beside = |at| [16.0, 2.0].into_iter().find_map(|gap| layout.place_beside(at, size, gap, &taken));
         let place = layout.at(Endpoint::Server(leader.id)).and_then(beside);
-        shelves.extend(place.zip(swords_at(frame, leader.id)).map(shelf));
+        if let Some((place, swords)) = place.zip(swords_at(frame, leader.id)) {
+            let label_x = place.center().x.clamp(42.0, layout.width - 42.0);
+            shelves.push(Shelf { leader: leader.id, place, swords, label_x });
+        }
     }
     shelves
 }
@@ -76,6 +76,13 @@ pub(super) fn price_list(frame: &Frame, layout: &Layout) -> Option<PriceList> {
 }
 
 impl Shelf {
+    pub(crate) fn describe(&self, words: &Words) -> String {
+        words.fill(
+            "described.stock",
+            &args([("server", plain(self.leader)), ("count", plain(self.swords.max(0)))]),
+        )
+    }
+
     pub fn paint(&self, words: &Words) -> Shape {
         let (x, board) = (self.place.center().x, self.place.bottom() - LINE - 3.0);
         let size = board - self.place.top - 3.0;
@@ -97,6 +104,13 @@ impl Shelf {
 }
 
 impl PriceList {
+    pub(crate) fn describe(&self, words: &Words) -> String {
+        let price = |(item, won): (Item, i64)| {
+            format!("{} {}", words.text(&format!("item.{}", item.name())), money(won, words))
+        };
+        labelled(words.text("goods.prices"), &Vec::from_iter(Item::ALL.into_iter().zip(self.won).map(price)))
+    }
+
     pub fn paint(&self, words: &Words) -> Shape {
         let Point { x, y } = self.corner;
         let heading = Label::new(words.text("goods.prices"), x, y).anchor(Anchor::End).stress(false);

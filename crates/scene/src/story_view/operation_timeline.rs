@@ -23,6 +23,9 @@ const ROWS: [(f64, f64); 2] = [(33.0, 15.0), (67.0, 96.0)];
 const BARS_HEIGHT: f64 = 104.0;
 const VERDICT_HEIGHT: f64 = 46.0;
 
+/// The names of the two orders, as in `OperationPair::orders`.
+const ORDERS: [&str; 2] = ["purchase-first", "read-first"];
+
 #[derive(Clone, Debug, PartialEq)]
 pub struct OperationTimeline {
     pub pair: OperationPair,
@@ -48,7 +51,7 @@ pub fn paint(OperationTimeline { pair, area }: &OperationTimeline, words: &Words
         shapes.push(bar(x(operation.begins), x(operation.ends), bar_y));
         shapes.push(sentence("label", caption_y, caption(operation, pair.orders.is_none(), words)));
     }
-    let verdicts = pair.orders.into_iter().flatten().zip(["purchase-first", "read-first"]);
+    let verdicts = pair.orders.into_iter().flatten().zip(ORDERS);
     shapes.extend(verdicts.enumerate().map(|(nth, (verdict, order))| {
         let at = Point::new(0.0, BARS_HEIGHT + 26.0 + VERDICT_HEIGHT * nth as f64);
         self::verdict(verdict, order, words).with("transform", translate(at))
@@ -58,6 +61,14 @@ pub fn paint(OperationTimeline { pair, area }: &OperationTimeline, words: &Words
     let center = area.at(0.5, 0.5);
     let corner = Point::new(center.x - scale * WIDTH / 2.0, center.y - scale * height / 2.0);
     group("operations", shapes).with("transform", format!("{} scale({scale:.2})", translate(corner)))
+}
+
+pub(crate) fn describe(OperationTimeline { pair, .. }: &OperationTimeline, words: &Words) -> Vec<String> {
+    let captions = pair.operations.iter().map(|operation| caption(operation, pair.orders.is_none(), words));
+    let verdicts = pair.orders.into_iter().flatten().zip(ORDERS).map(|(verdict, order)| {
+        format!("{} {}", words.text(&format!("operations.{order}")), reason(verdict, order, words))
+    });
+    captions.chain(verdicts).collect()
 }
 
 fn bar(from: f64, to: f64, y: f64) -> Shape {
@@ -88,20 +99,23 @@ fn caption(operation: &Operation, compares_durations: bool, words: &Words) -> St
     words.fill(&format!("operations.{key}"), &values)
 }
 
-fn verdict(verdict: OrderVerdict, order: &str, words: &Words) -> Shape {
-    let reason = match verdict {
+fn reason(verdict: OrderVerdict, order: &str, words: &Words) -> String {
+    match verdict {
         OrderVerdict::Fits => words.text("operations.fits").to_string(),
         OrderVerdict::OtherValue { swords } => {
             words.fill("operations.other-value", &args([("count", plain(swords))]))
         }
         OrderVerdict::AgainstTime => words.text(&format!("operations.{order}-against-time")).to_string(),
-    };
+    }
+}
+
+fn verdict(verdict: OrderVerdict, order: &str, words: &Words) -> Shape {
     let mark = match verdict {
         OrderVerdict::Fits => path_shape("tick", "M6 4 l7 8 l13 -17"),
         _ => path_shape("cross", "M8 -4 l16 16 m0 -16 l-16 16"),
     };
     let name = sentence("label", 0.0, words.text(&format!("operations.{order}")));
-    group("order", vec![mark, name, sentence("caption", 19.0, reason)])
+    group("order", vec![mark, name, sentence("caption", 19.0, reason(verdict, order, words))])
 }
 
 fn sentence(class: &str, y: f64, content: impl Into<String>) -> Shape {

@@ -3,24 +3,61 @@
 
 use super::episode::EpisodeView;
 
-/// A sentence on the screen. Equal ones about different events differ in their number.
-pub type Sentence = (u64, String);
+/// A sentence on the screen. Equal ones about different events differ in the event's number.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Sentence {
+    /// A line of an episode.
+    Line(u64, String),
+    /// The Raft view's words for the current step. They give way to the event's line, which is then no news.
+    Decision(u64, String),
+    Other(u64, String),
+}
+
+impl Sentence {
+    /// A sentence that belongs to no event.
+    pub fn plain(text: String) -> Sentence {
+        Sentence::Other(0, text)
+    }
+
+    fn text(&self) -> &str {
+        let (Sentence::Line(_, text) | Sentence::Decision(_, text) | Sentence::Other(_, text)) = self;
+        text
+    }
+
+    fn repeats(&self, earlier: &Sentence) -> bool {
+        match (earlier, self) {
+            (Sentence::Decision(decided, _), Sentence::Line(event, _)) => decided == event,
+            _ => self == earlier,
+        }
+    }
+}
 
 /// The sentences that have appeared, in their order.
 pub fn news(before: &[Sentence], now: &[Sentence]) -> String {
-    let is_new = |(nth, it): &(usize, &Sentence)| {
-        !it.1.is_empty() && !before.contains(it) && !now[..*nth].contains(it)
-    };
-    now.iter().enumerate().filter(is_new).map(|(_, (_, text))| text.as_str()).collect::<Vec<_>>().join(" ")
+    let mut texts = Vec::new();
+    for (nth, sentence) in now.iter().enumerate() {
+        let is_known = before.iter().chain(&now[..nth]).any(|earlier| sentence.repeats(earlier));
+        if !is_known && !sentence.text().is_empty() {
+            texts.push(sentence.text());
+        }
+    }
+    texts.join(" ")
 }
 
 /// The question, the lines, the reasons of the current step, and the takeaway.
 pub fn of_episode(episode: &EpisodeView) -> Vec<Sentence> {
-    let (first, last) = (episode.lines.first(), episode.lines.last());
-    let [first, last] = [first, last].map(|line| line.map_or(0, |line| line.event_number));
-    let reasons = episode.reasons.iter().filter(|reason| !reason.is_skipped);
-    let reasons = reasons.map(|reason| (last, reason.parts.iter().map(|(text, _)| text.as_str()).collect()));
-    let lines = episode.lines.iter().map(|line| (line.event_number, line.text()));
-    let question = episode.question.clone().map(|question| (first, question));
-    question.into_iter().chain(lines).chain(reasons).chain([(first, episode.takeaway.clone())]).collect()
+    let [first, last] =
+        [episode.lines.first(), episode.lines.last()].map(|line| line.map_or(0, |line| line.event_number));
+    let has_decision = !episode.reasons.is_empty() || episode.source.is_some();
+    let mut sentences = Vec::from_iter(episode.question.clone().map(|text| Sentence::Other(first, text)));
+    for line in &episode.lines {
+        let is_decision = has_decision && line.event_number == last;
+        let kind = if is_decision { Sentence::Decision } else { Sentence::Line };
+        sentences.push(kind(line.event_number, line.text()));
+    }
+    for reason in episode.reasons.iter().filter(|reason| !reason.is_skipped) {
+        sentences.push(Sentence::Other(last, reason.parts.iter().map(|(text, _)| text.as_str()).collect()));
+    }
+    sentences.push(Sentence::Other(first, episode.takeaway.clone()));
+    sentences
 }

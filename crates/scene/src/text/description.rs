@@ -5,7 +5,9 @@ use model::ids::{ClientId, ServerId};
 use model::words::{Words, plain, word};
 
 use super::labels::{args, entry, money, role};
+use crate::Scene;
 use crate::cluster::{is_refused, partition};
+use crate::story_view::operation_timeline;
 
 /// A longer log is described from this many entries before its end.
 const ENTRIES_MAX: usize = 12;
@@ -13,21 +15,50 @@ const ENTRIES_MAX: usize = 12;
 /// The parts of the logs that a picture draws.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Detail {
+    /// Nothing of them, and no reply cache.
+    Roles,
     /// Only the orders, as on the ring of the Story view.
     Orders,
     /// Every entry with its index and term, and the votes.
     Entries,
 }
 
+/// Describes a picture of the Story view.
+pub fn describe_story(frame: &Frame, scene: &Scene, words: &Words) -> Vec<String> {
+    let mut sentences = match (&scene.operations, &scene.shop) {
+        (Some(timeline), _) => operation_timeline::describe(timeline, words),
+        (_, Some(shop)) => shop.describe(frame, words),
+        _ => describe_servers(frame, Detail::Orders, words),
+    };
+    sentences.extend(scene.shelves.iter().map(|shelf| shelf.describe(words)));
+    sentences.extend(scene.prices.iter().map(|prices| prices.describe(words)));
+    let is_shown = |client: &&Client| scene.clients.iter().any(|it| it.id == client.id && it.shows_balance);
+    sentences.extend(frame.clients.iter().filter(is_shown).map(|client| of_customer(client, words)));
+    sentences
+}
+
+/// Describes the servers and the customers.
 pub fn describe(frame: &Frame, detail: Detail, words: &Words) -> Vec<String> {
+    let mut sentences = describe_servers(frame, detail, words);
+    if frame.clients.len() <= DETAILED_CLIENTS_MAX {
+        sentences.extend(frame.clients.iter().map(|client| of_customer(client, words)));
+    }
+    sentences
+}
+
+pub(crate) fn describe_servers(frame: &Frame, detail: Detail, words: &Words) -> Vec<String> {
     let groups = partition::groups(frame);
     let sides: Vec<String> =
         groups.iter().map(|group| Vec::from_iter(group.iter().map(ServerId::to_string)).join(", ")).collect();
     let split = (sides.len() > 1)
         .then(|| words.fill("described.split", &args([("groups", plain(sides.join("; ")))])));
     let servers = frame.servers.iter().map(|server| of_server(frame, server, detail, words));
-    let customers = frame.clients.iter().filter(|_| frame.clients.len() <= DETAILED_CLIENTS_MAX);
-    split.into_iter().chain(servers).chain(customers.map(|client| of_customer(client, words))).collect()
+    split.into_iter().chain(servers).collect()
+}
+
+/// A part of a picture with its labels, such as "queue: 12 waiting".
+pub(crate) fn labelled(name: &str, labels: &[String]) -> String {
+    format!("{name}: {}.", labels.join(", "))
 }
 
 fn of_server(frame: &Frame, server: &Server, detail: Detail, words: &Words) -> String {
@@ -43,6 +74,7 @@ fn of_server(frame: &Frame, server: &Server, detail: Detail, words: &Words) -> S
         sentences.push(words.fill("described.voted", &args([("server", plain(candidate))])));
     }
     sentences.push(match detail {
+        Detail::Roles => return sentences.join(" "),
         Detail::Orders => orders(frame, server, words),
         Detail::Entries => entries(server, words),
     });

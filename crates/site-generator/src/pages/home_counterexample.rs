@@ -71,7 +71,7 @@ impl HomeCounterexample {
         let world = |frame: &Frame, word: Option<&WrongChoice>| {
             let picture = |form| {
                 let layout = Layout::seating(frame, &worlds::customer(&wrong), form);
-                PreEscaped(svg::svg(&draw(frame, &layout), words))
+                PreEscaped(svg::svg(frame, &draw(frame, &layout), words))
             };
             html! {
                 h2 {

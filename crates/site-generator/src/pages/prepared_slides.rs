@@ -299,7 +299,7 @@ mod tests {
         let focus = raft_view::Focus { is_explained: true, ..Default::default() };
         let count = |frame: &Frame| {
             let scene = raft_view::draw(frame, &raft_view::RaftLayout::new(frame, viewport), focus, &words);
-            scene::export::svg::svg(&scene, &words)
+            scene::export::svg::svg(frame, &scene, &words)
                 .replace("<text class=\"content", "")
                 .matches("<text")
                 .count()

@@ -24,6 +24,7 @@ use crate::cluster::layout::Layout;
 use crate::cluster::leader;
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::{Shape, group, line, path_shape};
+use crate::text::description::{Detail, describe_servers};
 use rounds::Rounds;
 use rows::Rows;
 use single_disk::SingleDisk;
@@ -140,6 +141,19 @@ impl Shop {
     /// Whether the routes of the messages fan out from one large server.
     pub(crate) fn is_fan(&self) -> bool {
         !self.wires.is_empty()
+    }
+
+    /// The picture in words, with its servers and machines.
+    pub(crate) fn describe(&self, frame: &Frame, words: &Words) -> Vec<String> {
+        let (detail, own) = match &self.picture {
+            Picture::SingleServer(picture) => (Detail::Roles, picture.describe(words)),
+            Picture::WebServers(picture) => (Detail::Roles, picture.describe(words)),
+            Picture::SingleDisk(picture) => return picture.describe(words),
+            Picture::Rows(_) => (Detail::Entries, Vec::new()),
+            Picture::Workers(picture) => (Detail::Roles, picture.describe(words)),
+            Picture::Rounds(picture) => (Detail::Roles, picture.describe(words)),
+        };
+        [own, describe_servers(frame, detail, words)].concat()
     }
 
     pub fn paint(&self, words: &Words) -> Shape {

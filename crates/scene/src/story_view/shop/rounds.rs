@@ -16,6 +16,7 @@ use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{Anchor, FONT, Label};
 use crate::graphics::shape::{Shape, group, path_shape, rounded_square, units};
 use crate::graphics::tile::Tile;
+use crate::text::description::labelled;
 use crate::text::labels;
 
 /// The log has two rows of this many slots.
@@ -249,6 +250,20 @@ impl Rounds {
         self.log.chunk_by(Logged::is_in_round_of)
     }
 
+    pub fn describe(&self, words: &Words) -> Vec<String> {
+        let committed = self.log.iter().filter(|it| it.tile.is_committed).count() as u32;
+        let log = [
+            counted("orders-committed", committed, words),
+            counted("rounds", self.committed_rounds(), words),
+        ];
+        vec![
+            labelled(&counted("customers", self.customers as u32, words), &[self.service(words).to_string()]),
+            labelled(text("update-queue", words), &[self.queue_length(words)]),
+            labelled(text("log", words), &log),
+            labelled(text("time-taken", words), &[self.elapsed(words)]),
+        ]
+    }
+
     pub fn paint(&self, words: &Words) -> Vec<Shape> {
         let plan = self.plan;
         let title = Label::new(
@@ -274,7 +289,7 @@ impl Rounds {
         let crowd = crowd.size(self.plan.font).anchor(Anchor::Start).bold();
         // On a phone, the leader's messages pass where the remark would stand.
         match self.plan == &WIDE {
-            true => crowd.remark(text(if self.is_batched { "in-batches" } else { "one-at-a-time" }, words)),
+            true => crowd.remark(self.service(words)),
             false => crowd,
         }
     }
@@ -282,13 +297,32 @@ impl Rounds {
     fn queue_label(&self, words: &Words) -> Label {
         let ending =
             |text: &str| label(text, self.plan.queue).size(self.plan.font).anchor(Anchor::End).bold();
-        let name = ending(text("update-queue", words));
         match self.queue {
-            Queue::Waiting(0) | Queue::Lost(0) => name.remark(text("empty", words)),
-            Queue::Waiting(orders) => name.remark(counted("waiting", orders as u32, words)),
-            Queue::Accepted(orders) => name.remark(counted("accepted", orders as u32, words)),
-            Queue::Lost(orders) => alarm(ending(&counted("orders-lost", orders as u32, words))),
+            Queue::Lost(1..) => alarm(ending(&self.queue_length(words))),
+            _ => ending(text("update-queue", words)).remark(self.queue_length(words)),
         }
+    }
+
+    fn queue_length(&self, words: &Words) -> String {
+        match self.queue {
+            Queue::Waiting(0) | Queue::Lost(0) => text("empty", words).to_string(),
+            Queue::Waiting(orders) => counted("waiting", orders as u32, words),
+            Queue::Accepted(orders) => counted("accepted", orders as u32, words),
+            Queue::Lost(orders) => counted("orders-lost", orders as u32, words),
+        }
+    }
+
+    fn service<'a>(&self, words: &'a Words) -> &'a str {
+        text(if self.is_batched { "in-batches" } else { "one-at-a-time" }, words)
+    }
+
+    fn committed_rounds(&self) -> u32 {
+        self.rounds().filter(|round| round[0].tile.is_committed).count() as u32
+    }
+
+    fn elapsed(&self, words: &Words) -> String {
+        let (start, end) = self.period.unwrap_or_default();
+        labels::time_short(Time::ZERO + end.since(start), words)
     }
 
     /// The boxes of the rounds, and the slots that are still empty.
@@ -333,18 +367,17 @@ impl Rounds {
             bar(tone, Rect { left: x(from), width: (x(to) - x(from) - 2.0).max(0.0), ..plan.time })
         };
         let commits: Vec<Time> = self.rounds().filter_map(|round| round[0].committed_at).collect();
-        let name = match self.rounds().filter(|round| round[0].tile.is_committed).count() {
+        let name = match self.committed_rounds() {
             0 => text("time-taken", words).to_string(),
-            rounds => counted("rounds", rounds as u32, words),
+            rounds => counted("rounds", rounds, words),
         };
         let figure = |text: String, x, anchor| {
             let label = Label::new(text, x, plan.time.center().y).anchor(anchor).stress(!commits.is_empty());
             label.size(if commits.is_empty() { plan.font } else { plan.font + 3.0 }).shape()
         };
-        let elapsed = labels::time_short(Time::ZERO + end.since(start), words);
         let mut shapes = vec![
             figure(name, plan.slot.x - 0.4 * plan.step.x, Anchor::Start),
-            figure(elapsed, plan.slot(COLUMNS - 1).x + 0.44 * plan.step.x, Anchor::End),
+            figure(self.elapsed(words), plan.slot(COLUMNS - 1).x + 0.44 * plan.step.x, Anchor::End),
             bar(Tone::Room, plan.time),
             segment(Tone::Earlier, commits.last().copied().unwrap_or(start), end),
         ];

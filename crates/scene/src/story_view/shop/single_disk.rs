@@ -22,6 +22,7 @@ use crate::graphics::items::draw_item;
 use crate::graphics::label::{Anchor, FONT, Label, wrap};
 use crate::graphics::shape::{Shape, group, path_shape, rectangle, units};
 use crate::graphics::tile::Tile;
+use crate::text::description::labelled;
 use crate::text::labels;
 
 /// The side length of a tile that rides an arrow.
@@ -133,6 +134,19 @@ impl Values {
             items: items.iter().map(|(item, count)| (*item, *count)).filter(|it| it.1 != 0).collect(),
         }
     }
+
+    /// The balance and the items in words.
+    fn describe(&self, words: &Words) -> [String; 2] {
+        let item = |(item, count): &(Item, i64)| {
+            format!("{count} × {}", words.text(&format!("item.{}", item.name())))
+        };
+        let items = match self.items.is_empty() {
+            true => words.text("client.owns-nothing").to_string(),
+            false => Vec::from_iter(self.items.iter().map(item)).join(", "),
+        };
+        [("balance", labels::money(self.money, words)), ("items", items)]
+            .map(|(name, value)| format!("{} {value}", text(name, words)))
+    }
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -170,6 +184,16 @@ impl Logged {
             is_refused: is_refused(frame, server, entry),
             has_older: trades.next().is_some(),
         })
+    }
+
+    fn caption(&self) -> &'static str {
+        match self.state {
+            RecordState::Torn => "log-torn",
+            RecordState::Damaged => "log-damaged",
+            _ if self.is_refused => "log-refused",
+            _ if self.has_older => "log-newest",
+            _ => "log-entry",
+        }
     }
 }
 
@@ -225,6 +249,30 @@ impl SingleDisk {
         });
         let memory = memory.map(|account| Values::new(account.money, &account.items));
         Some(SingleDisk { plan, memory, stored, was_recovered: disk.was_recovered, is_half })
+    }
+
+    pub fn describe(&self, words: &Words) -> Vec<String> {
+        let memory = match &self.memory {
+            Some(values) => values.describe(words).to_vec(),
+            None => vec![text("wiped", words).to_string()],
+        };
+        let unsynced = |value: String, is_synced: bool| match is_synced {
+            true => value,
+            false => format!("{value} ({})", text("saving", words)),
+        };
+        let disk = match &self.stored {
+            Stored::InPlace { values, is_synced } => {
+                let values = values.describe(words).into_iter().zip(is_synced.unwrap_or([true; 2]));
+                values.map(|(value, is_synced)| unsynced(value, is_synced)).collect()
+            }
+            Stored::Log(Some(logged)) => {
+                let caption = text(logged.caption(), words).to_string();
+                let [money, items] = logged.change.describe(words);
+                vec![unsynced(caption, logged.state != RecordState::Written), money, items]
+            }
+            Stored::Log(None) => vec![text("log-empty", words).to_string()],
+        };
+        vec![labelled(text("memory", words), &memory), labelled(text("disk", words), &disk)]
     }
 
     pub fn paint(&self, words: &Words) -> Vec<Shape> {
@@ -335,20 +383,13 @@ impl SingleDisk {
     /// One tile across both columns, which holds the change of the balance and of the items.
     fn entry(&self, logged: &Logged, words: &Words) -> Shape {
         let (plan, row) = (self.plan, self.plan.on_disk(self.plan.row()));
-        let caption = match logged.state {
-            RecordState::Torn => "log-torn",
-            RecordState::Damaged => "log-damaged",
-            _ if logged.is_refused => "log-refused",
-            _ if logged.has_older => "log-newest",
-            _ => "log-entry",
-        };
         let [money, items] = plan.cells.map(|cell| plan.on_disk(cell).at(0.5, 0.66));
         let (gains_money, amount) =
             (logged.change.money > 0, labels::money(logged.change.money.abs(), words));
         let figure = |text: &str, at| label(text, at).size(plan.figures).bold().shape();
         let mut shapes = vec![
             rectangle("paper", row, 14.0),
-            label(text(caption, words), row.at(0.5, 0.23)).size(plan.font).shape(),
+            label(text(logged.caption(), words), row.at(0.5, 0.23)).size(plan.font).shape(),
             figure(&format!("{} {amount}", if gains_money { "+" } else { "−" }), money),
             figure(if gains_money { "−" } else { "+" }, Point::new(items.x - 1.3 * plan.figures, items.y)),
         ];

@@ -15,6 +15,7 @@ use crate::cluster::customer::Mood;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{Anchor, FONT, LINE, Label};
 use crate::graphics::shape::{Shape, group, line, path_shape};
+use crate::text::description::labelled;
 use crate::text::labels::grouped;
 use crate::text::machines::duration;
 
@@ -221,6 +222,52 @@ impl SingleServer {
         Some(SingleServer { plan, host, users: load.users, service, queue, columns, takes_bets })
     }
 
+    pub fn describe(&self, words: &Words) -> Vec<String> {
+        let queue = match self.queue {
+            Queue::Steady(1) => text("almost-empty", words).to_string(),
+            Queue::Steady(mean) => counted("on-average", mean, words),
+            Queue::Growing(orders) => counted("waiting", orders, words),
+            Queue::Lost(orders) => counted("orders-lost", orders, words),
+        };
+        let state = words.text(if self.host.up { "machine-state.up" } else { "machine-state.down" });
+        let server = [state.to_string(), self.capacity(words).replace('\n', " "), self.memory(words).1];
+        let mut sentences = vec![
+            labelled(&counted("customers", self.users, words), &[self.rate(words)]),
+            labelled(text("queue", words), &[queue]),
+            labelled(text("server", words), &server),
+        ];
+        for column in &self.columns {
+            let Some(us) = column.wait_us else { continue };
+            let wait = format!("{} {}", text("wait", words), duration(us, words));
+            sentences.push(labelled(&counted("customers", column.users, words), &[wait]));
+        }
+        sentences
+    }
+
+    fn rate(&self, words: &Words) -> String {
+        counted(
+            "orders-a-second",
+            i64::from(self.users) * 1_000_000 / self.service.think_time_us as i64,
+            words,
+        )
+    }
+
+    fn capacity(&self, words: &Words) -> String {
+        counted("capacity", 1_000_000 / self.service.service_time_us as i64, words)
+    }
+
+    /// The used memory in percent, and its label.
+    fn memory(&self, words: &Words) -> (u8, String) {
+        match self.is_out_of_memory() {
+            true => (100, text("memory-full", words).to_string()),
+            false => (self.host.memory, counted("memory-used", self.host.memory, words)),
+        }
+    }
+
+    fn is_out_of_memory(&self) -> bool {
+        self.host.crash.is_some_and(|crash| crash.is_out_of_memory)
+    }
+
     pub fn paint(&self, words: &Words) -> Vec<Shape> {
         vec![self.lane(words), group("", self.server_labels(words)), group("waits", self.bars(words))]
     }
@@ -229,8 +276,7 @@ impl SingleServer {
         let (plan, lane, tiles) = (self.plan, self.plan.lane.lane(), self.queue.tiles());
         let is_jammed = !matches!(self.queue, Queue::Steady(_));
         let ending = |text: &str, at| label(text, at).size(plan.font).anchor(Anchor::End).bold();
-        let rate = i64::from(self.users) * 1_000_000 / self.service.think_time_us as i64;
-        let rate = ending(&counted("orders-a-second", rate, words), plan.rate);
+        let rate = ending(&self.rate(words), plan.rate);
         let name = ending(text("queue", words), plan.queue);
         let (look, count) = match self.queue {
             Queue::Steady(1) => (Look::Order, name.remark(text("almost-empty", words))),
@@ -259,14 +305,8 @@ impl SingleServer {
     /// The server's name, what it can do, and the gauge of its memory.
     fn server_labels(&self, words: &Words) -> Vec<Shape> {
         let plan = self.plan;
-        let capacity = 1_000_000 / self.service.service_time_us as i64;
-        let capacity = counted("capacity", capacity, words);
-        let is_full = self.host.crash.is_some_and(|crash| crash.is_out_of_memory);
-        let (percent, memory) = match is_full {
-            true => (100, text("memory-full", words).to_string()),
-            false => (self.host.memory, counted("memory-used", self.host.memory, words)),
-        };
-        let is_filling = is_full || matches!(self.queue, Queue::Growing(_));
+        let (percent, memory) = self.memory(words);
+        let is_filling = self.is_out_of_memory() || matches!(self.queue, Queue::Growing(_));
         let memory = label(memory, plan.memory_label).size(plan.font);
         let used = Rect { width: plan.memory.width * f64::from(percent) / 100.0, ..plan.memory };
         let mut shapes = vec![
@@ -278,7 +318,7 @@ impl SingleServer {
         let line = |(nth, line)| {
             label(line, below(plan.title, f64::from(nth))).size(plan.font).stress(false).shape()
         };
-        shapes.extend((1..).zip(capacity.lines()).map(line));
+        shapes.extend((1..).zip(self.capacity(words).lines()).map(line));
         shapes
     }
 

@@ -18,7 +18,8 @@ use crate::graphics::geometry::Point;
 use crate::graphics::label::{Anchor, FONT, Label};
 use crate::graphics::shape::{Shape, group, line, path_shape, rounded_square};
 use crate::paint::SERVER_HALF_SIZE;
-use crate::text::labels::grouped;
+use crate::text::description::labelled;
+use crate::text::labels::{grouped, title};
 
 /// The orders in a pile. A queue shows from half a pile on.
 const PILE: u32 = 2_000;
@@ -230,6 +231,37 @@ impl WebServers {
         })
     }
 
+    pub fn describe(&self, words: &Words) -> Vec<String> {
+        let rates = [(self.orders_per_second, "orders-a-second"), (self.sales_per_second, "sales-a-second")];
+        let (count, [webs, database]) = (self.webs.len() as u32, self.storage());
+        let mut sentences = vec![
+            rates.map(|(rate, name)| counted(name, rate, words)).join(", ") + ".",
+            labelled(&counted("web-servers", count, words), &[counted(webs, count, words)]),
+            labelled(text("database", words), &[text(database, words).to_string()]),
+        ];
+        for host in self.webs.iter().chain([&self.database]) {
+            let mut labels =
+                vec![words.text(if host.up { "machine-state.up" } else { "machine-state.down" }).into()];
+            if lane::piles(orders(host), PILE) > 0 {
+                labels.push(counted(if host.up { "waiting" } else { "lost" }, orders(host), words));
+            }
+            if self.is_bottleneck(host) {
+                labels.push(text("bottleneck", words).into());
+            }
+            sentences.push(labelled(&title(host.id, words), &labels));
+        }
+        sentences
+    }
+
+    fn is_bottleneck(&self, host: &Host) -> bool {
+        has_queue(host) && (host.id == self.database.id || !has_queue(&self.database))
+    }
+
+    /// The names of the texts that say what the web servers and the database store.
+    fn storage(&self) -> [&'static str; 2] {
+        if self.is_stateless { ["no-data", "all-data"] } else { ["own-data", "unused"] }
+    }
+
     pub fn paint(&self, words: &Words) -> Vec<Shape> {
         let lanes = self.webs.iter().enumerate().map(|(nth, web)| self.lane(nth, web, words));
         let free = (self.webs.len()..ROWS).filter(|_| self.shows_free_rows).map(|nth| self.free_row(nth));
@@ -281,7 +313,7 @@ impl WebServers {
     fn lane(&self, nth: usize, web: &Host, words: &Words) -> Shape {
         let (plan, lane) = (self.plan, self.plan.lane(nth, self.webs.len()));
         let (tiles, is_narrow) = (lane::piles(orders(web), PILE), self.webs.len() > ROWS);
-        let is_bottleneck = has_queue(web) && !has_queue(&self.database);
+        let is_bottleneck = self.is_bottleneck(web);
         let head = lane.places[0];
         let mut labels = Vec::new();
         if tiles > 0 {
@@ -330,8 +362,7 @@ impl WebServers {
 
     fn titles(&self, words: &Words) -> [Label; 4] {
         let (plan, count) = (self.plan, self.webs.len() as u32);
-        let (webs, database) =
-            if self.is_stateless { ("no-data", "all-data") } else { ("own-data", "unused") };
+        let [webs, database] = self.storage();
         let of_database = |name, nth| {
             label(text(name, words), below(plan.database_title, nth)).anchor(plan.database_anchor)
         };

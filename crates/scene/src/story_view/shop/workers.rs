@@ -15,6 +15,7 @@ use crate::graphics::geometry::Point;
 use crate::graphics::label::{Anchor, Label};
 use crate::graphics::shape::{Shape, group, line, path_shape, rounded_square, units};
 use crate::graphics::tile::Tile;
+use crate::text::description::labelled;
 use crate::text::labels::{self, args};
 
 #[derive(Debug, PartialEq)]
@@ -91,6 +92,23 @@ struct Order {
     fate: Fate,
 }
 
+impl Order {
+    fn seen(&self, words: &Words) -> Option<String> {
+        Some(words.fill("shop.saw", &args([("money", plain(labels::money(self.balance_seen?, words)))])))
+    }
+
+    fn state(&self, words: &Words) -> String {
+        let name = match self.fate {
+            Fate::Open if self.balance_seen.is_some() => "decided",
+            Fate::Open => "not-checked",
+            Fate::Sold => "sold",
+            Fate::SoldAgain => "sold-again",
+            Fate::Refused => "refused",
+        };
+        text(name, words).to_string()
+    }
+}
+
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Workers {
     plan: &'static Plan,
@@ -151,6 +169,20 @@ impl Workers {
         }
     }
 
+    fn title<'a>(&self, words: &'a Words) -> &'a str {
+        text(if self.is_concurrent { "two-workers" } else { "one-worker" }, words)
+    }
+
+    pub fn describe(&self, words: &Words) -> Vec<String> {
+        let order = |order: &Order| {
+            let labels = Vec::from_iter(order.seen(words).into_iter().chain([order.state(words)]));
+            labelled(&format!("#{}", order.number), &labels)
+        };
+        std::iter::once(format!("{}.", self.title(words)))
+            .chain(self.orders.iter().flatten().map(order))
+            .collect()
+    }
+
     pub fn paint(&self, words: &Words) -> Vec<Shape> {
         let (plan, top) = (self.plan, self.place(0).y - self.plan.lane_width / 2.0);
         let floor = |nth: usize| {
@@ -159,8 +191,9 @@ impl Workers {
                 [Point::new(plan.entrance, y), Point::new(plan.leader.x - plan.lane_width, y), plan.leader];
             path_shape("lane-floor", &line(&path)).with("stroke-width", units(plan.lane_width))
         };
-        let title = text(if self.is_concurrent { "two-workers" } else { "one-worker" }, words);
-        let title = Label::new(title, plan.tail - plan.tile / 2.0, top - 16.0).anchor(Anchor::Start).bold();
+        let title = Label::new(self.title(words), plan.tail - plan.tile / 2.0, top - 16.0)
+            .anchor(Anchor::Start)
+            .bold();
         let turn = (!self.is_concurrent).then(|| {
             let from = Point::new(plan.tail + 0.85 * plan.tile, plan.leader.y);
             Arrow { kind: ArrowKind::Solid, path: vec![from, Point::new(from.x + 0.6 * plan.tile, from.y)] }
@@ -185,16 +218,9 @@ impl Workers {
             let place = rounded_square("place", at, plan.tile / 2.0, 0.24 * plan.tile);
             return std::iter::once(place).chain(self.is_concurrent.then(|| task.shape())).collect();
         };
-        let (fate, class) = match order.fate {
-            Fate::Open if order.balance_seen.is_some() => ("decided", "faint"),
-            Fate::Open => ("not-checked", "faint"),
-            Fate::Sold => ("sold", "faint"),
-            Fate::SoldAgain => ("sold-again", "alarm"),
-            Fate::Refused => ("refused", "alarm"),
-        };
+        let class = if matches!(order.fate, Fate::SoldAgain | Fate::Refused) { "alarm" } else { "faint" };
         let number = Label::new(format!("#{}", order.number), at.x - plan.tile / 2.0 - 8.0, at.y);
-        let seen = order.balance_seen.map(|won| {
-            let seen = words.fill("shop.saw", &args([("money", plain(labels::money(won, words)))]));
+        let seen = order.seen(words).map(|seen| {
             let class = if order.fate == Fate::SoldAgain { "alarm" } else { "" };
             label(seen, first).size(plan.font).anchor(anchor).bold().class(class).shape()
         });
@@ -203,7 +229,7 @@ impl Workers {
         } else {
             order.tile.square(plan.tile)
         };
-        let fate = label(text(fate, words), below(first, if seen.is_some() { 1.2 } else { 0.0 }));
+        let fate = label(order.state(words), below(first, if seen.is_some() { 1.2 } else { 0.0 }));
         let shapes = [tile.at(at), number.size(plan.font).anchor(Anchor::End).bold().shape()];
         shapes.into_iter().chain(seen).chain([fate.anchor(anchor).class(class).shape()]).collect()
     }
