@@ -23,7 +23,7 @@
   const SLIDE_LOOKS = /^(embed|present|view|host|deck|controls|links|faces|autoplay|autosize|id)$/;
 
   /** The query under which the home page has its large picture. `src/stage/mod.rs` uses the same. */
-  const WIDE_HOME = '(min-width: 1000px) and (min-height: 500px)';
+  const WIDE_HOME = '(min-width: 62.5em) and (min-height: 31.25em)';
 
   /** After a longer gap between two animation frames, a film goes on from where it was. */
   const GAP_MAX_MS = 100;

@@ -50,3 +50,37 @@ test('the switch for shortcuts covers every character, and is remembered', async
   await expect(button(page, 'Play')).toBeVisible();
   await expect(toggle).toBeHidden();
 });
+
+test('the home page has its tables without scrolling, and they follow the run', async ({ page }) => {
+  await open(page, 'en/');
+  await page.keyboard.press('c');
+  await expect(page.getByRole('table', { name: 'Servers' })).toContainText('down');
+  expect(await page.evaluate(() => scrollY)).toBe(0);
+});
+
+test('the arrow keys move the focus through the events of the timeline', async ({ page }) => {
+  await open(page, 'en/sandbox/?view=timeline&autoplay=0');
+  const lanes = page.getByRole('application');
+  await lanes.press('ArrowLeft');
+  const option = page.locator(`#${await lanes.getAttribute('aria-activedescendant')}`);
+  await expect(option).toHaveText(/^\d.* s /);
+  await lanes.press('ArrowLeft');
+  await expect(option, 'a new element, so that it is spoken').toHaveCount(0);
+});
+
+test('an enlarged slide keeps its reasons, and scrolls', async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 180 });
+  await open(page, 'en/sandbox/?embed=1&present=1&view=raft&presses=6&seed=7');
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('.reasons')).toBeVisible();
+  expect((await page.locator('.pictures').last().boundingBox()).height).toBeGreaterThan(300);
+});
+
+test('a default font of 32 px acts like a zoom', async ({ page, browserName }) => {
+  test.skip(browserName === 'firefox', 'only Chromium lets a test set it');
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send('Page.setFontSizes', { fontSizes: { standard: 32 } });
+  await open(page, 'en/sandbox/');
+  const { x, width, height } = await button(page, 'Set-up').boundingBox();
+  expect([x + width <= 1280, height >= 80]).toEqual([true, true]);
+});

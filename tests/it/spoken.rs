@@ -1,9 +1,13 @@
 //! The texts for screen readers: the announcements of an episode, and the description of a frame.
 
+use driver::Driver;
 use model::frame::Role;
+use model::lesson::LessonId;
 use model::wire::Start;
-use scene::text::announcement::{news, of_episode};
-use scene::text::description::{Detail, describe};
+use scene::cluster::layout::{Form, Layout};
+use scene::story_view;
+use scene::text::announcement::{Sentence, news, of_episode};
+use scene::text::description::{Detail, describe, describe_story};
 use scene::text::episode::EpisodeView;
 use tests::{World, sample_size, words};
 
@@ -51,4 +55,26 @@ fn the_description_has_each_role_log_and_cache() {
             }
         });
     }
+}
+
+#[test]
+fn a_lessons_own_picture_is_described_by_what_it_shows() {
+    for (lesson, walkthrough, expected) in [
+        (LessonId::SingleServer, "more more more more few", &["95,000 customers: wait ", "queue: "][..]),
+        (LessonId::StatelessWebServers, "add add add", &["Web server 4: running.", "waiting, bottleneck."]),
+        (LessonId::WriteAheadLog, "1600 pull", &["disk: balance ₩90,000, items no sword."]),
+        (LessonId::UpdateQueue, "buy 150 buy", &["two workers at once.", "saw ₩10,000, sold again."]),
+    ] {
+        let frame = World::of(Driver::play(lesson, walkthrough, LessonId::SEED)).frame();
+        let scene = story_view::draw(&frame, &Layout::of(&frame, Form::Wide));
+        let text = describe_story(&frame, &scene, &words("en")).join(" ");
+        assert!(expected.iter().all(|part| text.contains(part)), "{text}");
+    }
+}
+
+#[test]
+fn a_decision_is_not_announced_again_as_a_line() {
+    let before = [Sentence::Decision(7, "C starts an election.".into())];
+    let now = [Sentence::Line(7, "C asks for votes.".into()), Sentence::Decision(9, "B votes.".into())];
+    assert_eq!(news(&before, &now), "B votes.");
 }
