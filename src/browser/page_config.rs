@@ -2,6 +2,7 @@
 //! and the display state, for the start script and the style sheets.
 
 use leptos::prelude::{document, window};
+use serde::de::DeserializeOwned;
 use web_sys::UrlSearchParams;
 
 use super::{fresh_seed, session_state};
@@ -49,7 +50,12 @@ pub fn read_visit() -> Visit {
 }
 
 fn page_data() -> Option<PageData> {
-    let text = window().atob(&attribute(PageData::ATTRIBUTE)?).ok()?;
+    unpack_base64(&attribute(PageData::ATTRIBUTE)?)
+}
+
+/// Reads a value in the worker's wire format.
+pub fn unpack_base64<T: DeserializeOwned>(base64: &str) -> Option<T> {
+    let text = window().atob(base64).ok()?;
     unpack(&text.chars().map(|character| character as u8).collect::<Vec<u8>>()).ok()
 }
 

@@ -2,9 +2,13 @@
 //! iframes of distant slides, so the player saves the run in `sessionStorage`, which lasts as long as
 //! the tab. It is restored at startup.
 
+use js_sys::{JSON, Reflect};
 use leptos::prelude::*;
+use wasm_bindgen::JsValue;
 use web_sys::Storage;
 
+use super::page_config::{attribute, unpack_base64};
+use model::wire::pack;
 use player::Session;
 use player::host::url_params::Settings;
 
@@ -18,18 +22,28 @@ fn storage() -> Option<Storage> {
     window().session_storage().ok().flatten()
 }
 
-pub fn read(settings: &Settings) -> Option<Session> {
-    let text = storage()?.get_item(&storage_key(settings)?).ok()??;
-    let value = js_sys::JSON::parse(&text).ok()?;
-    serde_wasm_bindgen::from_value(value).ok()
+/// The property that holds the bookmark. No other build can read it, so it is named after this one.
+fn bookmark_key() -> JsValue {
+    format!("bookmark-{}", attribute("data-build").unwrap_or_default()).into()
 }
 
-pub fn write(settings: &Settings, state: &Session) {
-    let (Some(storage_key), Some(storage)) = (storage_key(settings), storage()) else { return };
-    let value = serde_wasm_bindgen::to_value(state).ok();
-    let text = value.and_then(|value| js_sys::JSON::stringify(&value).ok());
-    if let Some(text) = text.and_then(|text| text.as_string()) {
+pub fn read(settings: &Settings) -> Option<Session> {
+    let text = storage()?.get_item(&storage_key(settings)?).ok()??;
+    let value = JSON::parse(&text).ok()?;
+    let bookmark = Reflect::get(&value, &bookmark_key()).ok().and_then(|it| unpack_base64(&it.as_string()?));
+    Some(Session { bookmark, ..serde_wasm_bindgen::from_value(value).ok()? })
+}
+
+pub fn write(settings: &Settings, session: &Session) {
+    if let (Some(key), Some(storage), Some(text)) = (storage_key(settings), storage(), to_json(session)) {
         // If the storage is full, the older run stays.
-        let _ = storage.set_item(&storage_key, &text);
+        let _ = storage.set_item(&key, &text);
     }
+}
+
+fn to_json(session: &Session) -> Option<String> {
+    let value = serde_wasm_bindgen::to_value(session).ok()?;
+    let bytes: String = pack(session.bookmark.as_ref()?).into_iter().map(char::from).collect();
+    Reflect::set(&value, &bookmark_key(), &window().btoa(&bytes).ok()?.into()).ok()?;
+    JSON::stringify(&value).ok()?.as_string()
 }

@@ -2,15 +2,16 @@
 
 use model::command::{Command, Refusal};
 use model::lesson::LessonId;
+use model::rules::Rule;
 use model::time::Time;
-use model::wire::{FromWorker, Start, ToWorker};
+use model::wire::{FromWorker, Start, ToWorker, pack, unpack};
 use player::host::incoming::{Request, SlideSignal};
 use player::host::url_params::Page;
 use player::{Action, Hold, Input, Mode, NoticeKind, QuestionStep, Session, Source, TextFile, Visit};
 use scene::rulebook::home_rule::WRONG_CHOICES;
 use scene::rulebook::note::PAPER;
 
-use crate::screen::{ONE_OF_FIVE, Screen, visit};
+use crate::screen::{ONE_OF_FIVE, Screen, majority, visit};
 
 /// The slide "An election", as release 1.2.0 hands it out.
 pub const ELECTION: &str = "sandbox?embed=1&id=one&view=raft&presses=6&topic=election&stops=1-2-3-4-5&s=v4EQAABAACCHByZS12b3RlA29mZgxjaGVjay1xdW9ydW0Db2ZmAwljdXN0b21lcnMBB3N5bmMtbXMoC3BhdGllbmNlLW1z4NQDBgAFANwFEHsAAAD7DQoCAgAEAwECAwAAEHsBAADKBAsAAACwytYDIYY";
@@ -38,7 +39,9 @@ pub fn load(share: &str) -> Action {
 }
 
 pub fn reloaded(url: &str, before: &Screen) -> Screen {
-    Screen::new(Visit { session: before.session.clone(), random_seed: 2, ..visit(url) })
+    let stored =
+        |session: Session| Session { bookmark: unpack(&pack(&session.bookmark)).unwrap(), ..session };
+    Screen::new(Visit { session: before.session.clone().map(stored), random_seed: 2, ..visit(url) })
 }
 
 fn after(url: &str, actions: impl IntoIterator<Item = Action>) -> Screen {
@@ -59,9 +62,8 @@ fn in_other_language(url: &str, mut screen: Screen) -> Screen {
 }
 
 #[test]
-fn a_reloaded_slide_keeps_its_presses_also_with_a_session_of_an_earlier_release() {
+fn a_slide_keeps_its_presses_with_a_session_of_an_earlier_release() {
     let mut before = after(ELECTION, [Action::ShowPress(4)]);
-    assert_eq!(caption(&reloaded(ELECTION, &before)), caption(&before));
     let stored = serde_json::json!({ "run": before.session.take().unwrap().run, "speed": 2 });
     before.session = serde_json::from_value::<Session>(stored).ok();
     let mut screen = reloaded(ELECTION, &before);
@@ -71,9 +73,10 @@ fn a_reloaded_slide_keeps_its_presses_also_with_a_session_of_an_earlier_release(
 }
 
 #[test]
-fn a_reloaded_slide_keeps_the_run_that_its_host_has_loaded() {
-    let mut before = after(ELECTION, [load(OLD_LINK), Action::ShowPress(2)]);
-    assert_eq!(reloaded(ELECTION, &before).hash(), before.hash());
+fn a_host_resets_the_editor_with_its_newest_code() {
+    let edit = Action::RunCode { code: majority(">"), counterexample: None };
+    let screen = after("write?embed=1&task=is_majority", [edit, host(Request::Reset)]);
+    assert_eq!(screen.frame.rules.non_default(), [Rule::written(&majority(">"))]);
 }
 
 #[test]
@@ -88,11 +91,12 @@ fn a_pause_shows_at_once_and_autoplay_lets_a_press_play_to_its_end() {
 }
 
 #[test]
-fn a_frame_is_restored_only_if_it_has_an_id_and_then_starts_over_as_before() {
+fn a_frame_is_saved_only_if_it_has_an_id_and_another_build_restores_it() {
     let seek = Action::Seek(Time::from_ms(5_000));
     assert_eq!(after("sandbox?embed=1&purchase=1", [seek.clone()]).session, None);
     for url in ["sandbox?embed=1&purchase=1&id=a", "home?embed=1&id=a", "one-of-five?embed=1&id=a"] {
         let mut before = after(url, [seek.clone()]);
+        before.session.as_mut().unwrap().bookmark = None;
         let mut screen = reloaded(url, &before);
         assert_eq!(
             (screen.hash(), screen.frame.comparison.is_some()),

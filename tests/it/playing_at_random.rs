@@ -3,14 +3,14 @@
 use model::lesson::LessonId;
 use model::time::Time;
 use player::host::incoming::{Request, SlideSignal};
-use player::host::url_params::StageView;
-use player::{Action, Input, Mode};
+use player::host::url_params::{Page, StageView};
+use player::{Action, Hold, Input, Mode};
 use scene::rulebook::home_rule::WRONG_CHOICES;
 use search::{Rng, parallel_for_each};
 use tests::sample_size;
 
 use crate::playing::{ELECTION, OLD_LINK, SCRIPT, drop_file, host, load, reloaded};
-use crate::screen::{ONE_OF_FIVE, Screen};
+use crate::screen::{ONE_OF_FIVE, Screen, majority};
 use crate::sentences::click;
 
 const SLIDES: [&str; 3] = [
@@ -28,6 +28,19 @@ const OTHERS: [&str; 8] = [
     "rulebook",
     "heartbeat?embed=1&id=a",
     "heartbeat?ask=1",
+];
+
+/// Frames that restore their state.
+const FRAMES: [&str; 9] = [
+    "home?embed=1&id=a",
+    "home?embed=1&id=a&controls=none",
+    "one-of-five?embed=1&id=a",
+    "sandbox?embed=1&id=a",
+    "sandbox?embed=1&id=a&s=v4DQAABwAAAALwLiIAAoC23AUJDg",
+    "rulebook?embed=1&id=a",
+    "heartbeat?embed=1&id=a",
+    "idempotent-receiver?embed=1&id=a",
+    "write?embed=1&id=a&task=is_majority",
 ];
 
 /// An action that leaves a slide its own run.
@@ -82,6 +95,13 @@ fn any_action(rng: &mut Rng, screen: &Screen) -> Action {
         (2, Mode::WrongWord { .. }) => Action::ChangeWord(None),
         (3, Mode::WrongWord { .. } | Mode::Rules) => Action::PlayCounterexample(ONE_OF_FIVE.clone()),
         (4, Mode::WrongWord { .. } | Mode::Rules) => Action::ExplainCounterexample(ONE_OF_FIVE.clone()),
+        (5 | 6, _) if screen.player.page() == Page::Write => Action::RunCode {
+            code: majority(rng.pick(&[">", ">=", "=="])),
+            counterexample: rng.pick(&[None, Some(&*ONE_OF_FIVE)]).cloned(),
+        },
+        (5 | 6, _) if let Some(game) = screen.frame.game.as_ref().filter(|game| !game.moves.is_empty()) => {
+            Action::MakeMove(game.moves[rng.below(game.moves.len() as u64) as usize].clone())
+        }
         _ => any_move(rng, screen),
     }
 }
@@ -150,5 +170,37 @@ fn opening_a_run_leaves_nothing_of_the_previous_one() {
         assert_eq!(shown(&mut used), shown(&mut fresh), "seed {seed}");
         [&mut used, &mut fresh].into_iter().for_each(|screen| _ = screen.press(host(Request::Reset)));
         assert_eq!(shown(&mut used), shown(&mut fresh), "seed {seed}, after a reset");
+    });
+}
+
+/// Everything that a reload must keep.
+fn kept(screen: &mut Screen) -> String {
+    let (hash, Screen { player, frame, driver, .. }) = (screen.hash(), screen);
+    let hold = player.hold().map(|hold| match hold {
+        Hold::Line(line) => format!("line {} {:?}", line.event_number, line.resumes_at),
+        Hold::Stop(_, nth) => format!("stop {nth}"),
+        Hold::Press(caption) => format!("{caption:?}"),
+    });
+    let run = (hash, frame.at, frame.event_count, driver.commands(), frame.comparison.is_some());
+    let chapter = frame.game.as_ref().map(|game| (&game.chapter, &game.ending, &game.moves));
+    let state = (player.source(), player.opening(), player.mode(), player.view(), player.speed());
+    format!("{run:?} {chapter:?} {state:?} {hold:?} {:?}", frame.episode)
+}
+
+#[test]
+fn a_reloaded_page_equals_one_that_was_not_reloaded() {
+    let urls = [&SLIDES[..], &FRAMES].concat();
+    parallel_for_each(0..sample_size(600, 6_000), |seed| {
+        let (url, mut rng) = (urls[seed as usize % urls.len()], Rng::new(seed, 120));
+        let mut stayed = use_page(url, &mut rng, any_action, Action::Pause);
+        let mut restored = reloaded(url, &stayed);
+        let seek = Request::Seek { at: Time::from_ms(12_000), force: false };
+        for request in [Request::State, seek, Request::Reset] {
+            let when = format!("seed {seed}, {url}, after {request:?}");
+            for screen in [&mut stayed, &mut restored] {
+                screen.press(host(request.clone()));
+            }
+            assert_eq!(kept(&mut restored), kept(&mut stayed), "{when}");
+        }
     });
 }

@@ -7,21 +7,24 @@ use model::command::Command;
 use model::frame::{Question, Stride};
 use model::ids::ServerId;
 use model::time::Time;
-use model::wire::{Counterexample, Part, Start, ToWorker};
+use model::wire::{Counterexample, Part, SavedRun, Start, ToWorker};
 use scene::rulebook::home_rule::WrongChoice;
 use scene::rulebook::note::PAPER;
 use scene::text::episode::EpisodeView;
 
 use crate::host::incoming::{Request, SlideSignal};
 use crate::host::url_params::StageView;
+use crate::opening::Asker;
 use crate::task::Task;
 use crate::worker::Purpose;
-use crate::{ChosenLine, Effect, Hold, Mode, Notice, NoticeKind, Player, Source};
+use crate::{Bookmark, ChosenLine, Effect, Hold, Mode, Notice, NoticeKind, Player, Source};
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action {
     /// Pauses, and replaces the run.
     Open(Source),
+    /// Pauses, and takes up a run that was put aside.
+    Restore(Box<Bookmark>),
     StartOver,
     /// Starts the sandbox anew with this many servers. `is_paper` switches the extensions to Raft off or on.
     SetUp {
@@ -87,6 +90,12 @@ pub enum Action {
     /// Leaves the run for the rulebook's rules.
     ShowRules,
 
+    /// Makes the servers run the editor's code, in the counterexample or else in the current run. Answered by
+    /// [`Effect::Reply`].
+    RunCode {
+        code: String,
+        counterexample: Option<Counterexample>,
+    },
     /// Passes a request to the worker when its turn comes. Answered by [`Effect::Reply`].
     Ask(ToWorker),
     /// A command of the host, with its `ref`. Answered by [`Effect::Answer`].
@@ -98,7 +107,10 @@ impl Player {
     pub(crate) fn accept(&mut self, action: Action) {
         match action {
             // These leave the run where it is, so they need not wait.
-            Action::SetSpeed(_) | Action::ShowView(_) => return self.begin(action),
+            Action::SetSpeed(_) | Action::ShowView(_) => {
+                self.begin(action);
+                return self.keep_session();
+            }
             // The page shows a pause at once. It also waits its turn, because an earlier action may start playback.
             Action::Pause => self.pause(),
             // A dragged slider moves faster than a long run can be replayed.
@@ -119,9 +131,10 @@ impl Player {
         match action {
             Action::Open(source) => {
                 self.pause();
-                self.open(source);
+                self.then(Task::Open(source));
             }
-            Action::StartOver => self.start_over(),
+            Action::Restore(bookmark) => self.restore(bookmark),
+            Action::StartOver => self.start_over(Asker::User),
             Action::SetUp { servers, is_paper } => self.set_up(servers, is_paper),
             Action::Command(command) => self.press_button(vec![command]),
             Action::Commands(commands) => self.press_button(commands),
@@ -134,7 +147,7 @@ impl Player {
             }
             Action::Pause => self.pause(),
             Action::SetSpeed(speed) => self.clock.speed = speed,
-            Action::Seek(at) => self.send_move(ToWorker::Seek { at }),
+            Action::Seek(at) => self.then_move(ToWorker::Seek { at }),
             Action::Step => self.step(true),
             Action::Back => self.step(false),
             Action::NextKeyEvent => self.pause_and_move(ToWorker::NextKey),
@@ -152,8 +165,9 @@ impl Player {
             Action::MakeMove(name) => {
                 self.emit(Effect::Notice(None));
                 // The move "go" only resumes playback.
-                self.then(if name == "go" { Task::Do(Action::Play) } else { Task::PlayUnlessWaiting });
-                self.send_move(ToWorker::Choose { name });
+                let play = if name == "go" { Task::Do(Action::Play) } else { Task::PlayUnlessWaiting };
+                self.then_move(ToWorker::Choose { name });
+                self.then(play);
             }
             // The game may have paused by itself since the press, and that stop must not be missed.
             Action::SkipToStop if !self.is_playing() => {}
@@ -183,9 +197,12 @@ impl Player {
                 self.mode = Mode::Rules;
             }
 
+            Action::RunCode { code, counterexample } => {
+                self.then_send(ToWorker::RunUserCode { code, counterexample }, Purpose::RunCode)
+            }
             Action::Ask(request) => {
                 let moves = !matches!(request, ToWorker::Share);
-                self.send(request, Purpose::Page { moves });
+                self.then_send(request, Purpose::Page { moves });
             }
             Action::Host(reference, request) => self.obey(reference, request),
             Action::Signal(signal) => self.follow_deck(signal),
@@ -194,7 +211,7 @@ impl Player {
 
     pub(crate) fn pause_and_move(&mut self, request: ToWorker) {
         self.pause();
-        self.send_move(request);
+        self.then_move(request);
     }
 
     fn step(&mut self, is_forward: bool) {
@@ -211,11 +228,11 @@ impl Player {
                 self.then_move(ToWorker::Step(self.stride()));
             }
             Some(Hold::Press(_)) => {}
-            _ => self.send_move(ToWorker::Back(self.stride())),
+            _ => self.then_move(ToWorker::Back(self.stride())),
         }
     }
 
-    fn choose_line(&mut self, event_number: u64, episode: EpisodeView) {
+    pub(crate) fn choose_line(&mut self, event_number: u64, episode: EpisodeView) {
         let resumes_at =
             if let Some(Hold::Line(chosen)) = &self.hold { chosen.resumes_at } else { self.now() };
         self.pause_and_move(ToWorker::SeekLine { event_number });
@@ -241,14 +258,16 @@ impl Player {
 
     pub(crate) fn follow_command(&mut self, plays: bool) {
         let why = self.worker.refused.map(|refusal| Notice::plain(self.words.text(&refusal.key())));
-        match why {
-            None if self.visit.settings.reduced_motion && self.view_stride() == Stride::Episode => {
-                self.send_move(ToWorker::FinishEpisode);
-            }
-            None if plays => self.play(),
-            _ => {}
-        }
+        let is_refused = why.is_some();
         self.emit(Effect::Notice(why));
+        if is_refused {
+            return;
+        }
+        if self.visit.settings.reduced_motion && self.view_stride() == Stride::Episode {
+            self.then_move(ToWorker::FinishEpisode);
+        } else if plays {
+            self.play();
+        }
     }
 
     fn show_view(&mut self, view: StageView) {
@@ -271,12 +290,12 @@ impl Player {
             start.rules.retain(|rule| PAPER.iter().all(|paper| paper.pattern() != rule.pattern()));
             start.rules.extend(PAPER.into_iter().filter(|_| is_paper));
         }
-        self.send(ToWorker::Share, Purpose::SetUp(start));
+        self.then_send(ToWorker::Save, Purpose::SetUp(start));
     }
 
-    pub(crate) fn replace_with_undo(&mut self, start: Start, before: String) {
-        self.open(Source::Prepared(start));
-        let kind = NoticeKind::Replaced(Action::Open(Source::Restored(before)));
+    pub(crate) fn replace_with_undo(&mut self, start: Start, before: SavedRun) {
+        let kind = NoticeKind::Replaced(Action::Restore(Box::new(self.bookmark(before))));
+        self.then(Task::Open(Source::Prepared(start)));
         self.then(Task::Notify(Notice { text: self.words.text("setup.restarted").into(), kind }));
     }
 
@@ -286,7 +305,7 @@ impl Player {
         if !is_ahead || self.now() > Time::from_ms(600_000) {
             return self.play();
         }
-        self.send_move(ToWorker::NextKey);
+        self.then_move(ToWorker::NextKey);
         self.then_do(Action::SkipToCommand(count));
     }
 

@@ -94,7 +94,7 @@ impl Player {
     }
 
     pub(crate) fn play_from(&mut self, at: Time) {
-        self.send_move(ToWorker::Seek { at });
+        self.then_move(ToWorker::Seek { at });
         self.then_do(Action::Play);
     }
 
@@ -183,7 +183,7 @@ impl Player {
 
     pub(crate) fn ask_for_glide(&mut self, steps: u16) {
         if !self.visit.settings.reduced_motion && self.page() != Page::Recording {
-            self.send(ToWorker::StepTime(self.stride(), steps), Purpose::Glide);
+            self.then_send(ToWorker::StepTime(self.stride(), steps), Purpose::Glide);
         }
     }
 

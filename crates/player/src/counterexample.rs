@@ -4,14 +4,14 @@
 use std::sync::Arc;
 
 use model::chain::Chain;
-use model::wire::{Counterexample, Start, ToWorker};
+use model::wire::{Counterexample, SavedRun, Start, ToWorker};
 use scene::playback::counterexample::with_customer;
 use scene::rulebook::home_rule::WrongChoice;
 
 use crate::host::url_params::StageView;
 use crate::task::Task;
 use crate::worker::Purpose;
-use crate::{Action, ChangedWord, Effect, Hold, Mode, Notice, Player, Source};
+use crate::{Action, Bookmark, ChangedWord, Effect, Hold, Mode, Notice, Player, Source};
 
 impl Player {
     /// The hunt for a wrong word ends with its mode.
@@ -33,44 +33,52 @@ impl Player {
             return self.enter(Mode::Free);
         }
         self.emit(Effect::Hunt(None));
-        if matches!(self.hold, Some(Hold::Stop(..))) {
-            self.then_do(Action::ShowView(StageView::Ring));
+        match self.own_run() {
+            Some(bookmark) => self.then_do(Action::Restore(bookmark)),
+            // The page has opened with the counterexample.
+            None => {
+                if matches!(self.hold, Some(Hold::Stop(..))) {
+                    self.then_do(Action::ShowView(StageView::Ring));
+                }
+                self.then(Task::Open(Source::Prepared(Start::lost_receipt())));
+            }
         }
-        // A page that has opened with the counterexample has no earlier run.
-        self.then(Task::Open(
-            self.own_run().map_or(Source::Prepared(Start::lost_receipt()), Source::Restored),
-        ));
         self.then_do(Action::Play);
     }
 
-    fn own_run(&self) -> Option<String> {
+    fn own_run(&self) -> Option<Box<Bookmark>> {
         if let Mode::WrongWord { own_run, .. } = &self.mode { own_run.clone() } else { None }
     }
 
-    pub(crate) fn keep_own_run(&mut self, file: String) {
+    pub(crate) fn keep_own_run(&mut self, run: SavedRun) {
+        let bookmark = self.bookmark(run).in_mode(Mode::Free);
         if let Mode::WrongWord { own_run, .. } = &mut self.mode {
-            *own_run = Some(file);
+            *own_run = Some(Box::new(bookmark));
         }
     }
 
     pub(crate) fn enter_counterexample(&mut self, found: Counterexample, then: Action) {
-        if self.counterexample().is_none() {
-            self.send(ToWorker::Share, Purpose::KeepOwnRun);
-        }
         self.emit(Effect::AddHistoryEntry);
+        if self.counterexample().is_none() {
+            self.then_send(ToWorker::Save, Purpose::KeepOwnRun);
+        }
         self.then_do(Action::Open(Source::Counterexample(with_customer(found))));
         self.then_do(then);
     }
 
     pub(crate) fn show_cause(&mut self) {
         self.pause();
-        let violation = self.counterexample().map(|found| (found.promise, found.at));
-        self.send(ToWorker::Chain { violation }, Purpose::Chain);
+        self.ask_for_chain(0);
     }
 
-    pub(crate) fn show_chain(&mut self, chain: Option<Chain>) {
+    pub(crate) fn ask_for_chain(&mut self, stop: usize) {
+        let violation = self.counterexample().map(|found| (found.promise, found.at));
+        self.then_send(ToWorker::Chain { violation }, Purpose::Chain(stop));
+    }
+
+    pub(crate) fn show_chain(&mut self, chain: Option<Chain>, stop: usize) {
         let Some(chain) = chain else { return self.notify(Notice::plain(self.words.text("chain.none"))) };
-        self.go_to_stop(Arc::new(chain), 0);
+        self.go_to_stop(Arc::new(chain), stop);
         self.then_do(Action::ShowView(StageView::Raft));
     }
 

@@ -7,8 +7,10 @@
 //! the one before. So the order of the actions decides what is shown, however slow the worker is.
 
 mod action;
+mod bookmark;
 mod clock;
 mod counterexample;
+mod earlier_session;
 pub mod host;
 mod mode;
 mod notice;
@@ -29,6 +31,7 @@ use model::wire::{FromWorker, Start, ToWorker};
 use model::words::Words;
 
 pub use action::Action;
+pub use bookmark::Bookmark;
 use clock::Clock;
 use host::commands::{Answer, HostState};
 use host::url_params::StageView;
@@ -77,7 +80,7 @@ pub enum Effect {
     Notice(Option<Notice>),
     /// Lets the browser's Back button leave the counterexample.
     AddHistoryEntry,
-    /// Answers the oldest [`Action::Ask`].
+    /// Answers the oldest [`Action::Ask`] or [`Action::RunCode`].
     Reply(Box<FromWorker>),
     /// These two go to the host page.
     Events(Vec<Line>),
@@ -142,6 +145,7 @@ impl Player {
         self.work();
         if was_animating && !self.is_animating() {
             self.come_to_rest();
+            self.work();
         }
         std::mem::take(&mut self.effects)
     }

@@ -6,14 +6,15 @@ use model::chain::Chain;
 use model::frame::Stride;
 use model::time::Time;
 use model::wire::Counterexample;
-use scene::rulebook::home_rule::WrongChoice;
+use scene::rulebook::home_rule::{WRONG_CHOICES, WrongChoice};
 use scene::text::episode::EpisodeView;
 use scene::text::slide::Caption;
+use serde::{Deserialize, Serialize};
 
 use crate::host::url_params::{Page, StageView};
-use crate::{Player, QuestionStep, Source};
+use crate::{Bookmark, Player, QuestionStep, Source};
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Mode {
     /// The run plays and takes any action.
     Free,
@@ -22,8 +23,7 @@ pub enum Mode {
     /// The home page's rule has a wrong word. Its counterexample replaces the user's run once the hunt has found it.
     WrongWord {
         changed: ChangedWord,
-        /// The user's run as a saved file.
-        own_run: Option<String>,
+        own_run: Option<Box<Bookmark>>,
     },
     /// `press` is the one that was shown last.
     Slide {
@@ -50,10 +50,24 @@ pub struct ChosenLine {
     pub resumes_at: Time,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(into = "(usize, bool)", from = "(usize, bool)")]
 pub struct ChangedWord {
     pub word: &'static WrongChoice,
     pub is_from_link: bool,
+}
+
+/// A bookmark has the word's position in `WRONG_CHOICES`.
+impl From<ChangedWord> for (usize, bool) {
+    fn from(ChangedWord { word, is_from_link }: ChangedWord) -> (usize, bool) {
+        (WRONG_CHOICES.iter().position(|it| it == word).expect("there are no other words"), is_from_link)
+    }
+}
+
+impl From<(usize, bool)> for ChangedWord {
+    fn from((nth, is_from_link): (usize, bool)) -> ChangedWord {
+        ChangedWord { word: &WRONG_CHOICES[nth], is_from_link }
+    }
 }
 
 impl ChangedWord {

@@ -5,6 +5,7 @@ use model::wire::{Counterexample, FrameReply, FromWorker, OpenError, Start, ToWo
 use model::words::plain;
 use scene::editor::annotations::error_message;
 use scene::text::labels::args;
+use serde::{Deserialize, Serialize};
 
 use crate::host::incoming::bad;
 use crate::host::url_params::Page;
@@ -13,7 +14,7 @@ use crate::worker::Purpose;
 use crate::{Action, Early, Effect, Mode, Notice, NoticeKind, Player, Session};
 
 /// Where a run comes from.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Source {
     /// A page's opening, a lesson's chapter or a set-up.
     Prepared(Start),
@@ -26,54 +27,61 @@ pub enum Source {
     },
     /// Logs, for which the solver finds a history.
     Logs(String),
-    /// A run that the player itself has saved as a file.
-    Restored(String),
+    /// The run of a session without a bookmark, as a saved file.
+    EarlierSession(String),
     Counterexample(Counterexample),
     /// A run of a recording, counted from 0.
     Recorded(u32),
 }
 
 /// A file that the user has selected or dropped.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct TextFile {
     pub name: String,
     /// `None` if the file cannot be read or is too large for a saved run.
     pub text: Option<String>,
 }
 
+/// Who wants to start over.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Asker {
+    User,
+    Host,
+}
+
 impl Player {
-    /// Opens the page's own run, and then goes to where an unloaded iframe was.
+    /// Opens the run that an unloaded iframe has shown, or else the page's own.
     pub(crate) fn open_page(&mut self) {
-        let settings = &self.visit.settings;
-        let (is_last, presses_once) =
-            (settings.opens_at_last_step, settings.autoplay && settings.logs.is_some());
-        match self.mode {
-            Mode::Question(step) => self.show_step(step),
-            _ if let Some(Session { link: Some(link), .. }) = &self.visit.session => {
-                self.then(Task::Open(Source::Link(link.clone())))
-            }
-            _ => self.then(Task::Open(self.visit.source())),
+        let session = self.visit.session.take();
+        if let Some(session) = &session {
+            self.clock.speed = session.speed;
         }
-        let is_slide = matches!(self.mode, Mode::Slide { .. });
-        match self.visit.session.take() {
-            Some(session) => {
-                self.clock.speed = session.speed;
-                self.then(Task::JumpToPress(session.press));
-                if !session.is_at_press {
-                    self.then(Task::Open(Source::Restored(session.run)));
-                }
-            }
-            None if is_last => self.then(Task::JumpToPress(u16::MAX)),
-            None if is_slide && presses_once && self.visit.early.press.is_none() => {
-                self.actions.push_back(Action::ShowPress(1))
-            }
-            None => {}
+        match session {
+            Some(Session { bookmark: Some(bookmark), .. }) => self.restore(bookmark),
+            Some(session) => self.open_earlier_session(session),
+            None => self.open_own_run(),
         }
         if let Some(press) = self.visit.early.press.take() {
             self.then(Task::JumpToPress(press));
         }
         self.then(Task::Ready);
         self.then(Task::Refresh);
+    }
+
+    fn open_own_run(&mut self) {
+        let settings = &self.visit.settings;
+        let (is_last, presses_once) =
+            (settings.opens_at_last_step, settings.autoplay && settings.logs.is_some());
+        match self.mode {
+            Mode::Question(step) => self.show_step(step),
+            _ => self.then(Task::Open(self.visit.source())),
+        }
+        if is_last {
+            self.then(Task::JumpToPress(u16::MAX));
+        } else if matches!(self.mode, Mode::Slide { .. }) && presses_once && self.visit.early.press.is_none()
+        {
+            self.actions.push_back(Action::ShowPress(1));
+        }
     }
 
     /// Asks the worker for the run. The source and the mode change only once it has opened.
@@ -99,7 +107,7 @@ impl Player {
                 None => return self.finish_opening(source, FromWorker::Unreadable(OpenError::TooLarge)),
             },
             Source::Logs(logs) => return self.solve(source, logs),
-            Source::Restored(text) => ToWorker::OpenLongFile { text },
+            Source::EarlierSession(text) => ToWorker::OpenLongFile { text },
             Source::Counterexample(found) => ToWorker::Load(found.start),
             Source::Recorded(run) => {
                 // A new timeline opens at that run's most important event.
@@ -177,9 +185,9 @@ impl Player {
         }
         let text = match &source {
             Source::File { file, .. } => format!("{}: {why}", file.name),
-            Source::Restored(_) => why,
+            Source::EarlierSession(_) => why,
             _ => {
-                self.open(Source::Prepared(self.visit.start()));
+                self.then(Task::Open(Source::Prepared(self.visit.start())));
                 format!("{why} {}", self.words.text("share.fresh-run"))
             }
         };
@@ -195,22 +203,21 @@ impl Player {
     }
 
     /// Shows the run that the worker has opened.
-    fn adopt(&mut self, source: Source, run: Start, done: FrameReply) {
-        // The host hears only of what happens from now on.
-        (self.frame.event_count, self.clock.opened_at) = (done.frame.event_count, done.frame.at);
-        self.emit(Effect::Opened);
-        self.show_move(done);
-        // A restored run may only be another moment of the one that is open.
-        let is_slide = matches!(self.mode, Mode::Slide { .. });
-        if !matches!(source, Source::Restored(_)) || !is_slide && !has_same_set_up(&run, &self.opening) {
-            self.enter(self.mode_for(&source));
-            (self.source, self.opening) = (source, run);
-            self.go_to_first_picture();
-        } else if self.is_compared() && self.opening.commands.starts_with(&run.commands) {
-            // A saved run lacks the commands that lead on to the violation.
-            self.then_move(ToWorker::Load(Start { at: run.at, ..self.opening.clone() }));
+    fn adopt(&mut self, mut source: Source, run: Start, done: FrameReply) {
+        match &mut source {
+            Source::EarlierSession(_) if self.is_same_run(&run) => {
+                return self.show_stored_moment(&run, done);
+            }
+            // It can have a megabyte, which every bookmark would copy.
+            Source::File { file, .. } => file.text = None,
+            _ => {}
         }
-        if self.is_compared() && !is_slide {
+        self.show_opened(done);
+        self.enter(self.mode_for(&source));
+        self.source = source;
+        self.opening = run;
+        self.go_to_first_picture();
+        if self.is_compared() {
             self.then_move(ToWorker::CompareRight);
         }
     }
@@ -239,8 +246,9 @@ impl Player {
     }
 
     /// Whether the run stands beside the same run under the correct rules.
-    fn is_compared(&self) -> bool {
+    pub(crate) fn is_compared(&self) -> bool {
         match self.source {
+            _ if matches!(self.mode, Mode::Slide { .. }) => false,
             Source::Counterexample(_) => true,
             Source::Prepared(_) => false,
             Source::Link(_) => self.page() == Page::Rulebook,
@@ -248,33 +256,48 @@ impl Player {
         }
     }
 
-    /// "Start over", and the host's `reset`. The contract gives the host the same run without its actions, while a user
-    /// gets what is most useful.
-    pub(crate) fn start_over(&mut self) {
-        let is_user = self.host.reference.is_none();
-        let mut start = match (&self.mode, &self.source) {
-            (Mode::Slide { .. }, _) if is_user => return self.open(self.visit.source()),
-            (Mode::Slide { .. }, _) => return self.jump_to_press(0),
-            (Mode::Question(_), source) if source.start().is_none() && *source == self.visit.source() => {
-                return self.open(source.clone());
+    /// "Start over", and the host's `reset`.
+    pub(crate) fn start_over(&mut self, asker: Asker) {
+        let is_own_run = self.source == self.visit.source();
+        match (&self.mode, asker) {
+            (Mode::Slide { .. }, Asker::User) => self.then(Task::Open(self.visit.source())),
+            (Mode::Slide { .. }, Asker::Host) => self.jump_to_press(0),
+            (Mode::Question(_), _) if is_own_run && self.source.start().is_none() => {
+                self.then(Task::Open(self.source.clone()))
             }
-            (&Mode::Question(step), _) if is_user && step.is_replay() => return self.show_step(step),
+            (&Mode::Question(step), Asker::User) if step.is_replay() => self.show_step(step),
             // These are nothing without their commands.
-            _ if is_user && (self.is_compared() || self.page() == Page::Write) => {
-                return self.play_from(Time::ZERO);
+            (_, Asker::User) if self.is_compared() || self.page() == Page::Write => {
+                self.play_from(Time::ZERO)
             }
-            (_, Source::Counterexample(_) | Source::Recorded(_)) => return self.open(self.source.clone()),
-            (_, Source::Prepared(_)) => self.opening.clone(),
-            _ => {
-                self.prepared_opening().filter(|_| is_user).unwrap_or_else(|| self.opening.without_commands())
+            _ if matches!(self.source, Source::Counterexample(_) | Source::Recorded(_)) => {
+                self.then(Task::Open(self.source.clone()))
             }
+            (_, Asker::User) => self.then(Task::Open(Source::Prepared(self.users_start()))),
+            (_, Asker::Host) => self.then(Task::Open(Source::Prepared(self.bare_start()))),
+        }
+    }
+
+    /// The same run without its actions, as the contract promises the host.
+    fn bare_start(&self) -> Start {
+        match self.source {
+            Source::Prepared(_) => self.opening.clone(),
+            _ => self.opening.without_commands(),
+        }
+    }
+
+    /// A user also gets the prepared beginning of a shared run, and on the home page another seed.
+    fn users_start(&self) -> Start {
+        let mut start = match self.source {
+            Source::Prepared(_) => self.bare_start(),
+            _ => self.prepared_opening().unwrap_or_else(|| self.bare_start()),
         };
         let settings = &self.visit.settings;
         let has_any_seed = self.page() == Page::Home && !settings.is_embedded && settings.seed.is_none();
-        if is_user && has_any_seed && start != Start::lost_receipt() {
+        if has_any_seed && start != Start::lost_receipt() {
             start.seed = start.seed.wrapping_add(self.visit.random_seed | 1);
         }
-        self.open(Source::Prepared(start));
+        start
     }
 
     /// The request for the link with which the page opens in the other language. `None` if its URL says enough.

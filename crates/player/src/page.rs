@@ -11,7 +11,7 @@ use scene::rulebook::home_rule::WRONG_CHOICES;
 use serde::{Deserialize, Serialize};
 
 use crate::host::url_params::{Page, Settings, StageView};
-use crate::{ChangedWord, Mode, Source};
+use crate::{Bookmark, ChangedWord, Mode, Source};
 
 /// What the build hands to the app.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -43,11 +43,14 @@ pub struct ClassQuestion {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Session {
-    /// The run and its time, as a saved file.
-    pub run: String,
+    /// It is in the worker's wire format, so only the same build reads it (`src/browser/session_state.rs`).
+    #[serde(skip)]
+    pub bookmark: Option<Box<Bookmark>>,
     pub speed: Option<f64>,
     /// The visit's `random_seed`.
     pub seed: Option<u32>,
+    /// The run and its time, as a saved file. This and the following fields are for other builds.
+    pub run: String,
     /// The link from which the run came, which the host may have loaded.
     pub link: Option<String>,
     pub press: u16,

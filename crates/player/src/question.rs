@@ -3,13 +3,14 @@
 
 use model::time::Time;
 use model::wire::ToWorker;
+use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
 use crate::host::url_params::Page;
 use crate::task::Task;
 use crate::{Action, Mode, Player, Source, Visit};
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, Serialize, Deserialize)]
 #[strum(serialize_all = "kebab-case", const_into_str)]
 pub enum QuestionStep {
     Question,

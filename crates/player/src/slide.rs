@@ -66,9 +66,10 @@ impl Player {
         let Some(presses) = &self.visit.settings.presses else { return };
         let press = press.min(presses.count);
         self.mode = Mode::Slide { press };
-        self.then_move(press_request(&self.opening, presses, press));
-        self.then(Task::HoldPress);
+        let request = press_request(&self.opening, presses, press);
         self.pause();
+        self.then_move(request);
+        self.then(Task::HoldPress);
     }
 
     /// The slide's title, remarks and point belong to its own run.

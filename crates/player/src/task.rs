@@ -1,18 +1,23 @@
-//! The steps of which actions are made, and the loop that takes them in order.
+//! The steps of which actions are made, and the loop that takes them in order. A function first changes the player,
+//! and then lists its tasks in the order in which they will run.
 
 use model::wire::ToWorker;
+use scene::text::episode::EpisodeView;
 
+use crate::worker::Purpose;
 use crate::{Action, Effect, Hold, Notice, Player, Source};
 
 pub enum Task {
     Do(Action),
     Open(Source),
-    /// A request that moves the run.
-    Move(ToWorker),
-    /// Plays visibly until just before the last of this many steps. A `Move` must then go to that step.
+    /// Later tasks wait for the reply, unless the purpose is in the background.
+    Send(ToWorker, Purpose),
+    /// Plays visibly until just before the last of this many steps. A move must then go to that step.
     Glide(u16),
     JumpToPress(u16),
     Hold(Hold),
+    /// Chooses the line with this event number, of the current frame's episode.
+    ChooseLine(u64),
     /// Holds the slide's press, with the words for the current frame.
     HoldPress,
     PlayUnlessWaiting,
@@ -40,6 +45,7 @@ impl Player {
 
     fn next_action(&mut self) -> Option<Task> {
         let action = self.actions.pop_front()?;
+        assert!(self.host.reference.is_none(), "a host's command is answered before the next action");
         self.worker.refused = None;
         self.tasks.push_back(Task::Refresh);
         Some(Task::Do(action))
@@ -56,17 +62,24 @@ impl Player {
     }
 
     pub(crate) fn then_move(&mut self, request: ToWorker) {
-        self.then(Task::Move(request));
+        self.then_send(request, Purpose::Move);
+    }
+
+    pub(crate) fn then_send(&mut self, request: ToWorker, purpose: Purpose) {
+        self.then(Task::Send(request, purpose));
     }
 
     fn run(&mut self, task: Task) {
         match task {
             Task::Do(action) => self.begin(action),
             Task::Open(source) => self.open(source),
-            Task::Move(request) => self.send_move(request),
+            Task::Send(request, purpose) => self.send(request, purpose),
             Task::Glide(steps) => self.ask_for_glide(steps),
             Task::JumpToPress(press) => self.jump_to_press(press),
             Task::Hold(hold) => self.hold = Some(hold),
+            Task::ChooseLine(event_number) => {
+                self.choose_line(event_number, EpisodeView::of(&self.frame, &self.words).unwrap_or_default())
+            }
             Task::HoldPress => self.hold = self.caption().map(Hold::Press),
             Task::PlayUnlessWaiting => self.play_unless_waiting(),
             Task::FollowCommand { plays } => self.follow_command(plays),

@@ -8,7 +8,7 @@ use model::time::Time;
 use model::wire::{Abilities, FrameReply, FromWorker, Start, ToWorker};
 
 use crate::host::url_params::{Page, StageView};
-use crate::{Action, Effect, Hold, Notice, Player, Session, Source};
+use crate::{Action, Bookmark, Effect, Notice, Player, Source};
 
 /// Why a request was sent.
 pub enum Purpose {
@@ -18,7 +18,11 @@ pub enum Purpose {
         to: Time,
     },
     Glide,
-    Chain,
+    /// Goes to this stop of the chain.
+    Chain(usize),
+    Restore(Box<Bookmark>),
+    /// Saves the run for the next load of the iframe.
+    Session,
     /// Saves the run before this one replaces it, to offer it back.
     SetUp(Start),
     /// Saves the user's own run before a counterexample replaces it.
@@ -28,7 +32,8 @@ pub enum Purpose {
     Page {
         moves: bool,
     },
-    /// Changes only what the frames show, or reads the marks, the timeline or the run to save.
+    RunCode,
+    /// Changes only what the frames show, or reads the marks or the timeline.
     Look,
     /// The page has had the reply from the build.
     Precomputed,
@@ -52,13 +57,16 @@ pub struct WorkerState {
     pub has_timeline: bool,
 }
 
+impl Purpose {
+    fn is_in_background(&self) -> bool {
+        matches!(self, Purpose::Look | Purpose::Precomputed | Purpose::Page { moves: false })
+    }
+}
+
 impl WorkerState {
     /// Whether the next task must wait for a reply.
     pub fn is_moving(&self) -> bool {
-        let is_in_background = |it: &Purpose| {
-            matches!(it, Purpose::Look | Purpose::Precomputed | Purpose::Page { moves: false })
-        };
-        self.solving.is_some() || !self.pending.iter().all(is_in_background)
+        self.solving.is_some() || !self.pending.iter().all(Purpose::is_in_background)
     }
 }
 
@@ -73,12 +81,10 @@ impl Player {
     }
 
     pub(crate) fn send(&mut self, request: ToWorker, purpose: Purpose) {
+        // So the player is still in the state in which it has asked when the reply comes.
+        assert!(purpose.is_in_background() || !self.worker.is_moving(), "only one move is pending");
         self.worker.pending.push_back(purpose);
         self.emit(Effect::Send(request));
-    }
-
-    pub(crate) fn send_move(&mut self, request: ToWorker) {
-        self.send(request, Purpose::Move);
     }
 
     pub(crate) fn receive(&mut self, reply: FromWorker) {
@@ -102,19 +108,22 @@ impl Player {
             }
             (Purpose::Advance { to }, FromWorker::Unchanged { at }) => self.pass_time(at, to),
             (Purpose::Glide, FromWorker::StepTime(at)) => self.glide_towards(at),
-            (Purpose::Chain, FromWorker::Chain(chain)) => self.show_chain(chain),
-            (Purpose::SetUp(start), FromWorker::Shared { file, .. }) => self.replace_with_undo(start, file),
-            (Purpose::KeepOwnRun, FromWorker::Shared { file, .. }) => self.keep_own_run(file),
+            (Purpose::Chain(nth), FromWorker::Chain(chain)) => self.show_chain(chain, nth),
+            (Purpose::Restore(bookmark), FromWorker::Done(done)) => self.finish_restoring(*bookmark, done),
+            (Purpose::Session, FromWorker::Saved { run, file }) => self.save_session(run, file),
+            (Purpose::SetUp(start), FromWorker::Saved { run, .. }) => self.replace_with_undo(start, run),
+            (Purpose::KeepOwnRun, FromWorker::Saved { run, .. }) => self.keep_own_run(run),
             (Purpose::Answer, FromWorker::Done(done)) => self.answer(Ok(done)),
-            (Purpose::Page { .. }, reply) => {
-                if let FromWorker::UserCodeApplied { done, .. } = &reply {
+            (Purpose::Page { .. }, reply) => self.emit(Effect::Reply(Box::new(reply))),
+            (Purpose::RunCode, reply) => {
+                if let FromWorker::UserCodeApplied { rule, done, .. } = &reply {
+                    self.opening.rules = vec![*rule];
                     self.show_move(done.clone());
                 }
                 self.emit(Effect::Reply(Box::new(reply)));
             }
             (Purpose::Look, FromWorker::Done(done)) => self.show(done.frame),
             (Purpose::Look, FromWorker::Marks(marks)) => self.emit(Effect::Marks(marks)),
-            (Purpose::Look, FromWorker::Shared { file, .. }) => self.save(file),
             (Purpose::Look, FromWorker::History(history)) if self.wants_timeline() => {
                 if !std::mem::replace(&mut self.worker.has_timeline, true) && history.is_cut {
                     self.notify(Notice::plain(self.words.text("history.cut")));
@@ -124,6 +133,15 @@ impl Player {
             (Purpose::Look, FromWorker::History(_)) | (Purpose::Precomputed, _) => {}
             _ => panic!("the reply does not fit its request"),
         }
+    }
+
+    /// Shows the first frame of a run that has replaced the previous one.
+    pub(crate) fn show_opened(&mut self, done: FrameReply) {
+        // The host hears only of what happens from now on.
+        self.frame.event_count = done.frame.event_count;
+        self.clock.opened_at = done.frame.at;
+        self.emit(Effect::Opened);
+        self.show_move(done);
     }
 
     pub(crate) fn show_move(&mut self, done: FrameReply) {
@@ -164,23 +182,6 @@ impl Player {
             }
             self.send(ToWorker::Marks, Purpose::Look);
         }
-        // A deck may unload the iframe without notice.
-        if self.visit.settings.id.is_some() {
-            self.send(ToWorker::Share, Purpose::Look);
-        }
-    }
-
-    fn save(&mut self, run: String) {
-        self.emit(Effect::Save(Session {
-            run,
-            speed: self.clock.speed,
-            seed: Some(self.visit.random_seed),
-            link: match &self.source {
-                Source::Link(link) => Some(link.clone()),
-                _ => None,
-            },
-            press: self.press().unwrap_or(0),
-            is_at_press: matches!(self.hold, Some(Hold::Press(_))),
-        }));
+        self.keep_session();
     }
 }

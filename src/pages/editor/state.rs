@@ -24,7 +24,7 @@ use model::decisions::Decision;
 use model::frame::Evaluation;
 use model::rules::Rule;
 use model::time::Time;
-use model::wire::{CodeError, Counterexample, FromWorker, HuntStatus, Start, ToWorker, Violation};
+use model::wire::{CodeError, Counterexample, FromWorker, HuntStatus, Start, Violation};
 use player::host::url_params::Settings;
 use player::{Action, Source, TextFile};
 use scene::editor::tasks::{TASKS, Task, bodies, source_file};
@@ -412,14 +412,15 @@ impl EditorState {
         on_result: impl FnOnce(EditorState, Result<Findings, CodeError>) + 'static,
     ) {
         let (editor, revision) = (*self, self.invalidate_pending());
-        self.store.ask(ToWorker::RunUserCode { code, counterexample }, move |reply| match reply {
+        let on_reply = move |reply| match reply {
             _ if editor.revision.get_value() != revision => {}
             FromWorker::UserCodeApplied { violation, lint, .. } => {
                 on_result(editor, Ok(Findings { violation, lint }))
             }
             FromWorker::CodeError(code_error) => on_result(editor, Err(code_error)),
             _ => panic!("RunUserCode is answered by UserCodeApplied or CodeError"),
-        });
+        };
+        self.store.dispatch_for_reply(Action::RunCode { code, counterexample }, Box::new(on_reply));
     }
 
     /// Runs all functions together, starts a background hunt on them, and shows the completion card.

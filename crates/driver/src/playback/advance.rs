@@ -23,12 +23,15 @@ type PauseState = (bool, Option<&'static str>, Option<&'static str>);
 impl Driver {
     /// Sets the stride for a request, and forgets the outlook unless the run goes on as expected.
     pub(super) fn note_stride(&mut self, request: &ToWorker) {
-        use ToWorker::{AdvanceToStep, Back, Columns, Disk, History, Marks, Share, State, Step, StepTime};
+        use ToWorker::{
+            AdvanceToStep, Back, Columns, Disk, History, Marks, Save, Share, State, Step, StepTime,
+        };
         self.stride = match *request {
             Columns { .. }
             | Disk { .. }
             | History
             | Marks
+            | Save
             | Share
             | State
             | StepTime(..)

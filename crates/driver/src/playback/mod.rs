@@ -9,6 +9,7 @@ mod advance;
 mod game;
 mod latency_causes;
 mod main_button;
+mod saving;
 mod seek;
 mod undo;
 mod user_code;
@@ -173,6 +174,7 @@ impl Driver {
             }
             ToWorker::OpenLongFile { text } => return self.open(share::open(&text)),
             ToWorker::Share => return self.share(),
+            ToWorker::Save => return self.save(),
             ToWorker::ShareCounterexample(Counterexample { start, at, .. }) => {
                 return shared(start, at, false);
             }
@@ -201,6 +203,7 @@ impl Driver {
                 refused = self.seek_within_limits(start.at).err();
                 self.run_to(self.opens_at);
             }
+            ToWorker::Restore(saved) => *self = Driver::restored(saved),
             ToWorker::SeekWithinLimits { at } => refused = self.seek_within_limits(at).err(),
             ToWorker::Do(command) => refused = self.execute(command, false).err(),
             ToWorker::Press(commands) => refused = self.press(commands).err(),
@@ -227,12 +230,7 @@ impl Driver {
             ToWorker::Redo => self.redo(),
             ToWorker::Columns { first } => self.focus.columns = first.map(|first| first.max(1)),
             ToWorker::Disk { of } => self.focus.disk_of = of,
-            ToWorker::CompareRight => {
-                let mut other = self.with_rules(Rules::default().in_force().collect());
-                other.tell_as_one_episode();
-                self.comparison = Some(Box::new(other));
-                self.tell_as_one_episode();
-            }
+            ToWorker::CompareRight => self.compare_with_correct_rules(),
             // Only a recording has several runs.
             ToWorker::State | ToWorker::Recorded { .. } => (),
         }
@@ -335,6 +333,13 @@ impl Driver {
     fn with_rules(&self, rules: Vec<Rule>) -> Driver {
         let commands = self.commands.clone();
         Driver::of(&Start { rules, commands, ..self.start.clone() })
+    }
+
+    fn compare_with_correct_rules(&mut self) {
+        let mut other = self.with_rules(Rules::default().in_force().collect());
+        other.tell_as_one_episode();
+        self.comparison = Some(Box::new(other));
+        self.tell_as_one_episode();
     }
 
     /// Tells the run again as a single episode, instead of one for each press.

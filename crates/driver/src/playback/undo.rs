@@ -70,14 +70,18 @@ impl Driver {
         }
     }
 
-    /// Replays a version as far as it had been simulated, then returns to its playback position.
     fn restore(&mut self, version: Version) {
         self.replace_commands(version.commands);
-        self.end = version.end;
-        self.run_to(version.end);
-        self.rewind(|run| run.sim.event_count() <= version.event_count && run.sim.now() <= version.at);
-        while self.run.sim.event_count() < version.event_count && self.next(version.at).is_some() {}
-        self.run.sim.advance_to(version.at);
+        self.replay(version.end, version.event_count, version.at);
+    }
+
+    /// Simulates up to `end`, and then returns to the playback position with this event count and time.
+    pub(super) fn replay(&mut self, end: Time, event_count: u64, at: Time) {
+        self.end = end;
+        self.run_to(end);
+        self.rewind(|run| run.sim.event_count() <= event_count && run.sim.now() <= at);
+        while self.run.sim.event_count() < event_count && self.next(at).is_some() {}
+        self.run.sim.advance_to(at);
     }
 
     /// Replaces the run's commands. Checkpoints, lines and marks before the first differing command are

@@ -20,12 +20,13 @@ impl Driver {
             Ok(code) => code,
             Err(diagnostic) => return FromWorker::CodeError(code_error(diagnostic)),
         };
-        let rules = vec![Rule::Written(Some(code))];
+        let rule = Rule::Written(Some(code));
+        let rules = vec![rule];
         let Some(Counterexample { start, promise, at, .. }) = before else {
             let now = self.run.sim.now();
             *self = self.with_rules(rules);
             self.seek(now);
-            return FromWorker::UserCodeApplied { violation: None, lint, done: self.done(None) };
+            return FromWorker::UserCodeApplied { rule, violation: None, lint, done: self.done(None) };
         };
         *self = Driver::of(&Start { rules, ..start });
         // With different code, the same violation may occur slightly later.
@@ -41,7 +42,7 @@ impl Driver {
             }
         });
         self.seek(violation.as_ref().map_or(at, |violation| violation.at));
-        FromWorker::UserCodeApplied { violation, lint, done: self.done(None) }
+        FromWorker::UserCodeApplied { rule, violation, lint, done: self.done(None) }
     }
 
     /// Replays the run up to `until` and returns its worst violation, considering `promise` and the

@@ -6,9 +6,10 @@ use model::wire::{FrameReply, Start, ToWorker, VERSION};
 
 use super::incoming::{Rejection, Request, SlideSignal, bad};
 use super::outgoing::PageStatus;
+use crate::opening::Asker;
 use crate::task::Task;
 use crate::worker::Purpose;
-use crate::{Action, Effect, Player, Source};
+use crate::{Effect, Player, Source};
 
 #[derive(Debug)]
 pub struct Answer {
@@ -39,17 +40,18 @@ impl Player {
             Request::Speed { value } => self.clock.speed = Some(value),
             Request::Step => self.pause_and_move(ToWorker::Step(Stride::Line)),
             Request::Back => self.pause_and_move(ToWorker::Back(Stride::Line)),
-            Request::Seek { at, force: true } => self.send_move(ToWorker::Seek { at }),
-            Request::Seek { at, force: false } => self.send_move(ToWorker::SeekWithinLimits { at }),
-            Request::Act(command) => self.send_move(ToWorker::Do(command)),
+            Request::Seek { at, force: true } => self.then_move(ToWorker::Seek { at }),
+            Request::Seek { at, force: false } => self.then_move(ToWorker::SeekWithinLimits { at }),
+            Request::Act(command) => self.then_move(ToWorker::Do(command)),
             Request::Press(_) if self.press().is_none() => {
                 self.answer(Err(bad("the frame's URL needs `view=raft&presses=…` or `ask`".into())));
             }
             Request::Press(press) => self.show_press(press.try_into().unwrap_or(u16::MAX)),
-            Request::Reset => self.then_do(Action::StartOver),
-            Request::Load { share: Some(share), .. } => self.open(Source::Link(share)),
+            Request::Reset => self.start_over(Asker::Host),
+            Request::Load { share: Some(share), .. } => self.then(Task::Open(Source::Link(share))),
             Request::Load { lesson, share: None } => {
-                self.open(Source::Prepared(Start { lesson, seed: LessonId::SEED, ..Start::default() }))
+                let start = Start { lesson, seed: LessonId::SEED, ..Start::default() };
+                self.then(Task::Open(Source::Prepared(start)));
             }
         }
         self.then(Task::Answer);
@@ -63,7 +65,7 @@ impl Player {
         match self.worker.refused {
             _ if self.host.reference.is_none() => {}
             Some(code) => self.answer(Err(Rejection { code, text: self.words.text(&code.key()).into() })),
-            None => self.send(ToWorker::State, Purpose::Answer),
+            None => self.then_send(ToWorker::State, Purpose::Answer),
         }
     }
 
@@ -90,7 +92,7 @@ impl Player {
         }
         // The deck has spoken after autoplay began, and the audience must not miss the beginning.
         if is_first && self.is_playing() && self.visit.settings.is_in_silent_deck() {
-            self.send_move(ToWorker::Seek { at: self.clock.opened_at });
+            self.then_move(ToWorker::Seek { at: self.clock.opened_at });
         }
         self.then(Task::PlayUnlessWaiting);
     }

@@ -23,7 +23,7 @@ pub const SPEEDS: [f64; 7] = [0.1, 0.25, 0.5, 1.0, 2.0, 4.0, 10.0];
 const ANSWERS_MAX: usize = 5;
 
 /// The ways in which the stage can draw a run.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, IntoStaticStr, Serialize, Deserialize)]
 #[strum(serialize_all = "kebab-case", const_into_str)]
 pub enum StageView {
     /// The Story view.

@@ -1,0 +1,38 @@
+//! Puts a run aside and takes it up again. Unlike a shared run, a saved one keeps the commands that are still to come.
+
+use model::wire::{FromWorker, SavedRun, Start};
+use simulation::share::{self, SharedRun};
+use simulation::sim::ENGINE;
+
+use super::Driver;
+
+impl Driver {
+    pub(super) fn save(&self) -> FromWorker {
+        let start = Start { commands: self.commands.clone(), at: self.run.sim.now(), ..self.start.clone() };
+        let file = share::save(&SharedRun { engine: ENGINE, start: start.clone() });
+        let run = SavedRun {
+            start,
+            event_count: self.run.sim.event_count(),
+            end: self.end,
+            opens_at: self.opens_at,
+            stride: self.stride,
+            is_slide: self.is_slide,
+            is_compared: self.comparison.is_some(),
+            has_other_engine: self.has_other_engine,
+        };
+        FromWorker::Saved { run, file }
+    }
+
+    pub(super) fn restored(saved: SavedRun) -> Driver {
+        let SavedRun { start, event_count, end, opens_at, stride, is_slide, is_compared, has_other_engine } =
+            saved;
+        let commands = start.commands.clone();
+        let mut driver =
+            Driver { commands, opens_at, stride, is_slide, has_other_engine, ..Driver::of(&start) };
+        if is_compared {
+            driver.compare_with_correct_rules();
+        }
+        driver.replay(end, event_count, start.at);
+        driver
+    }
+}

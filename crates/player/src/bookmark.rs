@@ -1,0 +1,96 @@
+//! Puts a run aside and takes it up again: for an iframe that is unloaded, for the user's own run during a
+//! counterexample, and for undoing a set-up. A [`Bookmark`] has the whole state, so restoring only assigns it.
+
+use model::time::Time;
+use model::wire::{FrameReply, SavedRun, Start, ToWorker};
+use serde::{Deserialize, Serialize};
+
+use crate::host::url_params::StageView;
+use crate::task::Task;
+use crate::worker::Purpose;
+use crate::{Action, Effect, Hold, Mode, Player, Session, Source};
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Bookmark {
+    run: SavedRun,
+    source: Source,
+    opening: Start,
+    mode: Mode,
+    hold: Option<SavedHold>,
+    view: StageView,
+}
+
+/// A [`Hold`] without its words and frames, which the run gives again.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+enum SavedHold {
+    Line { event_number: u64, resumes_at: Time },
+    Stop(usize),
+    Press,
+}
+
+impl Bookmark {
+    pub(crate) fn in_mode(self, mode: Mode) -> Bookmark {
+        Bookmark { mode, ..self }
+    }
+}
+
+impl Player {
+    /// `run` is the worker's answer to `Save`.
+    pub(crate) fn bookmark(&self, run: SavedRun) -> Bookmark {
+        let hold = self.hold.as_ref().map(|hold| match hold {
+            Hold::Line(line) => {
+                SavedHold::Line { event_number: line.event_number, resumes_at: line.resumes_at }
+            }
+            Hold::Stop(_, nth) => SavedHold::Stop(*nth),
+            Hold::Press(_) => SavedHold::Press,
+        });
+        let (source, opening, mode) = (self.source.clone(), self.opening.clone(), self.mode.clone());
+        Bookmark { run, source, opening, mode, hold, view: self.view }
+    }
+
+    pub(crate) fn restore(&mut self, bookmark: Box<Bookmark>) {
+        self.pause();
+        self.then_send(ToWorker::Restore(bookmark.run.clone()), Purpose::Restore(bookmark));
+    }
+
+    pub(crate) fn finish_restoring(&mut self, bookmark: Bookmark, done: FrameReply) {
+        let Bookmark { source, opening, mode, hold, view, .. } = bookmark;
+        self.show_opened(done);
+        self.source = source;
+        self.opening = opening;
+        self.enter(mode);
+        self.then_do(Action::ShowView(view));
+        match hold {
+            Some(SavedHold::Line { event_number, resumes_at }) => {
+                self.then_move(ToWorker::Seek { at: resumes_at });
+                self.then(Task::ChooseLine(event_number));
+            }
+            Some(SavedHold::Stop(nth)) => self.ask_for_chain(nth),
+            Some(SavedHold::Press) => self.then(Task::HoldPress),
+            None => {}
+        }
+        // A hunt does not outlive its page.
+        if let (Mode::WrongWord { changed, .. }, None) = (&self.mode, self.counterexample()) {
+            self.emit(Effect::Hunt(Some(changed.word.start())));
+        }
+    }
+
+    /// A deck may unload the iframe without notice, so its session is saved between any two actions.
+    pub(crate) fn keep_session(&mut self) {
+        if self.visit.settings.id.is_some() && self.worker.abilities.share && self.tasks.is_empty() {
+            self.tasks.push_back(Task::Send(ToWorker::Save, Purpose::Session));
+        }
+    }
+
+    pub(crate) fn save_session(&mut self, run: SavedRun, file: String) {
+        self.emit(Effect::Save(Session {
+            bookmark: Some(Box::new(self.bookmark(run))),
+            speed: self.clock.speed,
+            seed: Some(self.visit.random_seed),
+            run: file,
+            link: if let Source::Link(link) = &self.source { Some(link.clone()) } else { None },
+            press: self.press().unwrap_or(0),
+            is_at_press: matches!(self.hold, Some(Hold::Press(_))),
+        }));
+    }
+}
