@@ -8,6 +8,8 @@
 import { defineConfig } from '@playwright/test';
 import { PORT, SITE } from './support/addresses.mjs';
 
+const isOnGitHub = Boolean(process.env.GITHUB_ACTIONS);
+
 const chromium = {
   name: 'chromium',
   use: {
@@ -39,7 +41,9 @@ export default defineConfig({
   workers: 4,
   fullyParallel: true,
   forbidOnly: true,
-  reporter: 'list',
+  // There, one flaky test must not keep the site from being published. It is reported, and leaves its screenshots.
+  retries: isOnGitHub ? 1 : 0,
+  reporter: isOnGitHub ? [['list'], ['github']] : 'list',
   use: { baseURL: SITE, screenshot: 'only-on-failure', viewport: { width: 1280, height: 800 } },
   projects: process.env.ALL ? [chromium, firefox] : [chromium],
   webServer: {

@@ -44,6 +44,13 @@ jobs:
         run: sudo apt-get update && sudo apt-get install --yes fonts-noto-cjk
       - name: Test
         run: cargo xtask test --release
+      - name: Keep the screenshots of failed and flaky tests
+        if: ${{ !cancelled() }}
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: test-results
+          path: end2end/test-results
+          if-no-files-found: ignore
 
   build:
     needs: test

@@ -1,5 +1,6 @@
 # Plays nine million random runs each week, on nine machines. All that they share is a range of
-# seeds. If a promise breaks, an issue says how to see it. Actions are pinned by commit.
+# seeds. If a promise breaks, an issue says how to see it. It also runs the README's test command
+# as a newcomer would. Nothing is published from here. Actions are pinned by commit.
 name: weekly
 
 on:
@@ -14,6 +15,34 @@ env:
   CARGO_TERM_COLOR: never
 
 jobs:
+  newcomer:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-24.04, macos-15, windows-2025]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 90
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
+        with:
+          node-version: "lts/*"
+      - name: Install stable Rust
+        run: rustup toolchain install stable --no-self-update && rustup default stable
+      - name: Test
+        run: cargo xtask test
+      - name: Keep the screenshots of failed and flaky tests
+        if: ${{ !cancelled() }}
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: test-results-${{ matrix.os }}
+          path: end2end/test-results
+          if-no-files-found: ignore
+
   hunt:
     runs-on: ubuntu-24.04
     timeout-minutes: 120

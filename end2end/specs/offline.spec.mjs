@@ -1,6 +1,7 @@
 // A lecturer without a web server, as in "Without a web server" in docs/embedding.md.
-import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { copyFileSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { cp } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { unzipSync } from 'fflate';
 import { SITE } from '../support/addresses.mjs';
@@ -18,9 +19,10 @@ test.skip(({ browserName }) => browserName === 'firefox', 'Playwright does not s
 test.beforeEach(({ allowed }) => { allowed.push(/^request: file:/); });
 
 /** Writes a reveal.js deck into a new folder, and returns that. */
-function writeDeck(code, files) {
+async function writeDeck(code, files) {
   const folder = test.info().outputPath('deck');
-  cpSync(ours('../node_modules/reveal.js/dist'), join(folder, 'dist'), { recursive: true });
+  // On Windows, `cpSync` crashes if the path is not ASCII.
+  await cp(ours('../node_modules/reveal.js/dist'), join(folder, 'dist'), { recursive: true });
   const template = readFileSync(ours('../hosts/pasted.html'), 'utf8').replaceAll('../node_modules/reveal.js/', '');
   writeFileSync(join(folder, 'index.html'), template.replace(/<script>document.write.*/, () => code));
   for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), content);
@@ -29,7 +31,8 @@ function writeDeck(code, files) {
 
 function downloadedSandbox() {
   const file = test.info().outputPath(NAME);
-  cpSync(ours('../../dist/playground.html'), file);
+  mkdirSync(dirname(file), { recursive: true });
+  copyFileSync(ours('../../dist/playground.html'), file);
   return `${pathToFileURL(file)}?page=en/sandbox/&`;
 }
 
@@ -47,7 +50,7 @@ for (const [source, sandbox] of sampleFirst([['the downloaded file', downloadedS
     const zip = await download(shelf, shelf.getByRole('button', { name: 'Download the files' }), 'files.zip');
     const code = own + await shelf.evaluate(copyCode, ['election', 'heartbeat']);
     const stick = test.info().outputPath('USB stick');
-    renameSync(writeDeck(code, unzipSync(readFileSync(zip))), stick);
+    renameSync(await writeDeck(code, unzipSync(readFileSync(zip))), stick);
     rmSync(test.info().outputPath(NAME), { force: true });
     await Promise.all([page.close(), shelf.close()]);
 
@@ -79,7 +82,7 @@ for (const [source, sandbox] of sampleFirst([['the downloaded file', downloadedS
 
 test('the code of 1.3.0 works with the newest files', async ({ page }) => {
   const files = Object.fromEntries(['embed.js', 'playground.html'].map(name => [name, readFileSync(ours(`../../dist/${name}`))]));
-  const folder = writeDeck(readFileSync(ours('../../tests/released/1.3.0/offline-slide.html'), 'utf8'), files);
+  const folder = await writeDeck(readFileSync(ours('../../tests/released/1.3.0/offline-slide.html'), 'utf8'), files);
   await page.goto(pathToFileURL(join(folder, 'index.html')).href);
   await page.waitForFunction(() => window.Reveal?.isReady());
   await follow(page, 'PageDown', [0, 1, 2, 3, 4, 5, 'After']);
@@ -90,7 +93,7 @@ test('a slide whose files are missing shows its title and names them', { tag: '@
   await page.goto('en/lecturers/');
   const code = await page.evaluate(copyCode, ['election']);
   for (const files of [{}, { 'embed.js': readFileSync(ours('../../dist/embed.js')) }]) {
-    await page.goto(pathToFileURL(join(writeDeck(code, files), 'index.html')).href);
+    await page.goto(pathToFileURL(join(await writeDeck(code, files), 'index.html')).href);
     await page.waitForFunction(() => window.Reveal?.isReady());
     await page.keyboard.press('PageDown');
     await expect.poll(() => page.locator('section.present').innerText()).toMatch(/^An election.*playground\.html, embed\.js/);

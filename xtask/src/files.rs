@@ -1,7 +1,8 @@
 //! File operations whose errors name the file.
 
-use std::fs;
 use std::path::{Path, PathBuf};
+use std::time::Duration;
+use std::{fs, io, thread};
 
 use anyhow::{Context, Result};
 
@@ -11,14 +12,26 @@ pub fn read_text(path: impl AsRef<Path>) -> Result<String> {
 
 pub fn remove(folder: &Path) -> Result<()> {
     if folder.exists() {
-        fs::remove_dir_all(folder).with_context(|| format!("{} cannot be removed", folder.display()))?;
+        patiently(|| fs::remove_dir_all(folder))
+            .with_context(|| format!("{} cannot be removed", folder.display()))?;
     }
     Ok(())
 }
 
 pub fn replace(folder: &Path, new: &Path) -> Result<()> {
     remove(folder)?;
-    fs::rename(new, folder).with_context(|| format!("{} cannot be replaced", folder.display()))
+    patiently(|| fs::rename(new, folder)).with_context(|| format!("{} cannot be replaced", folder.display()))
+}
+
+/// Tries for up to five seconds. Windows refuses to move or delete a folder while a virus scanner reads a file in it.
+fn patiently(mut operation: impl FnMut() -> io::Result<()>) -> io::Result<()> {
+    for _ in 0..50 {
+        if operation().is_ok() {
+            return Ok(());
+        }
+        thread::sleep(Duration::from_millis(100));
+    }
+    operation()
 }
 
 /// All files below a folder, sorted.

@@ -1,6 +1,7 @@
 //! The commands of this project, run as `cargo xtask <command>`. Cargo, `crates/site-generator` and
 //! Playwright do the work; this program installs what is missing and calls them in the right order.
 
+mod browsers;
 mod ci;
 mod dist;
 mod files;
@@ -41,7 +42,7 @@ cargo xtask <command>
                         will be published. Search engines, previews of links, and strict frames in
                         Safari need it.
   release [--site URL]  The same, and write the files of a release into dist-release/. Every text must
-                        be translated.
+                        exist in English and Korean.
   setup                 Install what the other commands need.
   ci <step>             Run a step of the workflows in .github/workflows/.
 ";
@@ -97,6 +98,6 @@ fn site(options: &[&str]) -> Result<Option<String>> {
 fn setup() -> Result<()> {
     tools::install_wasm()?;
     tools::install_npm_packages()?;
-    tools::install_chromium()?;
+    browsers::chromium()?;
     Ok(())
 }

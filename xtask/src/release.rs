@@ -36,7 +36,7 @@ and open http://localhost:8000/
 를 실행하고 http://localhost:8000/ 을 여세요.
 ";
 
-/// Writes the single file, a zip of the site, and the checksums. Fails if any text is untranslated.
+/// Writes the single file, a zip of the site, and the checksums. Fails if a text is missing in Korean.
 pub fn site(url: Option<&str>) -> Result<()> {
     dist::write_site(true, url.map(|url| ("SITE_URL", url)).into_iter().chain([("COMPLETE", "1")]))?;
     dist::print_sizes()?;

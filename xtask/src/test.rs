@@ -1,12 +1,13 @@
 //! `cargo xtask test` runs the checks, from formatting to browser tests, and prints the result and
 //! duration of each. `cargo xtask update` regenerates the golden files.
 
+use std::path::PathBuf;
 use std::process::Command;
 use std::time::Instant;
 
 use anyhow::{Result, bail};
 
-use crate::{dist, tools};
+use crate::{browsers, dist, tools};
 
 /// A failed check does not stop the others, so that one run shows everything that is wrong.
 #[derive(Default)]
@@ -74,6 +75,12 @@ const LONG_RUNS: [(&str, &str); 7] = [
 ];
 
 pub fn run(scope: Scope) -> Result<()> {
+    // A missing tool is reported now, and not after minutes of compiling.
+    let mut chrome = None;
+    if scope != Scope::Quick {
+        tools::install_npm_packages()?;
+        chrome = browsers::chromium()?;
+    }
     let mut checks = Checks::default();
     checks.run("format", || {
         tools::install_component("fmt", "rustfmt")?;
@@ -83,7 +90,7 @@ pub fn run(scope: Scope) -> Result<()> {
     checks.run("native tests", || native_tests(scope));
     if scope != Scope::Quick && checks.run("site", || dist::write_site(scope.is_release(), [])) {
         checks.run("scripts", scripts);
-        checks.run("browser tests", || browser_tests(scope));
+        checks.run("browser tests", || browser_tests(scope, chrome));
         if scope == Scope::All {
             checks.run("Safari's engine", webkit);
         }
@@ -141,19 +148,19 @@ fn scripts() -> Result<()> {
 
 /// Runs the WebKit tests, or skips them if WebKitGTK cannot be installed.
 fn webkit() -> Result<()> {
-    match tools::install_webkit() {
+    match browsers::install_webkit() {
         Ok(()) => tools::run(Command::new("node").arg("end2end/webkit.mjs")),
         Err(error) => {
-            println!("Skipped, because WebKitGTK is missing here: {error:#}");
+            println!("Skipped: {error:#}");
             Ok(())
         }
     }
 }
 
-fn browser_tests(scope: Scope) -> Result<()> {
+fn browser_tests(scope: Scope, chrome: Option<PathBuf>) -> Result<()> {
     let mut tests = tools::playwright(&["test"]);
     tests.args((scope == Scope::Default).then_some("--grep=@core"));
-    tests.envs(tools::install_chromium()?.map(|chrome| ("CHROME", chrome)));
+    tests.envs(chrome.map(|chrome| ("CHROME", chrome)));
     tests.envs(scope.is_release().then_some(("RELEASE", "1")));
     tools::run(tests.envs((scope == Scope::All).then_some(("ALL", "1"))))
 }
@@ -167,9 +174,8 @@ mod tests {
 
     #[test]
     fn warnings_fail_with_the_rust_of_each_workflow_but_not_with_a_later_one() {
-        for workflow in files::below(Path::new("../.github/workflows")).unwrap() {
-            let text = files::read_text(&workflow).unwrap();
-            let version = text.lines().find_map(|line| line.strip_prefix("  RUST: ")).unwrap();
+        for (workflow, text) in crate::ci::own_workflows() {
+            let version = text.lines().find_map(|line| line.strip_prefix("  RUST: ")).unwrap_or_default();
             let level = lint_level(&format!("rustc {}", version.trim_matches('"')));
             assert_eq!(level, "--deny=warnings", "{workflow:?} must pin the `rust-version` of Cargo.toml");
         }

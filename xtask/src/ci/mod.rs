@@ -30,17 +30,24 @@ fn step<'a>(arguments: &[&'a str]) -> Option<Step<'a>> {
     })
 }
 
+/// The path and the text of each workflow that calls us. The owner may have added others from GitHub's templates.
+#[cfg(test)]
+pub fn own_workflows() -> Vec<(std::path::PathBuf, String)> {
+    let paths = crate::files::below(Path::new("../.github/workflows")).unwrap();
+    let all = paths.into_iter().map(|path| (path.clone(), crate::files::read_text(path).unwrap()));
+    let own: Vec<_> = all.filter(|(_, text)| text.contains("cargo xtask")).collect();
+    assert!(!own.is_empty());
+    own
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::files;
 
     #[test]
     fn the_workflows_only_install_tools_and_call_steps_that_exist() {
-        for workflow in files::below(Path::new("../.github/workflows")).unwrap() {
-            for (_, command) in
-                files::read_text(&workflow).unwrap().lines().filter_map(|line| line.split_once(" run: "))
-            {
+        for (workflow, text) in own_workflows() {
+            for (_, command) in text.lines().filter_map(|line| line.split_once(" run: ")) {
                 match command.split(' ').collect::<Vec<_>>()[..] {
                     ["cargo", "xtask", "ci", ref arguments @ ..] => {
                         assert!(step(arguments).is_some(), "{command}")

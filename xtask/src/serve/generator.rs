@@ -7,7 +7,7 @@ use std::process::{Child, Command, Stdio};
 use std::time::SystemTime;
 use std::{env, fs};
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result, bail, ensure};
 
 use crate::dist;
 
@@ -28,6 +28,10 @@ impl Generator {
     pub fn start(program: &Path, staging: &Path, is_release: bool) -> Result<Generator> {
         // On Windows, Cargo cannot replace a program while it runs.
         let copy = staging.with_file_name(program.file_name().unwrap_or_default());
+        // macOS remembers the signature of a file, and kills a program that was overwritten in place.
+        if copy.exists() {
+            fs::remove_file(&copy).with_context(|| format!("{} cannot be removed", copy.display()))?;
+        }
         fs::copy(program, &copy)?;
         let mut command = Command::new(copy);
         command.arg("--resident").envs(dist::generator_variables(staging, is_release));
@@ -56,16 +60,24 @@ impl Generator {
         self.request("pages").map(drop).context("the pages cannot be written")
     }
 
-    /// Returns whether anything has changed, or `None` after an error, which the generator has printed.
-    fn request(&mut self, request: &str) -> Option<bool> {
+    /// Returns whether anything has changed.
+    fn request(&mut self, request: &str) -> Result<bool> {
+        match self.answer(request).as_deref() {
+            Some("changed") => Ok(true),
+            Some("unchanged") => Ok(false),
+            Some(_) => bail!("the site generator has printed why"),
+            None => bail!("the site generator has ended ({})", self.process.wait()?),
+        }
+    }
+
+    /// Passes other output on. `None` if the process has ended.
+    fn answer(&mut self, request: &str) -> Option<String> {
         writeln!(self.process.stdin.as_mut()?, "{request}").ok()?;
-        for line in BufReader::new(self.process.stdout.as_mut()?).lines() {
-            match line.ok()?.as_str() {
-                "changed" => return Some(true),
-                "unchanged" => return Some(false),
-                "failed" => break,
-                other => println!("{other}"),
+        for line in BufReader::new(self.process.stdout.as_mut()?).lines().map_while(Result::ok) {
+            if ["changed", "unchanged", "failed"].contains(&line.as_str()) {
+                return Some(line);
             }
+            println!("{line}");
         }
         None
     }

@@ -1,16 +1,14 @@
 //! `cargo xtask serve`: builds the site, serves it locally, and builds it again after each change.
 
 mod generator;
+mod server;
 mod site;
 mod sources;
 
-use std::net::TcpListener;
 use std::path::Path;
 use std::time::Instant;
-use std::{process, thread};
 
 use anyhow::{Context, Result};
-use file_serve::{Server, ServerBuilder};
 use lexopt::Arg::{Long, Short};
 use lexopt::ValueExt;
 
@@ -59,8 +57,7 @@ fn parse(arguments: &[&str]) -> Result<Options, lexopt::Error> {
 
 fn watch(options: &Options, opens_browser: bool) -> Result<()> {
     let mut site = Site::new(options.port, options.is_release)?;
-    let server = ServerBuilder::new(site.folder()).hostname("127.0.0.1").port(options.port).build();
-    TcpListener::bind(server.addr()).context("--port can name another port")?;
+    let server = server::bind(options.port)?;
     println!("The first build takes several minutes. After that, only what you change is built again.");
     let mut unstarted = Some(server);
     let mut sources = Sources::read(Path::new("."));
@@ -71,7 +68,8 @@ fn watch(options: &Options, opens_browser: bool) -> Result<()> {
             Ok(()) => {
                 println!("=== Up to date after {:.1} s", start.elapsed().as_secs_f64());
                 if let Some(server) = unstarted.take() {
-                    start_server(server, opens_browser);
+                    server::serve(server, site.folder());
+                    announce(options.port, opens_browser);
                 }
             }
             Err(error) => eprintln!("=== Failed: {error:#}. Save a file to try again."),
@@ -80,14 +78,8 @@ fn watch(options: &Options, opens_browser: bool) -> Result<()> {
     }
 }
 
-fn start_server(server: Server, opens_browser: bool) {
-    let url = format!("http://{}/", server.addr());
-    thread::spawn(move || {
-        if let Err(error) = server.serve() {
-            eprintln!("xtask: --port can name another port: {error}");
-            process::exit(1);
-        }
-    });
+fn announce(port: u16, opens_browser: bool) {
+    let url = format!("http://127.0.0.1:{port}/");
     println!("\nThe site is at {url} until you press Ctrl+C. It reloads when you save a file.");
     if opens_browser {
         open::that_in_background(url);
