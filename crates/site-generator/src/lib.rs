@@ -69,7 +69,7 @@ pub struct Settings {
     pub url: Option<String>,
     /// Adds a pseudo-language, which reveals what a new translation would break.
     pub pseudo: bool,
-    /// Makes a missing translation an error. Otherwise the English text is used.
+    /// Makes a missing Korean text an error. Otherwise the English text is used.
     pub complete: bool,
 }
 
@@ -78,14 +78,16 @@ pub struct Settings {
 pub fn write_site(folder: &Path, wasm_files: Files, settings: &Settings) -> Result<()> {
     let address = settings.url.as_deref().map(checked_url).transpose()?;
     let mut languages = toml_loader::load(&toml_loader::folder()).map_err(anyhow::Error::msg)?;
-    let untranslated = languages.iter().flat_map(|language| {
-        language.untranslated.iter().map(|text| format!("\n  locales/{}/{text}", language.lang))
-    });
-    let untranslated: String = untranslated.collect();
-    match untranslated.as_str() {
-        "" => (),
-        texts if settings.complete => bail!("these texts are not translated:{texts}"),
-        texts => eprintln!("site: these texts are in English, because they are not translated:{texts}"),
+    for language in languages.iter().filter(|language| !language.untranslated.is_empty()) {
+        let texts: String = language
+            .untranslated
+            .iter()
+            .map(|text| format!("\n  locales/{}/{text}", language.lang))
+            .collect();
+        if settings.complete && language.must_be_complete() {
+            bail!("these texts are not translated:{texts}");
+        }
+        eprintln!("site: these texts are in English, because they are not translated:{texts}");
     }
     if settings.complete {
         for language in &mut languages {

@@ -5,7 +5,7 @@
 //! - `TRUNK_PROFILE`: `release` builds smaller and faster wasm modules
 //! - `SITE_URL`: the URL at which the site will be published. Without it, pages have no absolute links.
 //!   It needs the feature `previews`
-//! - `COMPLETE`: if set, a missing text or translation is an error
+//! - `COMPLETE`: if set, a text that is missing in English or Korean is an error
 //! - `PSEUDO`: if set, adds a pseudo-language, which reveals what a new translation would break
 //!
 //! With `--resident`, it stays in memory with the runs that it has played, and works for `cargo xtask serve`.

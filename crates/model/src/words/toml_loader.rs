@@ -74,6 +74,13 @@ pub struct Language {
     pub untranslated: Vec<String>,
 }
 
+impl Language {
+    /// Any other language can be merged and released with some of its texts.
+    pub fn must_be_complete(&self) -> bool {
+        [DEFAULT, "ko"].contains(&self.lang)
+    }
+}
+
 type Texts = BTreeMap<String, String>;
 
 /// The path of the `locales/` folder.

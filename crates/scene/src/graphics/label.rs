@@ -108,15 +108,23 @@ impl Label {
 
 /// Estimates the width of a text in a typical sans-serif font.
 pub fn text_width(text: &str, size: f64, is_bold: bool) -> f64 {
-    let width = |character: char| match character {
-        'i' | 'l' | 'j' | 'I' | '.' | ',' | ':' | '!' | ' ' | '’' => 0.28,
-        'f' | 'r' | 't' | '-' | '(' | ')' => 0.38,
-        'm' | 'w' | 'M' | 'W' => 0.88,
-        'A'..='Z' => 0.66,
-        '–' | '≤' => 0.6,
-        _ if character.is_ascii() => 0.57,
-        _ => 0.94,
-    };
+    let width =
+        |character: char| match character {
+            'i' | 'l' | 'j' | 'I' | '.' | ',' | ':' | '!' | ' ' | '’' => 0.28,
+            'f' | 'r' | 't' | '-' | '(' | ')' => 0.38,
+            'm' | 'w' | 'M' | 'W' => 0.88,
+            'A'..='Z' => 0.66,
+            '–' | '≤' => 0.6,
+            _ if character.is_ascii() => 0.57,
+            // Combining accents.
+            '\u{300}'..='\u{36f}' => 0.0,
+            // The letters of alphabets, such as accented Latin, Greek and Cyrillic.
+            ..'\u{1100}' | '\u{1e00}'..'\u{2000}' if character.is_alphabetic() => {
+                if character.is_uppercase() { 0.68 } else { 0.58 }
+            }
+            // Hangul, Chinese, Japanese and symbols.
+            _ => 0.94,
+        };
     text.chars().map(width).sum::<f64>() * size * if is_bold { 1.05 } else { 1.0 }
 }
 
@@ -132,4 +140,18 @@ pub fn wrap(text: &str, width: f64) -> Vec<String> {
         }
     }
     lines
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn accented_and_cyrillic_letters_are_as_narrow_as_latin_ones() {
+        let width = |text| text_width(text, 1.0, false);
+        for text in ["éèôã", "ведо", "λόγο", "e\u{301}e\u{300}oa"] {
+            assert!((width(text) - width("eeoa")).abs() < 0.1, "{text}");
+        }
+        assert!(width("하트비트") > 1.5 * width("eeoa"));
+    }
 }
