@@ -1,8 +1,9 @@
 //! Check-quorum: once per election timeout, the leader checks whether it can still commit. If it cannot, it
 //! must not keep the others from electing a leader that can.
 //!
-//! * If no majority has answered, the leader steps down (Raft dissertation, section 6.2). The others may have
-//!   a new leader by now, and clients should not wait for this one.
+//! * If no majority has answered, the leader steps down (Raft dissertation, section 6.2). Followers that
+//!   still hear it can elect another leader only once it falls silent. Its clients still wait for their own
+//!   timeout, because its refusal names no leader.
 //! * Heartbeats need no disk, so they go on while a disk hangs. If the leader's own disk hangs and the working
 //!   followers are a majority, it steps down too. It could let them persist the entries (section 10.2.1), but
 //!   unwritten entries would pile up in memory, and one more failure might stop the cluster.

@@ -187,7 +187,8 @@ impl Report {
             ));
         }
         if self.passed() {
-            lines.push("all promises were kept, and all clusters recovered".to_string());
+            let checked = if self.unchecked > 0 { "other " } else { "" };
+            lines.push(format!("all promises were kept, and all {checked}clusters recovered"));
         }
         lines.iter().map(|line| format!("{line}\n")).collect()
     }

@@ -1,8 +1,8 @@
-//! Two short kinds of random run, for bugs that the usual mix of faults hides or hardly reaches. A batch plays one of
+//! Three short kinds of random run, for bugs that the usual mix of faults hides or hardly reaches. A batch plays one of
 //! them beside each of its runs under the correct rules.
 
 use model::command::Command;
-use model::ids::ClientId;
+use model::ids::{ClientId, ServerId};
 use model::rules::Rules;
 use model::shop::Item;
 use model::time::Span;
@@ -16,7 +16,11 @@ use crate::{Rng, RunResult};
 pub fn run(seed: u32, rules: Rules) -> RunResult {
     // Callers choose the rules by the seed's last bits.
     let mut rng = Rng::new(seed, 23);
-    if rng.below(4) == 0 { busy(seed, rules, &mut rng) } else { contested(seed, rules, &mut rng) }
+    match rng.below(8) {
+        0 | 1 => busy(seed, rules, &mut rng),
+        2 => joining(seed, rules, &mut rng),
+        _ => contested(seed, rules, &mut rng),
+    }
 }
 
 /// Overlapping purchases and reads without any fault. Elsewhere, a needless election breaks no promise, and a retry
@@ -57,6 +61,53 @@ fn busy(seed: u32, rules: Rules, rng: &mut Rng) -> RunResult {
     } else {
         (!are_served).then_some("without any fault, a request or a read gets no answer")
     };
+    result_with(world, complaint)
+}
+
+/// A server with a slow disk joins a busy cluster. It never has all committed entries, so only a round that it
+/// finishes in time can admit it. In half of the runs, the leader then hears it, but no majority.
+fn joining(seed: u32, rules: Rules, rng: &mut Rng) -> RunResult {
+    let (servers, latency) = (rng.pick(&[3, 4, 5]), Span::from_ms(1 + rng.below(20)));
+    let options = Options { servers, latency, jitter: Span::ZERO, customers: 1, ..Options::default() };
+    let (election_ms, sync) = (options.election.ms(), options.sync);
+    let mut world = begin(seed, options, rules);
+    let members = world.sim.server_ids();
+    let (leader, newcomer) = (members[0], ServerId::new(servers));
+    // Ten purchases for each timeout.
+    let sell_for = |world: &mut World, timeouts: u64| {
+        for _ in 0..10 * timeouts {
+            world.execute(buy(ClientId::of_customer(1)));
+            wait(world, Span::from_ms(election_ms / 10));
+        }
+    };
+    world.execute(Command::TimeOut { server: leader });
+    sell_for(&mut world, 1);
+    world.execute(Command::AddServer);
+    // Its disk hangs once it has stored the term, without which it would answer nothing.
+    while world.sim.node(newcomer).is_some_and(|node| node.leader().is_none())
+        && world.counters.events < 1_000
+    {
+        wait(&mut world, Span::from_ms(1));
+    }
+    wait(&mut world, sync);
+    world.execute(Command::SlowDisk { server: newcomer, ms: None });
+    if rng.below(2) == 0 {
+        // With the newcomer, those that it still hears would be a majority.
+        for &from in &members[members.len() / 2..] {
+            world.execute(Command::Cut { from, to: leader, both: false });
+        }
+        wait(&mut world, Span::from_ms(5 * election_ms));
+        return result(world, None);
+    }
+    sell_for(&mut world, 2);
+    world.execute(Command::SpeedUpDisk { server: newcomer });
+    world.execute(Command::SlowDisk { server: newcomer, ms: Some(election_ms as u32 / 5) });
+    sell_for(&mut world, 3);
+    let is_admitted = world.sim.members().contains(newcomer);
+    result_with(world, (!is_admitted).then_some("a slow server that keeps up gets no vote"))
+}
+
+fn result_with(world: World, complaint: Option<&str>) -> RunResult {
     let run = result(world, None);
     RunResult { mistake: run.mistake.or(complaint.map(String::from)), ..run }
 }

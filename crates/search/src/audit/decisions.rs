@@ -108,6 +108,10 @@ impl Audit {
                     "a majority confirms a read after its arrival",
                 )?;
             }
+            // `check_lease` compares this answer with the replies that were sent.
+            Note::UsesLease { .. } => {
+                ensure(sim.lease_left(id).is_some(), "a lease is used only while it lasts")?
+            }
             _ => {}
         }
         Ok(())

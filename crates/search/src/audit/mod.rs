@@ -2,11 +2,13 @@
 //!
 //! A mistake often breaks a promise only after a second, rare fault. The audit notices the
 //! mistake itself: a vote that is sent before it is on disk, whether or not a crash follows. It records what was sent
-//! ([`messages`]), and requires each server's [`decisions`] and [`state`] to rest on that.
+//! ([`messages`]), and requires each server's [`decisions`] and [`state`] to rest on that. It also watches
+//! the duties of [`leaders`].
 //!
 //! It knows how our own servers work, so it runs neither under a wrong rule nor with user code.
 
 mod decisions;
+mod leaders;
 mod messages;
 mod state;
 
@@ -16,7 +18,7 @@ use model::command::Command;
 use model::ids::{ClientId, Endpoint, EntryId, Index, ReadNumber, ServerId, Term};
 use model::sorted::SortedSet;
 use model::time::Time;
-use raft::{Members, PreVoteRound, Sessions};
+use raft::{Members, PreVoteRound, Role, Sessions};
 use simulation::sim::{Cause, Content, Detail, Sim, TraceEvent};
 
 /// A clock that runs fast or slow rounds its readings and its timers.
@@ -61,6 +63,7 @@ struct TermRecord {
     reads: BTreeMap<(ClientId, ReadNumber), Time>,
     /// The receivers of TimeoutNow.
     successors: SortedSet<ServerId>,
+    leader_record: leaders::LeaderRecord,
 }
 
 /// A server as it was before the current event.
@@ -109,6 +112,9 @@ impl Audit {
             }
         }
         for (id, node) in sim.nodes().filter(|(id, _)| may_change(event, *id)) {
+            if matches!(node.role(), Role::Leader(_)) {
+                self.check_leader(sim, event, node).map_err(|rule| (id, rule))?;
+            }
             self.check_state(sim, node, disk(id)).map_err(|rule| (id, rule))?;
         }
         Ok(())
@@ -131,7 +137,7 @@ fn may_change(event: &TraceEvent, id: ServerId) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use model::rules::Rule;
+    use model::rules::{Bug, Rule};
 
     use super::*;
     use crate::world::World;
@@ -149,6 +155,8 @@ mod tests {
             ("bug:refusal-resets-timer", "timer"),
             ("bug:snapshot-without-sessions", "sessions"),
             ("bug:heartbeat-vouches-for-log", "acknowledged"),
+            (&Rule::from(Bug::DeafLeaderStays).to_string(), "hears no majority"),
+            (&Rule::from(Bug::NewcomerVotesAtOnce).to_string(), "caught up"),
         ] {
             let rule: Rule = wrong.parse().expect(wrong);
             let finding = (0..30).find_map(|seed| {
