@@ -46,8 +46,9 @@ pub fn of(
         None => line.and_then(|line| {
             let is_step = is_command
                 || routine::concerns_story(sim, event, line) && !(is_crowd && line.client.is_some());
-            let as_event =
-                || (is_step || !is_routine(sim, line, ledger)).then(|| Fact::Event(Box::new(line.clone())));
+            let as_event = || {
+                (is_step || !needs_own_fact(sim, line, ledger)).then(|| Fact::Event(Box::new(line.clone())))
+            };
             Some(Told { fact: of_line(sim, event, line, changes, ledger).or_else(as_event)?, is_step })
         }),
     };
@@ -260,7 +261,7 @@ fn cut_off(sim: &Sim, groups: &[Vec<ServerId>]) -> Option<Fact> {
 }
 
 /// Whether such a line is worth telling only if it has a fact of its own.
-fn is_routine(sim: &Sim, line: &Line, ledger: &Ledger) -> bool {
+fn needs_own_fact(sim: &Sim, line: &Line, ledger: &Ledger) -> bool {
     use EventKind::*;
     match line.kind {
         Appends | Arrives | Campaigns | Commits | CountsVote | Learns | Lost | Matched | RefusesVote

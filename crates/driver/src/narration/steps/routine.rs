@@ -1,4 +1,6 @@
 //! Tells steps from the routine lines of the event list.
+//!
+//! Released slides count these steps, so a change here moves their presses (`docs/contract.md`).
 
 use model::frame::{EventKind, Fact, Line, MessageKind};
 use model::ids::Endpoint;
