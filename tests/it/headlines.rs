@@ -77,7 +77,10 @@ fn a_retry_of_a_lost_write_is_not_reported_as_paid_twice() {
     let server = leading(&world);
     world.advance(world.frame().at.ms() + 2_000);
     world.buy();
-    assert!(headlines(&mut world, 500).contains(&"event"), "the payment is saved");
+    world.advance(world.frame().at.ms() + 500);
+    let disk = world.frame().servers[0].disk.clone().expect("a lone server shows its disk");
+    let account = disk.accounts.iter().find(|it| it.owner == "Cheolsu").expect("the payment is written");
+    assert!(!account.money_durable, "the payment has not reached the disk");
     world.act(Command::Crash { server });
     world.act(Command::Restart { server });
     let shown = headlines(&mut world, 15_000);
