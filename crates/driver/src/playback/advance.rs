@@ -23,23 +23,16 @@ type PauseState = (bool, Option<&'static str>, Option<&'static str>);
 impl Driver {
     /// Sets the stride for a request, and forgets the outlook unless the run goes on as expected.
     pub(super) fn note_stride(&mut self, request: &ToWorker) {
-        use ToWorker::{
-            AdvanceToStep, Back, Columns, Disk, History, Marks, Save, Share, State, Step, StepTime,
-        };
+        use ToWorker::*;
         self.stride = match *request {
-            Columns { .. }
-            | Disk { .. }
-            | History
-            | Marks
-            | Save
-            | Share
-            | State
-            | StepTime(..)
-            | ToWorker::SlideSteps { .. } => return,
             AdvanceToStep { stride, .. } if stride == self.stride => return,
             AdvanceToStep { stride, .. } | Step(stride) | Back(stride) => stride,
-            ToWorker::SeekLine { .. } | ToWorker::NextKey | ToWorker::PreviousKey => Stride::Line,
-            _ => Stride::Raft,
+            SeekLine { .. } | NextKey | PreviousKey => Stride::Line,
+            Advance { .. } | Seek { .. } | SeekWithinLimits { .. } | FinishEpisode | NextStop => Stride::Raft,
+            Do(_) | Press(_) | Choose { .. } | Undo | Redo => Stride::Raft,
+            Chain { .. } | RunUserCode { .. } | CompareRight => Stride::Raft,
+            // The others leave the run where it is, or replace the whole driver.
+            _ => return,
         };
         self.outlook = None;
     }

@@ -8,7 +8,8 @@ use super::{Entry, Explanation, Ground, Line, MessageKind};
 use crate::ids::{ClientId, Endpoint, ServerId};
 use crate::time::Time;
 
-/// The lines of the event list at which a viewer stops. Each stride includes those before it.
+/// The lines of the event list at which a viewer stops. Later strides stop more often. `Episode` also depends on the
+/// last press, so it need not include the stops of `Story`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, IntoStaticStr)]
 #[strum(serialize_all = "kebab-case", const_into_str)]
 pub enum Stride {
