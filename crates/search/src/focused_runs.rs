@@ -1,4 +1,4 @@
-//! Three short kinds of random run, for bugs that the usual mix of faults hides or hardly reaches. A batch plays one of
+//! Four short kinds of random run, for bugs that the usual mix of faults hides or hardly reaches. A batch plays one of
 //! them beside each of its runs under the correct rules.
 
 use model::command::Command;
@@ -18,6 +18,7 @@ pub fn run(seed: u32, rules: Rules) -> RunResult {
     let mut rng = Rng::new(seed, 23);
     match rng.below(8) {
         0 | 1 => busy(seed, rules, &mut rng),
+        2 if rng.below(5) == 0 => leaving(seed, rules, &mut rng),
         2 => joining(seed, rules, &mut rng),
         _ => contested(seed, rules, &mut rng),
     }
@@ -105,6 +106,23 @@ fn joining(seed: u32, rules: Rules, rng: &mut Rng) -> RunResult {
     sell_for(&mut world, 3);
     let is_admitted = world.sim.members().contains(newcomer);
     result_with(world, (!is_admitted).then_some("a slow server that keeps up gets no vote"))
+}
+
+/// A leader removes itself, and then hears one server too few. Its own vote no longer counts.
+fn leaving(seed: u32, rules: Rules, rng: &mut Rng) -> RunResult {
+    let options = Options { servers: rng.pick(&[3, 4, 5]), customers: 1, ..Options::default() };
+    let election = options.election;
+    let mut world = begin(seed, options, rules);
+    let servers = world.sim.server_ids();
+    let (leader, others) = (servers[0], &servers[1..]);
+    world.execute(Command::TimeOut { server: leader });
+    wait(&mut world, election);
+    world.execute(Command::RemoveServer { server: leader });
+    for &from in &others[others.len() / 2..] {
+        world.execute(Command::Cut { from, to: leader, both: false });
+    }
+    wait(&mut world, Span::from_ms(5 * election.ms()));
+    result(world, None)
 }
 
 fn result_with(world: World, complaint: Option<&str>) -> RunResult {
