@@ -171,10 +171,13 @@ fn check_belongs(rows: &[Row], nth: usize) -> Result<()> {
         && (row.is_bare || !row.has_colon && !entries.is_empty() && counts_up(entries));
     let is_usual = !may_be_heading && rows.iter().all(|other| alike(other) <= alike(row));
     let kind = stem(row.name.split(' ').next().unwrap_or_default());
+    // A role without a number, such as `Follower,1,2,3`, could also head the column of names.
+    let may_be_header =
+        nth == 0 && is_one_of(&row.name, SERVER) && !row.has_colon && entries.len() > 1 && counts_up(entries);
     let is_server = !row.remarks.is_empty()
         || row.name.eq_ignore_ascii_case(&letter(nth))
         || is_one_of(kind, "S L F") && !row.line.text.contains('=')
-        || is_one_of(kind, SERVER) && !is_one_of(&row.name, HEADER);
+        || is_one_of(kind, SERVER) && !is_one_of(&row.name, HEADER) && !may_be_header;
     let is_log =
         entries.is_empty() || !counts_up(entries) && others.any(|other| other.entries()[0] == entries[0]);
     if is_usual || !row.is_bare && (is_server || row.has_colon && is_log) {

@@ -13,8 +13,8 @@ pub const SERVER: &str = "server node peer replica follower candidate primary ba
 pub const INDEX: &str = "index indexes indices idx logindex slot position 인덱스 슬롯 번호 위치";
 
 /// These may also stand in a table's top row.
-pub const HEADER: &str =
-    "log entry entries server servers node name id no # ... … 로그 엔트리 서버 노드 이름";
+pub const HEADER: &str = "log entry entries server servers node nodes replica replicas peer peers member members \
+    host machine name id no # ... … 로그 엔트리 서버 노드 복제본 레플리카 멤버 이름";
 
 /// These make a line a title. Excel writes `sep=,` above a table.
 pub const TITLE: &str = "question problem exercise figure fig table example quiz exam midterm homework part \
