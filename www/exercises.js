@@ -246,7 +246,7 @@
     byId('spoken').replaceChildren(...screen.spoken.map(text => element('li', '', text)));
     // New logs come from a button, and nothing else would tell a screen reader of them.
     const isNew = query.has('seed') && shown && (screen.logs !== shown.logs || screen.task !== shown.task);
-    if (isNew) setText('announced', [screen.task, ...screen.spoken].join(' '));
+    if (isNew) setText('announced', [screen.heading, screen.task, ...screen.spoken].join(' '));
     if (screen.word !== shown?.word || screen.detail !== shown.detail) {
       const parts = screen.word ? [element('b', screen.is_bad ? 'bad' : '', screen.word), ` ${screen.detail}`] : [];
       byId('verdict').replaceChildren(...parts);

@@ -22,19 +22,20 @@
   /** In a frame with this name, `start.js` sends a message at once. Browsers tell nobody that a frame's file is missing. */
   const FRAME_NAME = 'consensus-slide';
 
-  // reveal.js scales a box that is smaller than the window, and the slide should fill the window.
+  // reveal.js scales a box that is smaller than the deck, and the slide should fill the deck.
   const STYLE = `
     consensus-slide { display: block; aspect-ratio: 16 / 9; overflow: hidden }
     :is(.reveal, [data-marpit-svg], .slidev-page) consensus-slide { position: absolute; inset: 0; aspect-ratio: auto }
     .reveal :not(.pdf-page) > section:has(> consensus-slide) { top: 0 !important; height: 100% }
     .reveal consensus-slide { inset: 50% auto auto 50%; translate: -50% -50%;
-      width: calc(100vw / var(--slide-scale, 1)); height: calc(100vh / var(--slide-scale, 1)) }
+      width: calc(var(--viewport-width, 100vw) / var(--slide-scale, 1));
+      height: calc(var(--viewport-height, 100vh) / var(--slide-scale, 1)) }
     :is(.print-pdf .reveal, .reveal.overview) consensus-slide {
       position: static; translate: none; width: 100%; height: auto; aspect-ratio: 16 / 9 }`;
   const style = Object.assign(document.createElement('style'), { textContent: STYLE });
   const FILLS = 'display: block; width: 100%; height: 100%; border: 0; object-fit: contain';
 
-  /** @typedef {{ svg: string, text: string }} Picture */
+  /** @typedef {{ svg: string, text: string | null, heading?: { description: string } }} Picture */
 
   /** @type {Map<string, Promise<Picture[]>>} */
   const pictures = new Map();
@@ -158,6 +159,11 @@
 
     /** @param {boolean} isMissing */
     #showFallback(isMissing) {
+      // reveal.js reads a slide's text to a screen reader, except that of hidden elements.
+      for (const text of [...this.childNodes].filter(node => node instanceof Text)) {
+        this.insertBefore(document.createElement('span'), text).append(text);
+      }
+      for (const span of this.querySelectorAll('span')) span.ariaHidden = isMissing ? null : 'true';
       if (!isMissing) return this.#fallback.remove();
       if (this.#fallback.isConnected) return;
       // Code that an earlier release copied has no text.
@@ -192,8 +198,8 @@
       this.#shown = press;
       this.#loadingSince = performance.now();
       this.#root.replaceChildren();
-      const { svg, text } = (await picturesOf(src))[press] ?? { svg: '', text: this.getAttribute('label') };
-      const alt = new DOMParser().parseFromString(svg, 'image/svg+xml').documentElement.getAttribute('aria-label') ?? text;
+      const { svg, text, heading } = (await picturesOf(src))[press] ?? { svg: '', text: this.getAttribute('label') };
+      const alt = `${text}\n${heading?.description ?? ''}`;
       const image = Object.assign(new Image(), { src: `data:image/svg+xml,${encodeURIComponent(svg)}`, alt });
       image.style.cssText = FILLS;
       image.dataset.shown = String(press);

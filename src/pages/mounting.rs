@@ -9,7 +9,7 @@ use super::{home_rule, language_switch, lesson};
 use crate::browser::page_config::{attribute, is_framed, set_attribute};
 use crate::browser::{files, mount, reload_on_run_fragment, visibility};
 use crate::later::{self, Own, Part, later, own};
-use crate::slides::{clicker, export, question};
+use crate::slides::{clicker, deck, export, question};
 use crate::stage::announcer::Announcer;
 use crate::stage::episode::Question;
 use crate::stage::headline::Headline;
@@ -68,6 +68,10 @@ pub fn mount_page(store: Store) {
     listen_to_challenge_button(store);
     question::install_listeners(store);
     clicker::listen(store);
+    if let Some(position) = deck::position(store) {
+        let bar = move || later::raft_view(store, later::Raft::LectureBar(position));
+        leptos::mount::mount_to_body(bar);
+    }
     presenter_pointer::install();
     leptos::task::spawn_local(async move {
         leptos::task::tick().await;

@@ -13,6 +13,7 @@ use crate::stage::view_switch::{ViewSwitch, mark_raft_view};
 use crate::stage::{Picture, layout, ratio, scene_of};
 use crate::store::Store;
 use crate::widgets::aspect_ratio;
+use crate::widgets::focus::{focus_stage_if_lost, pass_focus_to};
 use crate::widgets::frame_memo;
 use model::frame::recording::{Finding, LeaderChange, LocalizedText, Recorded as Facts};
 use model::frame::{Promise, Verdict};
@@ -89,10 +90,15 @@ fn MainFinding(store: Store) -> impl IntoView {
         let page = finding.with(|finding| finding.as_ref()?.page.clone())?;
         Some(view! { <a href=format!("../{page}/")>{store.text("recording.cause")}</a> })
     };
+    // The stage replaces the button that has opened the files, so a screen reader goes on at the finding.
+    Effect::new(move |_| {
+        focus_stage_if_lost();
+        pass_focus_to("#heading");
+    });
     view! {
         <div class="found" class:violation=is_violation>
             <RunPicker store/>
-            <h1 id="heading" prop:textContent=heading></h1>
+            <h1 id="heading" tabindex="-1" prop:textContent=heading></h1>
             <p class="why" prop:textContent=why></p>
             <p class="quiet" prop:textContent=cite_lines></p>
             <p>{page}</p>

@@ -2,11 +2,16 @@
 //! `status`, but are silent, because a reader would speak each of their elements by itself.
 
 use std::collections::BTreeMap;
+use std::time::Duration;
 
 use leptos::prelude::*;
 
 use crate::store::Store;
 use scene::text::announcement::{Sentence, news};
+
+/// A new step also changes the picture's description, the tables and the list of messages. Orca drops a live update
+/// that arrives in a flood of other changes, so the announcement waits until the browser has passed those on.
+const DELAY: Duration = Duration::from_millis(400);
 
 /// The parts of the page that have something to say, in the order in which they say it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -38,7 +43,7 @@ pub fn Announcer(store: Store) -> impl IntoView {
         // The first sentences are read with the page.
         let text = before.map(|before| news(&before, &now)).unwrap_or_default();
         if !text.is_empty() {
-            newest.update(|newest| *newest = (newest.0 + 1, text));
+            set_timeout(move || _ = newest.try_update(|newest| *newest = (newest.0 + 1, text)), DELAY);
         }
         now
     });

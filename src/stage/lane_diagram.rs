@@ -144,7 +144,7 @@ pub fn Timeline(
                 on:keydown=on_key
             >
                 // A screen reader leaves the arrow keys to the page only while the focus is inside the application.
-                <div class="unseen" role="listbox" aria-label=store.text("table.events")>
+                <div class="unseen" role="listbox" aria-label=store.text("history.name")>
                     <For each=move || [option_id()] key=Clone::clone children=move |id| view! {
                         <p id=id role="option" aria-selected="true" prop:textContent=move || sentence(store, picture)></p>
                     }/>

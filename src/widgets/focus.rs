@@ -26,7 +26,7 @@ pub fn focus_stage_if_lost() {
     }
 }
 
-/// Moves the focus from the stage to a button. Returns false while there is no such button.
+/// Moves the focus from the stage to an element in it. Returns false while there is no such element.
 pub fn pass_focus_to(selector: &str) -> bool {
     let Some(button) = document().query_selector(selector).ok().flatten() else { return false };
     if document().active_element().is_some_and(|active| active.class_list().contains("stage")) {

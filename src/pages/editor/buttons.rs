@@ -8,7 +8,7 @@ use leptos::task::spawn_local;
 use super::completion::{SaveCode, ShareAndSubmitButtons};
 use super::state::FAILURES_BEFORE_ANSWER;
 use super::{EditorState, Outcome};
-use crate::widgets::focus::focus_stage_if_lost;
+use crate::widgets::focus::{focus_stage_if_lost, pass_focus_to};
 use crate::widgets::{BigButton, Icon};
 use model::words::plain;
 use scene::text::concepts::Concept;
@@ -32,13 +32,17 @@ pub fn Buttons(editor: EditorState) -> impl IntoView {
         Outcome::AllPassed => ButtonSet::Share,
         _ => ButtonSet::RunTests,
     });
-    // Changing the buttons may remove the focused one, so move the focus to the stage.
+    // Changing the buttons may remove the focused one, so move the focus to the stage. For a keyboard user, it goes on
+    // to the new button.
     Effect::new(move |before: Option<()>| {
         kind.track();
         if before.is_some() {
             spawn_local(async {
                 leptos::task::tick().await;
                 focus_stage_if_lost();
+                if matches!(document().query_selector(".stage:focus-visible"), Ok(Some(_))) {
+                    pass_focus_to(".dock .big");
+                }
             });
         }
     });

@@ -18,7 +18,7 @@ pub fn Heading(editor: EditorState) -> impl IntoView {
     let hunt_state = store.hunt_client.with_value(|client| client.state);
     let text = move |key: &str| store.text(key);
     let runs = move |key: &str, runs: u32| store.fill(key, &args([("runs", plain(grouped(runs.into())))]));
-    let headline = Memo::new(move |_| match editor.outcome.get() {
+    let headline = Memo::new(move |before: Option<&String>| match editor.outcome.get() {
         _ if editor.code_error.with(Option::is_some) => text("write.has-error"),
         Outcome::Running => {
             text(if editor.is_homework() { "write.homework-heading" } else { "write.heading" })
@@ -30,7 +30,8 @@ pub fn Heading(editor: EditorState) -> impl IntoView {
                 _ => runs("write.found", passed),
             },
             HuntState::Running(HuntStatus { passed, .. }) => runs("write.searching", passed),
-            _ => runs("write.searching", 0),
+            // The hunt is over, and its run is still opening.
+            _ => before.cloned().unwrap_or_default(),
         },
         Outcome::Violated(Violation { promise, chain, .. }) => {
             let task = editor.task.get();
@@ -75,9 +76,11 @@ pub fn Heading(editor: EditorState) -> impl IntoView {
             view! { <p class="task-summary">{with_bold(&summary)}</p> }.into_any()
         }
     };
+    let is_searching = move || editor.outcome.with(|outcome| *outcome == Outcome::Searching);
     view! {
-        <div class="outcome" class:wide=move || editor.outcome.with(|outcome| *outcome == Outcome::Searching)>
-            <div role="status"><h1 id="heading" prop:textContent=headline></h1></div>
+        <div class="outcome" class:wide=is_searching>
+            // The count of runs changes too often to be spoken.
+            <div role="status" aria-live=move || if is_searching() { "off" } else { "polite" }><h1 id="heading" prop:textContent=headline></h1></div>
             {below}
         </div>
     }

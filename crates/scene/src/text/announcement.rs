@@ -34,14 +34,20 @@ impl Sentence {
 
 /// The sentences that have appeared, in their order.
 pub fn news(before: &[Sentence], now: &[Sentence]) -> String {
-    let mut texts = Vec::new();
+    let mut said = String::new();
     for (nth, sentence) in now.iter().enumerate() {
         let is_known = before.iter().chain(&now[..nth]).any(|earlier| sentence.repeats(earlier));
         if !is_known && !sentence.text().is_empty() {
-            texts.push(sentence.text());
+            said.push_str(match said.chars().last() {
+                None => "",
+                // A title has no full stop, and would run into the next sentence.
+                Some(last) if last.is_alphanumeric() => ". ",
+                Some(_) => " ",
+            });
+            said.push_str(sentence.text());
         }
     }
-    texts.join(" ")
+    said
 }
 
 /// The question, the lines, the reasons of the current step, and the takeaway.

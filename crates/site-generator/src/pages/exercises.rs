@@ -47,7 +47,7 @@ pub fn main(words: &Words) -> Markup {
                         div #drawing {}
                         ul #spoken .unseen {}
                     }
-                    div #choices role="group" aria-labelledby="task" {}
+                    div #choices role="group" aria-labelledby="task" aria-describedby="heading" {}
                 }
                 div.answer.summary role="status" { p #verdict {} div #warnings {} }
                 div.answer { div #notes {} ol #rounds {} div #run-notes {} }
