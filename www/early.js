@@ -5,7 +5,7 @@
 (() => {
   'use strict';
   const html = document.documentElement;
-  const query = new URLSearchParams(location.search);
+  const query = new URLSearchParams(/** @type {any} */ (window).playground?.search);
 
   /**
    * @typedef {{button: string, take: object, clock: number[][], words: [number, string | null, string][]}} Film

@@ -77,12 +77,23 @@
     });
   }
 
+  /**
+   * The URL of a card's live slide, if the site has a public address.
+   * @param {HTMLElement} card
+   */
+  function publicLink(card) {
+    const [, name, query] = /^\.\.\/(.+?\/)\?(.*)/.exec(card.querySelector('h2 a')?.getAttribute('href') ?? '') ?? [];
+    const page = site.link(name);
+    return site.hasPublicAddress() ? `${page}${page.includes('?') ? '&' : '?'}${query}` : undefined;
+  }
+
   /** @param {HTMLElement[]} cards */
   async function savePowerPoint(cards) {
     const pictures = [];
     bar().max *= 3;
     for (const card of cards) {
-      pictures.push(...isSlide(card) ? await slidePictures(card) : questionPictures(card));
+      const drawn = isSlide(card) ? await slidePictures(card) : questionPictures(card);
+      pictures.push(...drawn.map(picture => ({ ...picture, heading: { ...picture.heading, link: publicLink(card) } })));
       bar().value += 1;
     }
     const name = cards.length === 1 && cards[0].querySelector('h2')?.textContent || 'lecture';

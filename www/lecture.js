@@ -31,8 +31,7 @@
     const button = target instanceof Element ? target.closest('.lecture-parts button') : null;
     if (!(button instanceof HTMLElement)) return;
     const item = button.closest('li');
-    // A ready lecture keeps the lecturer's own slides.
-    if (button.dataset.lecture) change([...button.dataset.lecture.split(' '), ...lecture.filter(isOwnSlide)]);
+    if (button.dataset.lecture) chooseReadyLecture(button.dataset.lecture.split(' '));
     if (button.matches('.remove')) removeOwnSlide(item?.id ?? '');
     if (button.dataset.move) move(item?.dataset.card ?? '', button.dataset.move);
   });
@@ -89,6 +88,17 @@
     if (ownSlides().every(slide => slide.item !== item)) {
       write(OWN_SLIDES, [...read(OWN_SLIDES) ?? [], { item, title: query.get('title') ?? '', poster }]);
     }
+  }
+
+  /**
+   * A ready lecture keeps the lecturer's own slides. It asks before it replaces anything that somebody has chosen or ordered.
+   * @param {string[]} ids
+   */
+  function chooseReadyLecture(ids) {
+    const own = lecture.filter(isOwnSlide);
+    const ready = [...document.querySelectorAll('[data-lecture]')].map(button => button.getAttribute('data-lecture')?.split(' ') ?? []);
+    const isHandmade = [[], ...ready].every(cards => [...cards, ...own].join() !== lecture.join());
+    if (!isHandmade || confirm(find('.lecture').dataset.replace)) change([...ids, ...own]);
   }
 
   /** @param {string} id */

@@ -39,8 +39,9 @@ var site = (() => {
    * @param {string} [page] A page in the current language, such as `sandbox/`. The default is the current page.
    */
   function pathOf(page) {
-    const opened = location.pathname.slice(new URL(ownRoot()).pathname.length).replace(/\/?(index\.html)?$/, '/');
-    const current = html.dataset.path ?? html.dataset.choose?.concat('/') ?? opened;
+    const opened = () => location.pathname.slice(new URL(ownRoot()).pathname.length).replace(/\/?(index\.html)?$/, '/');
+    // A file viewer's `blob:` URL has no root, so the single file must not get as far as `opened`.
+    const current = html.dataset.path ?? html.dataset.choose?.concat('/') ?? opened();
     return page === undefined ? current : `${current.split('/')[0]}/${page}`;
   }
 
@@ -61,7 +62,7 @@ var site = (() => {
     return root && !isPublic(location.href) ? root + pathOf(page) : ownUrl(page);
   }
 
-  const hasPublicAddress = () => isPublic(link());
+  const hasPublicAddress = () => isPublic(location.href) || Boolean(publicRoot());
 
   /** A local copy of a published site can make code for either of the two. */
   const isLocalCopy = () => hasPublicAddress() && !isPublic(location.href);

@@ -5,8 +5,11 @@
 (() => {
   'use strict';
   const html = document.documentElement;
-  const query = new URLSearchParams(location.search);
   const isSingleFile = 'single' in html.dataset;
+  // A lecture's URLs from before 1.4.0 name their page in the query.
+  const keepsSlideInFragment = 'start' in html.dataset && !/^[\w-]+\/([\w-]+\/)?$/.test(new URLSearchParams(location.search).get('page'));
+  const search = keepsSlideInFragment ? queryOfLecture() : location.search;
+  const query = new URLSearchParams(search);
   const asks = !['0', '', null].includes(query.get('ask'));
 
   const sharedRun = addressOfLostRun();
@@ -17,7 +20,7 @@
     const [page, anchor] = html.dataset.moved.split('#');
     return location.replace(`${page}${location.search}${location.hash || `#${anchor}`}`);
   }
-  if (html.dataset.start && !/^[\w-]+\/([\w-]+\/)?$/.test(query.get('page'))) return startLecture();
+  if (keepsSlideInFragment) addEventListener('hashchange', () => location.reload());
   // `slide-element.js` says what is missing unless its frame gives a sign of life.
   if (window.name === 'consensus-slide') window.parent.postMessage('consensus-slide:found', '*');
 
@@ -34,7 +37,9 @@
   markEarlyPresses();
   const { fail, failLater, atEnd } = watchForErrors();
   const listen = keepHostMessages();
-  window.playground = Object.freeze({ parsed, listen, fail, failLater, atEnd });
+  window.playground = Object.freeze({ search, openPage, parsed, listen, fail, failLater, atEnd });
+  // Each slide loads the file again, which a file viewer's temporary URL does not allow.
+  if (keepsSlideInFragment && /^(blob|about|data):$/.test(location.protocol)) fail('viewer', location.protocol);
 
   /**
    * Some programs write `#`, `?` and `&` as `%23`, `%3F` and `%26`. Then a shared run has become part of
@@ -46,10 +51,26 @@
     return lost ? `${lost[1].split(/%(?:25)*3f/i)[0]}#s=${lost[2]}` : undefined;
   }
 
-  /** Opens the first slide of a saved lecture. A learning platform may need its own parameters to serve the file. */
-  function startLecture() {
-    for (const [name, value] of new URLSearchParams(html.dataset.start)) query.set(name, value);
-    location.replace(`?${query}`);
+  /**
+   * A saved lecture has the query of its slide in the fragment, because a learning platform may serve the file under
+   * one exact URL only.
+   */
+  function queryOfLecture() {
+    if (location.hash.startsWith('#?')) return location.hash.slice(1);
+    const first = new URLSearchParams(location.search);
+    for (const [name, value] of new URLSearchParams(html.dataset.start)) first.set(name, value);
+    return `?${first}`;
+  }
+
+  /**
+   * Goes to another page of the same language.
+   * @param {string} name
+   * @param {URLSearchParams} parameters
+   */
+  function openPage(name, parameters) {
+    if (isSingleFile) parameters.set('page', `${html.dataset.path.split('/')[0]}/${name}/`);
+    if (keepsSlideInFragment) location.hash = `?${parameters}`;
+    else location.assign(`${isSingleFile ? '' : `../${name}/`}?${parameters}`);
   }
 
   function openSingleFile() {
@@ -67,6 +88,7 @@
       faces: ['0', '1'],
     };
     html.classList.toggle('embed', asks || query.get('embed') === '1');
+    html.classList.toggle('in-lecture', query.has('deck'));
     html.classList.toggle('framed', window.parent !== window);
     html.classList.add('scripted'); // without scripts, `.live` buttons are hidden
     // The app removes this again if the page has no cluster.
@@ -261,7 +283,7 @@
     parsed.then(() => { still = [...document.querySelectorAll('#stage > *')]; });
 
     /**
-     * Ends the programs and shows the card. `kind` is `missing`, `gone`, `policy`, `unsupported` or `broken`.
+     * Ends the programs and shows the card. `kind` is `missing`, `gone`, `policy`, `viewer`, `unsupported` or `broken`.
      * A file is gone when this page came from a cache and the site has been published again since.
      * Then a fresh page helps, unless this one is fresh already. If the visitor has already done something,
      * `mayReload` is false, and the card lets them decide.
@@ -314,8 +336,11 @@
       copy.textContent = say(await copyText(text) ? 'copied' : 'select');
     });
     const card = element('section', { className: 'card', role: 'alert' });
+    // The single file works from the disk, whatever a server or a file viewer forbids.
+    const isServedFile = isSingleFile && location.protocol !== 'file:' && kind !== 'unsupported';
     card.append(element('h2', { textContent: say('title') }),
-      element('p', { textContent: say(kind) }), element('p', { textContent: say('readable') }),
+      element('p', { textContent: say(isSingleFile && kind === 'policy' ? 'policy-file' : kind) }),
+      element('p', { textContent: say(isServedFile ? 'download' : 'readable') }),
       reload, copy, details);
     document.getElementById('panels')?.replaceChildren();
     document.getElementById('stage')?.replaceChildren(...still);

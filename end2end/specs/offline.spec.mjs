@@ -88,6 +88,43 @@ test('the code of 1.3.0 works with the newest files', async ({ page }) => {
   await follow(page, 'PageDown', [0, 1, 2, 3, 4, 5, 'After']);
 });
 
+test('a deck with the embed.js of 1.3.0 plays the newest single file', async ({ page }) => {
+  const released = name => readFileSync(ours(`../../tests/released/e855c43e/${name}`), 'utf8');
+  const slides = released('slides.txt').match(/^<section><script src="embed.js".*$/gm);
+  const files = { 'embed.js': released('embed.js'), 'consensus-playground-1.3.0 (1).html': readFileSync(ours('../../dist/playground.html')) };
+  await page.goto(pathToFileURL(join(await writeDeck(slides.join(''), files), 'index.html')).href);
+  await page.waitForFunction(() => window.Reveal?.isReady());
+  await follow(page, 'PageDown', [0, 1, 2, 3, 4, 5, 0, 1, 2, 0, 1]);
+});
+
+test('a saved lecture plays by touch, from a server that accepts one exact URL', async ({ page, browser }) => {
+  test.slow();
+  await page.goto('en/lecturers/');
+  for (const id of ['majority-quorum', 'heartbeats']) await page.locator(`#${id}`).getByLabel('Add to my lecture').check();
+  const body = readFileSync(await download(page, page.getByRole('button', { name: 'Save as one file' }), 'lecture.html'));
+  const tablet = await browser.newPage({ hasTouch: true, viewport: { width: 820, height: 1100 } });
+  const [signed, refused] = [`${SITE}lecture.html?expires=1&signature=abc`, []];
+  await tablet.route(/^http/, route => {
+    if (route.request().url() === signed) return route.fulfill({ body, contentType: 'text/html' });
+    refused.push(route.request().url());
+    return route.fulfill({ status: 403 });
+  });
+  await tablet.goto(signed);
+  const bar = tablet.getByRole('navigation', { name: 'Lecture' });
+  const position = bar.locator('.position');
+  await expect(position).toHaveText('1 / 2');
+  for (let press = 0; press < 3; press++) await bar.getByRole('button', { name: 'Step forward' }).tap();
+  await expect(position).toHaveText('2 / 2');
+  await bar.getByRole('button', { name: 'Step back' }).tap();
+  await expect(position).toHaveText('1 / 2');
+  await expect(tablet.locator('html')).toHaveAttribute('data-step', 'answer');
+  await position.tap();
+  await bar.getByRole('listitem').last().tap();
+  await expect(position).toHaveText('2 / 2');
+  expect(refused.filter(url => !url.endsWith('favicon.ico'))).toEqual([]);
+  await tablet.close();
+});
+
 test('a slide whose files are missing shows its title and names them', { tag: '@core' }, async ({ page, allowed }) => {
   allowed.push(/^console: .*ERR_FILE_NOT_FOUND/);
   await page.goto('en/lecturers/');

@@ -5,7 +5,7 @@ use leptos::prelude::{document, window};
 use serde::de::DeserializeOwned;
 use web_sys::UrlSearchParams;
 
-use super::{fresh_seed, session_state};
+use super::{fresh_seed, session_state, start_script};
 use model::time::Time;
 use model::wire::unpack;
 use player::host::url_params::{PageContext, read, shared_run};
@@ -14,7 +14,7 @@ use player::{Early, EarlyButton, PageData, Visit};
 /// Invalid values in the URL are reported in the console.
 pub fn read_visit() -> Visit {
     let (data, location) = (page_data().expect("the page comes from the same build"), window().location());
-    let search = location.search().unwrap_or_default();
+    let search = start_script::search();
     // Links from the first releases have the run in the fragment.
     let link = shared_run(&location.hash().unwrap_or_default()).or_else(|| shared_run(&search));
     let context = PageContext {

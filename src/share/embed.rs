@@ -119,7 +119,7 @@ pub fn Embed(store: Store, shared: SharedRun) -> impl IntoView {
 }
 
 fn kept_parameters(store: Store) -> Vec<(String, String)> {
-    let search = window().location().search().unwrap_or_default();
+    let search = crate::browser::start_script::search();
     let pairs = search.trim_start_matches('?').split('&').filter_map(|pair| pair.split_once('='));
     let embed_code = pairs.filter(|(name, _)| KEPT_PARAMETERS.contains(name));
     // An embedded sandbox would otherwise begin as an empty cluster.

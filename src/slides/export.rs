@@ -15,7 +15,7 @@ use crate::later;
 use crate::store::Store;
 use model::frame::Frame;
 use model::wire::{FromWorker, Start, ToWorker};
-use model::words::{CODE, Words};
+use model::words::Words;
 use player::{Action, Player, press_request};
 use scene::export::{pptx, zip};
 use scene::raft_view;
@@ -31,6 +31,13 @@ pub struct Picture {
     pub text: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     heading: Option<pptx::Heading>,
+}
+
+impl Picture {
+    /// `link` is the public URL of the picture's live slide.
+    pub fn with_link(self, link: Option<String>) -> Picture {
+        Picture { heading: self.heading.map(|heading| pptx::Heading { link, ..heading }), ..self }
+    }
 }
 
 /// The entry point for `lecture-export.js`, whose page has no stage. `slide` is an item of the parameter `deck`.
@@ -181,20 +188,10 @@ pub fn draw(
         let (text, height) =
             (caption.line.plain_lines().join("\n"), raft_view::heading_height(&caption.line));
         let (title, caption) = (caption.line.decision, caption.line.reasons);
-        let description = Some(raft_view::description(frame, words));
-        let language = words.text(CODE).to_string();
-        Some(Picture {
-            svg,
-            text,
-            heading: Some(pptx::Heading {
-                title,
-                caption,
-                height,
-                is_dark: theme == Some("dark"),
-                description,
-                language,
-            }),
-        })
+        let (description, is_dark) = (raft_view::description(frame, words), theme == Some("dark"));
+        let heading =
+            pptx::Heading { title, caption, height, is_dark, description, ..pptx::Heading::new(words) };
+        Some(Picture { svg, text, heading: Some(heading) })
     };
     // The colours come from the page's styles. Its own theme is back before the browser paints.
     let own_theme = attribute("data-theme");

@@ -3,4 +3,5 @@
 pub mod clicker;
 pub mod deck;
 pub mod export;
+pub mod lecture_bar;
 pub mod question;

@@ -8,7 +8,7 @@ use crate::widgets::frame_memo;
 use model::frame::{Frame, Verdict};
 use model::words::{plain, word};
 use player::QuestionStep;
-use scene::rulebook::note::{named_note, unnamed_note};
+use scene::rulebook::note::{slide_note, unnamed_note};
 use scene::text::concepts::Concept;
 use scene::text::labels;
 use scene::text::promises::kind;
@@ -29,9 +29,10 @@ pub fn Banners(store: Store) -> impl IntoView {
 /// Shown while a rule differs from its default.
 #[component]
 pub fn WrongRules(store: Store) -> impl IntoView {
-    let note = frame_memo(store, move |frame| {
-        let note = if names_rule(store, frame) { named_note } else { unnamed_note };
-        store.words.with_value(|words| note(frame, words))
+    let topic = store.presses().and_then(|presses| presses.topic);
+    let note = frame_memo(store, move |frame| match names_rule(store, frame) {
+        true => slide_note(frame, topic.as_deref(), &store.words.read_value()),
+        false => unnamed_note(frame, &store.words.read_value()),
     });
     move || {
         note.get()

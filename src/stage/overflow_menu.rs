@@ -11,6 +11,7 @@ use crate::browser::toggle_full_screen;
 use crate::controls::dropdowns::{Customer, ItemChoice, Speed};
 use crate::controls::{AddServer, MakeSlide};
 use crate::later::{Part, later};
+use crate::slides::deck;
 use crate::store::Store;
 use crate::widgets::focus::focus;
 use crate::widgets::shapes::StaticPicture;
@@ -88,7 +89,7 @@ pub fn Opened(store: Store) -> impl IntoView {
     view! {
         <div class="popup">
             <div class="steps">
-                {(!is_raft && !is_sandbox).then(|| view! {
+                {(!is_raft && !is_sandbox && deck::position(store).is_none()).then(|| view! {
                     <IconButton store key="button.back" icon="back" action=|_| Action::Back/>
                     <IconButton store key="button.step" icon="step" action=|_| Action::Step/>
                 })}

@@ -19,6 +19,7 @@ fn another_program_can_unpack_the_pictures() {
         let mut unpacked = Vec::new();
         archive.by_name(&name).unwrap().read_to_end(&mut unpacked).unwrap();
         assert_eq!(unpacked, content, "{name}");
+        assert_eq!(archive.by_name(&name).unwrap().unix_mode(), Some(0o100_644), "{name}");
     }
 }
 
@@ -26,7 +27,14 @@ fn another_program_can_unpack_the_pictures() {
 fn part(name: &str) -> String {
     let text = "<b>\"A\"\u{7}&".to_string();
     let caption = vec![Reason { parts: vec![(text.clone(), false)], is_skipped: true }];
-    let heading = Heading { title: text.clone(), caption, language: "ko".to_string(), ..Heading::default() };
+    let link = Some(format!("https://example.org/ppt/?a=1&title={}", text.replace('\u{7}', " ")));
+    let heading = Heading {
+        title: text.clone(),
+        caption,
+        description: text.clone(),
+        link,
+        ..Heading::new(&tests::words("ko"))
+    };
     let file = presentation(vec![Slide { png: vec![1], text, heading }]);
     let mut archive = zip::ZipArchive::new(Cursor::new(file)).unwrap();
     std::io::read_to_string(archive.by_name(name).expect(name)).unwrap()
@@ -59,4 +67,14 @@ fn a_presentation_has_the_parts_that_powerpoint_expects() {
         assert!(part("ppt/_rels/presentation.xml.rels").contains(name), "{name}");
         assert!(part("[Content_Types].xml").contains(name), "{name}");
     }
+}
+
+#[test]
+fn a_slide_links_to_its_live_slide_and_its_notes_name_the_license() {
+    let url = "https://example.org/ppt/?a=1&amp;title=&lt;b&gt;&quot;A&quot; &amp;";
+    let links = part("ppt/slides/_rels/slide1.xml.rels");
+    let link = links.split("<Relationship ").find(|link| link.starts_with(r#"Id="rId4""#)).unwrap();
+    assert!(link.contains(&format!(r#"Target="{url}" TargetMode="External""#)), "{link}");
+    assert!(part("ppt/slides/slide1.xml").contains(r#"<a:hlinkClick r:id="rId4"/>"#));
+    assert!(part("ppt/notesSlides/notesSlide1.xml").contains("CC BY 4.0"));
 }

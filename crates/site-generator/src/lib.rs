@@ -67,6 +67,8 @@ static NOTICES: LazyLock<Result<String>> =
 pub struct Settings {
     /// The URL at which the site will be published. Without it, pages have no absolute links.
     pub url: Option<String>,
+    /// The URL of the source code, to which the footer links.
+    pub repository: Option<String>,
     /// Adds a pseudo-language, which reveals what a new translation would break.
     pub pseudo: bool,
     /// Makes a missing Korean text an error. Otherwise the English text is used.
@@ -134,8 +136,14 @@ pub fn write_site(folder: &Path, wasm_files: Files, settings: &Settings) -> Resu
     static PLAYED: LazyLock<Result<(Vec<HomeCounterexample>, Vec<ClassQuestion>)>> =
         LazyLock::new(|| Ok((HomeCounterexample::find_all()?, ClassQuestion::all()?)));
     let (counterexamples, class_questions) = PLAYED.as_ref().map_err(|why| anyhow!("{why:#}"))?;
-    let site =
-        Site { template: &template, languages: &languages, url: address, counterexamples, class_questions };
+    let site = Site {
+        template: &template,
+        languages: &languages,
+        url: address,
+        repository: settings.repository.as_deref(),
+        counterexamples,
+        class_questions,
+    };
     let pages = site.pages()?;
     write(folder, "index.html", site.root()?)?;
     for (address, page) in &pages {

@@ -5,6 +5,7 @@
 //! - `TRUNK_PROFILE`: `release` builds smaller and faster wasm modules
 //! - `SITE_URL`: the URL at which the site will be published. Without it, pages have no absolute links.
 //!   It needs the feature `previews`
+//! - `GITHUB_SERVER_URL` and `GITHUB_REPOSITORY`, which GitHub sets in a workflow: the footer links to that repository
 //! - `COMPLETE`: if set, a text that is missing in English or Korean is an error
 //! - `PSEUDO`: if set, adds a pseudo-language, which reveals what a new translation would break
 //!
@@ -33,6 +34,7 @@ fn run() -> Result<()> {
     let is_release = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
     let settings = Settings {
         url: env::var("SITE_URL").ok().filter(|address| !address.is_empty()),
+        repository: repository(),
         pseudo: env::var_os("PSEUDO").is_some(),
         complete: env::var_os("COMPLETE").is_some(),
     };
@@ -44,6 +46,10 @@ fn run() -> Result<()> {
         return answer_requests(Path::new(&folder), is_release, &settings);
     }
     write_site(Path::new(&folder), wasm::build(is_release)?, &settings)
+}
+
+fn repository() -> Option<String> {
+    Some(format!("{}/{}", env::var("GITHUB_SERVER_URL").ok()?, env::var("GITHUB_REPOSITORY").ok()?))
 }
 
 /// Answers each line of standard input with one line. `xtask/src/serve/generator.rs` is the other end.

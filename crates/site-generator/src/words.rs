@@ -41,7 +41,8 @@ pub fn json_script(id: &str, texts: &BTreeMap<&str, &str>) -> Result<Markup> {
 /// A language's common texts, and those of all lessons' games and prepared slides. A page that opens with its own run
 /// starts without the second file.
 pub fn language_files(language: &Language) -> Result<Files> {
-    let is_of_run = |key: &str| key.contains(".game.") || key.starts_with("topic.");
+    let is_of_run =
+        |key: &str| key.contains(".game.") || key.ends_with(".aloud") || key.starts_with("topic.");
     let (of_runs, common): (BTreeMap<_, _>, BTreeMap<_, _>) =
         language.live.iter().partition(|(key, _)| is_of_run(key));
     Ok(Files::from([

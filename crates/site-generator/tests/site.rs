@@ -12,6 +12,8 @@ use simulation::share;
 
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
 
+const REPOSITORY: &str = "https://example.org/owner/playground";
+
 /// Writing a site takes seconds, so tests share this one.
 static WITHOUT_URL: LazyLock<Site> = LazyLock::new(|| Site::write("without-address", None).unwrap());
 
@@ -27,8 +29,12 @@ impl Site {
         let wasm_files =
             ["page", "worker", "reader"].map(|name| [format!("{name}.js"), format!("{name}_bg.wasm")]);
         let wasm_files = wasm_files.into_iter().flatten().map(|name| (name.clone(), name.into())).collect();
-        let settings =
-            site_generator::Settings { url: url.map(str::to_string), pseudo: true, complete: true };
+        let settings = site_generator::Settings {
+            url: url.map(str::to_string),
+            repository: url.map(|_| REPOSITORY.into()),
+            pseudo: true,
+            complete: true,
+        };
         site_generator::write_site(&folder, wasm_files, &settings)?;
         Ok(Site { folder })
     }
@@ -146,6 +152,7 @@ fn a_site_with_a_url_can_be_found_and_embedded() {
         format!("rel=\"canonical\" href=\"{url}/ko/heartbeat/\""),
         format!("hreflang=\"en\" href=\"{url}/en/heartbeat/\""),
         format!("property=\"og:image\" content=\"{url}/preview.png\""),
+        format!("href=\"{REPOSITORY}\""),
         format!("type=\"application/json+oembed\" href=\"{url}/ko/heartbeat/oembed.json\""),
     ] {
         assert!(page.contains(&link), "{link} is missing");

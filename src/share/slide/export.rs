@@ -124,6 +124,10 @@ fn PowerPoint(store: Store, draft: RwSignal<Draft>, theme: RwSignal<Theme>, stat
         let (frames, name) = (draft.frames(), draft.name(&words));
         let pictures =
             export::draw(&frames, &draft.slide().presses, draft.panels, Some(theme.get().name()), &words);
+        let page = if site::has_public_address() { site::link(SANDBOX) } else { None };
+        let link = page
+            .map(|page| EmbedCode::of_slide(page, String::new(), &draft.slide()).url(EmbedTarget::Address));
+        let pictures = pictures.map(|all| all.into_iter().map(|it| it.with_link(link.clone())).collect());
         let advance =
             move || _ = progress.try_update(|done| *done = done.map(|done| done + 1.0 / frames.len() as f64));
         progress.set(Some(0.0));

@@ -55,8 +55,8 @@ fn is_needed_at_runtime(file: &str, key: &str) -> bool {
         "invariants.toml" => true,
         "glossary.toml" => key.starts_with("concept."),
         "site.toml" => SHARED.iter().any(|start| key.starts_with(start)),
-        // From a lesson's file, the browser needs only the title, an incident's source and the game texts.
-        _ => key.contains(".game.") || key.ends_with(".link") || key.ends_with(".where"),
+        // From a lesson's file, the browser needs only the title, an incident's source, the question and the game texts.
+        _ => key.contains(".game.") || [".link", ".where", ".aloud"].iter().any(|end| key.ends_with(end)),
     }
 }
 

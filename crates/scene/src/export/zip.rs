@@ -8,6 +8,12 @@ const CHECKSUM: Crc<u32, NoTable> = Crc::<u32, NoTable>::new(&CRC_32_ISO_HDLC);
 /// The version of the format that a reader needs: 1.0.
 const VERSION: u16 = 10;
 
+/// `unzip` converts the names in an archive from MS-DOS, even those that are marked as UTF-8.
+const MADE_ON_UNIX: u16 = 3 << 8 | VERSION;
+
+/// A regular file that everybody can read, in the upper half of the external attributes.
+const FILE_MODE: u32 = 0o100_644 << 16;
+
 /// The flag for a name in UTF-8.
 const UTF8_NAME: u16 = 1 << 11;
 
@@ -29,10 +35,9 @@ pub fn pack(files: &[(String, Vec<u8>)]) -> Vec<u8> {
         .concat();
         let offset = (archive.len() as u32).to_le_bytes();
         archive.extend([b"PK\x03\x04", &header[..], name.as_bytes(), content].concat());
-        // The zeros are the length of the comment, the disk number and the file attributes.
-        directory.extend(
-            [b"PK\x01\x02", &VERSION.to_le_bytes()[..], &header, &[0; 10], &offset, name.as_bytes()].concat(),
-        );
+        // The zeros are the length of the comment, the disk number and the internal attributes.
+        let [made_by, mode] = [&MADE_ON_UNIX.to_le_bytes()[..], &FILE_MODE.to_le_bytes()];
+        directory.extend([b"PK\x01\x02", made_by, &header, &[0; 6], mode, &offset, name.as_bytes()].concat());
     }
     let count = files.len() as u16;
     let end = [

@@ -9,7 +9,7 @@ use crate::export::svg;
 use crate::graphics::label::{Anchor, Label, text_width, wrap};
 use crate::graphics::shape::{Shape, group, units};
 use crate::paint;
-use crate::rulebook::note::named_note;
+use crate::rulebook::note::slide_note;
 use crate::text::description::{Detail, describe};
 use crate::text::explanation::{Reason, RuleLine};
 use crate::text::slide::Caption;
@@ -33,7 +33,7 @@ const PICTURE_TOP: f64 = 152.0;
 pub fn still(frame: &Frame, caption: &Caption, panels: Panels, words: &Words) -> String {
     let (line, focus) = (&caption.line, Focus { is_explained: caption.is_step, ..Focus::default() });
     let (mut shapes, top) = heading(line);
-    let (footer, bottom) = footer(frame, line, words);
+    let (footer, bottom) = footer(frame, caption, words);
     let top = top.max(PICTURE_TOP);
     let viewport = Viewport { width: WIDTH, height: bottom - top, is_slide: true, panels, has_card: false };
     let scene = draw(frame, &RaftLayout::new(frame, viewport), focus, words);
@@ -113,7 +113,7 @@ fn wrapped(reason: &Reason, size: f64) -> Vec<Vec<Shape>> {
 }
 
 /// The note about changed rules and the source, and where they begin.
-fn footer(frame: &Frame, line: &RuleLine, words: &Words) -> (Vec<Shape>, f64) {
+fn footer(frame: &Frame, Caption { line, topic, .. }: &Caption, words: &Words) -> (Vec<Shape>, f64) {
     let label = |text: &str, x: f64, above: usize| {
         Label::new(text, x, 694.0 - 1.3 * FOOTER * above as f64).size(FOOTER)
     };
@@ -121,7 +121,7 @@ fn footer(frame: &Frame, line: &RuleLine, words: &Words) -> (Vec<Shape>, f64) {
         .source
         .as_ref()
         .map(|source| label(&source.label, MARGIN + WIDTH, 0).anchor(Anchor::End).stress(false));
-    let note = named_note(frame, words);
+    let note = slide_note(frame, topic.as_deref(), words);
     let lines =
         note.as_ref().map(|note| wrap(&note.text, (WIDTH - SOURCE_WIDTH) / FOOTER)).unwrap_or_default();
     let is_warning = note.is_some_and(|note| note.is_warning);

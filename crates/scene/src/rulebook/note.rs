@@ -59,6 +59,15 @@ pub fn named_note(frame: &Frame, words: &Words) -> Option<RuleNote> {
     })
 }
 
+/// The same on a slide. A topic can name its variant itself, such as one whose method is not in the paper.
+pub fn slide_note(frame: &Frame, topic: Option<&str>, words: &Words) -> Option<RuleNote> {
+    let note = named_note(frame, words)?;
+    match topic.and_then(|topic| words.get(&format!("topic.{topic}.variant"))) {
+        Some(text) if !note.is_warning => Some(RuleNote { text: text.to_string(), ..note }),
+        _ => Some(note),
+    }
+}
+
 /// Two lessons make the leader wait for all servers only so that the user can commit in its place. The
 /// outcome then depends on the user's choice, so a warning would also mark the correct choice as wrong.
 fn is_commit_manual(frame: &Frame) -> bool {

@@ -13,11 +13,12 @@ pub struct Caption {
     pub line: RuleLine,
     /// Whether the words tell the frame's step, which the picture then marks.
     pub is_step: bool,
+    pub topic: Option<String>,
 }
 
 impl Caption {
     pub fn plain(sentence: String, detail: String) -> Caption {
-        Caption { line: RuleLine::plain(sentence, detail), is_step: false }
+        Caption { line: RuleLine::plain(sentence, detail), is_step: false, topic: None }
     }
 
     /// The frame's step, or else its state.
@@ -26,7 +27,7 @@ impl Caption {
             let [sentence, detail] = headline(frame, words).unwrap_or_default();
             RuleLine::plain(sentence, detail)
         });
-        Caption { line, is_step: true }
+        Caption { line, is_step: true, topic: None }
     }
 
     /// The title before the first press, the point at the last, and the steps between them.
@@ -55,7 +56,7 @@ impl Caption {
             caption.line.reasons =
                 details.map(|text| Reason { parts: vec![(text, false)], is_skipped: false }).collect();
         }
-        caption
+        Caption { topic: presses.topic.clone(), ..caption }
     }
 }
 

@@ -20,7 +20,8 @@ use scene::graphics::inline_styles::light;
 use scene::graphics::label::{text_width, wrap};
 use scene::graphics::qr;
 use scene::graphics::shape::{Shape, group, translate};
-use scene::rulebook::note::{named_note, unnamed_note};
+use scene::rulebook::note::{RuleNote, named_note, unnamed_note};
+use scene::text::description::describe_story;
 use scene::text::explanation::Reason;
 use scene::text::headline::sentences;
 use scene::text::labels::args;
@@ -209,15 +210,41 @@ impl Slide<'_> {
                 div.slide-image hidden {
                     @for is_answer in [false, true] { (PreEscaped(self.picture(is_answer, join_link.clone()))) }
                 }
-                div.premise hidden { (PreEscaped(svg::text(&question_picture::picture(premise, words)))) }
+                div.premise hidden { (PreEscaped(svg::text(&question_picture::picture(premise, &question_picture::scene(premise, false), words)))) }
                 div.answer {
                     (stills::banner(named_note(last_frame, words)))
                     (stills::picture(last_frame, Form::Wide, words))
-                    p { (self.text("slide.short")) }
+                    p { (self.text("slide.why")) }
                 }
                 @if let Some(link) = join_link { (PreEscaped(svg::text(&link))) }
             }
         })
+    }
+
+    /// The numbered answers, or only the right one.
+    fn choices(&self, is_answer: bool) -> Vec<String> {
+        let shown = (1..).zip(self.ordered_answers()).filter(|(_, (_, is_right))| *is_right || !is_answer);
+        let key = if is_answer { "lecturers.right-answer" } else { "lecturers.answer" };
+        shown
+            .map(|(nth, (text, _))| {
+                self.words.fill(key, &args([("nth", plain(nth)), ("answer", plain(text))]))
+            })
+            .collect()
+    }
+
+    /// Only the answer names the lesson, because that name can give the answer away.
+    fn caption(&self, is_answer: bool, note: Option<RuleNote>) -> Vec<Reason> {
+        let line = |parts| Reason { parts, is_skipped: false };
+        let note = note.map(|note| (note.text, note.is_warning));
+        if !is_answer {
+            return Vec::from_iter(note.map(|note| line(vec![note])));
+        }
+        let why = self.text("slide.why");
+        let mut last = vec![(self.topic(), false)];
+        if let Some(note) = note {
+            last.extend([(" · ".to_string(), false), note]);
+        }
+        why.lines().map(|text| line(vec![(text.to_string(), false)])).chain([line(last)]).collect()
     }
 
     /// The question or its answer as an SVG image, to which `lecture-export.js` adds the page's style sheet.
@@ -235,8 +262,10 @@ impl Slide<'_> {
         }
         let top = 100.0 + 88.0 * question.len() as f64;
         let ClassQuestion { premise, last_frame, .. } = self.class_question;
-        let premise = question_picture::picture(if is_answer { last_frame } else { premise }, self.words);
-        shapes.push(premise.with("x", 40).with("y", top).with("width", 760).with("height", 1060.0 - top));
+        let frame = if is_answer { last_frame } else { premise };
+        let scene = question_picture::scene(frame, is_answer);
+        let drawing = question_picture::picture(frame, &scene, self.words);
+        shapes.push(drawing.with("x", 40).with("y", top).with("width", 760).with("height", 1060.0 - top));
         let answers = self.answer_texts();
         let widest = answers.iter().map(|answer| text_width(answer, 1.0, true)).fold(0.0, f64::max);
         let size = (ANSWER_WIDTH / widest).clamp(SMALLEST_ANSWER, 56.0);
@@ -265,20 +294,20 @@ impl Slide<'_> {
             join_link
                 .map(|shape| shape.with("x", 1110).with("y", 822).with("width", 750).with("height", 250)),
         );
-        let more = if is_answer { self.text("slide.short") } else { answers.join("\n") };
-        let about = if is_answer { more.clone() } else { self.topic() };
-        let caption = [(about, false)].into_iter().chain(note.map(|note| (note.text, note.is_warning)));
+        let choices = self.choices(is_answer);
+        let description = [choices.clone(), describe_story(frame, &scene, self.words)].concat().join("\n");
         let heading = Heading {
             title: self.text("aloud"),
-            caption: caption.map(|part| Reason { parts: vec![part], is_skipped: false }).collect(),
+            caption: self.caption(is_answer, note),
             height: top * 720.0 / f64::from(HEIGHT),
-            is_dark: false,
-            description: None,
-            language: self.words.text(model::words::CODE).to_string(),
+            description,
+            ..Heading::new(self.words)
         };
+        let why = is_answer.then(|| self.text("slide.why"));
+        let notes = Vec::from_iter([self.text("aloud")].into_iter().chain(choices).chain(why));
         let picture = Shape::new("svg")
             .with("data-heading", serde_json::json!(heading))
-            .with("aria-label", format!("{}\n{more}", self.text("aloud")))
+            .with("aria-label", notes.join("\n"))
             .with("data-theme", "light")
             .with("data-motion", "reduce")
             .with("viewBox", format!("0 0 {WIDTH} {HEIGHT}"))
@@ -367,6 +396,32 @@ mod tests {
                 assert_eq!(text.contains("on purpose"), is_wrong, "{lesson}");
             }
         }
+    }
+
+    #[test]
+    fn only_the_answer_names_the_lesson_and_its_caption_needs_no_small_type() {
+        let asked = ClassQuestion::all().unwrap();
+        for language in toml_loader::load(&toml_loader::folder()).unwrap() {
+            for class_question in &asked {
+                let slide = Slide { class_question, words: &language.words };
+                let [question, answer] = [false, true].map(|is_answer| slide.picture(is_answer, None));
+                assert!(
+                    !question.contains(&slide.topic()) && answer.contains(&slide.topic()),
+                    "{}",
+                    slide.topic()
+                );
+                for line in slide.text("slide.why").lines() {
+                    assert!(text_width(line, 24.0, false) <= 1_216.0, "{line}");
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn the_answer_on_the_quorum_shows_three_copies() {
+        let asked = ClassQuestion::all().unwrap();
+        let quorum = asked.iter().find(|asked| asked.lesson.id == LessonId::MajorityQuorum).unwrap();
+        assert_eq!(scene::story_view::shop::rows::servers_with_purchases(&quorum.last_frame, 1), 3);
     }
 
     #[test]

@@ -13,7 +13,8 @@ const PLACEHOLDER_URL: &str = "https://example.org/playground";
 type Parameters = &'static [(&'static str, &'static str)];
 
 /// The text key, the page and the URL parameters of each iframe.
-const EXAMPLES: [(&str, PageKind, Parameters); 4] = [
+const EXAMPLES: [(&str, PageKind, Parameters); 5] = [
+    ("home", PageKind::Home, &[]),
     ("plain", PageKind::Lesson(LessonId::Heartbeat), &[]),
     ("dark", PageKind::Lesson(LessonId::MajorityQuorum), &[("theme", "dark"), ("speed", "0.25")]),
     ("stage", PageKind::Sandbox, &[("controls", "none"), ("seed", "7"), ("purchase", "1")]),

@@ -56,6 +56,9 @@ impl TextPage<'_> {
             (self.errand("gallery", self.gallery()))
             h2 { (text("cite")) }
             p { (words.fill("lecturers.cite-text", &args([("version", plain(VERSION))]))) }
+            h2 #accessibility { (text("accessibility")) }
+            p { (text("accessibility-text")) }
+            p { (text("accessibility-limits")) }
             h2 { (text("privacy")) }
             p { (text("privacy-text")) }
         })
@@ -111,7 +114,7 @@ fn code_settings(words: &Words) -> Markup {
     html! {
         p.code-for.live data-needs-files=(words.text("share.needs-files")) data-needs-site=(words.text("share.needs-site")) {
             (words.text("lecturers.code-for"))
-            select.program.gold aria-label=(words.text("lecturers.program")) {
+            select.program aria-label=(words.text("lecturers.program")) {
                 @for target in targets {
                     @let counted = code.counted_slide(target, "SCRIPT", "PRESSES", "NEEDS");
                     option value=(target.name()) data-code=(counted) data-plain=(code.slide(target)) data-folder=(target.folder()) {
@@ -148,7 +151,7 @@ fn minutes(lecture: &str) -> u8 {
 fn lecture_bar(words: &Words) -> Markup {
     let text = |key: &str| words.text(&format!("lecturers.{key}"));
     html! {
-        section.lecture.live {
+        section.lecture.live data-replace=(text("replace")) {
             h2 { (text("lecture")) }
             button.big type="button" data-lecture=(prepared_slides::ids().join(" ")) { (text("all-slides")) }
             @for lecture in LECTURES {

@@ -56,6 +56,7 @@ pub struct Site<'a> {
     pub languages: &'a [Language],
     /// The URL at which the site will be published, without a trailing slash.
     pub url: Option<&'a str>,
+    pub repository: Option<&'a str>,
     /// The counterexample for each wrong choice of the home page's rule.
     pub counterexamples: &'a [HomeCounterexample],
     /// The classroom questions.
@@ -303,6 +304,7 @@ impl Site<'_> {
                 p {
                     (words.text("site.licence")) " "
                     a rel="license" href={ (root) (notices::FILE) } { (words.text("site.notices")) }
+                    @if let Some(url) = self.repository { " · " a href=(url) { (words.text("site.repository")) } }
                 }
                 p.build { (words.text("site.build")) " " (self.template.build) }
             }

@@ -12,6 +12,7 @@ use scene::cluster::layout::{Form, Layout};
 use scene::graphics::shape::{Shape, group};
 use scene::story_view::draw;
 use scene::story_view::shop::rows::servers_with_purchases;
+use scene::text::description::describe_story;
 use scene::{Scene, paint};
 
 use crate::stills;
@@ -55,13 +56,19 @@ pub fn premise_frame(lesson: LessonId, run: &mut Driver, end: Time) -> Result<Fr
     Ok(frame)
 }
 
-/// The frame as an `<svg>` element, which needs the page's style sheet.
-pub fn picture(frame: &Frame, words: &Words) -> Shape {
-    // The sockets could give the answer away, and messages would distract.
-    let scene =
-        Scene { notes: Vec::new(), packets: Vec::new(), ..draw(frame, &Layout::of(frame, Form::Narrow)) };
+/// The frame that a question asks about, or else that of its answer.
+pub fn scene(frame: &Frame, is_answer: bool) -> Scene {
+    let scene = draw(frame, &Layout::of(frame, Form::Narrow));
+    // Messages would distract, and the notes could give the answer away.
+    Scene { notes: if is_answer { scene.notes.clone() } else { Vec::new() }, packets: Vec::new(), ..scene }
+}
+
+/// The scene as an `<svg>` element, which needs the page's style sheet.
+pub fn picture(frame: &Frame, scene: &Scene, words: &Words) -> Shape {
     let (width, height) = (scene.width + 2.0 * MARGIN, scene.height + 2.0 * MARGIN);
     Shape::new("svg")
         .with("viewBox", format!("-{MARGIN} -{MARGIN} {width} {height}"))
-        .with_children(vec![group("cluster still", paint::picture(&scene, words))])
+        .with("role", "img")
+        .with("aria-label", describe_story(frame, scene, words).join(" "))
+        .with_children(vec![group("cluster still", paint::picture(scene, words))])
 }

@@ -3,11 +3,15 @@
 
 mod shapes;
 
+use model::escape::Escaped;
+use model::wire::VERSION;
+use model::words::{CODE, Words, plain};
 use serde::{Deserialize, Serialize};
 
 use super::zip;
 use crate::graphics::inline_styles::light_and_dark;
 use crate::text::explanation::Reason;
+use crate::text::labels::args;
 
 const SCHEMAS: &str = "http://schemas.openxmlformats.org";
 
@@ -23,7 +27,7 @@ const ACCENTS: [&str; 8] =
 pub struct Slide {
     /// A picture of 16:9.
     pub png: Vec<u8>,
-    /// The speaker's notes. They are also the alternative text of a picture without a description.
+    /// The speaker's notes, without the credit.
     pub text: String,
     pub heading: Heading,
 }
@@ -37,20 +41,42 @@ pub struct Heading {
     pub height: f64,
     pub is_dark: bool,
     /// The rest of the picture, in words.
-    pub description: Option<String>,
+    pub description: String,
     /// A code such as `ko`, from which a screen reader takes its voice.
     pub language: String,
+    /// Names the source and the license, at the end of the notes.
+    pub credit: String,
+    /// The public URL of the live slide, and the words that link to it.
+    pub link: Option<String>,
+    pub link_text: String,
 }
+
+impl Heading {
+    /// An empty heading in this language.
+    pub fn new(words: &Words) -> Heading {
+        Heading {
+            language: words.text(CODE).to_string(),
+            credit: words.fill("slide.credit", &args([("version", plain(VERSION))])),
+            link_text: words.text("slide.live").to_string(),
+            ..Heading::default()
+        }
+    }
+}
+
+/// PowerPoint reports a file with a longer link as damaged.
+const LINK_MAX: usize = 2_000;
 
 pub fn presentation(slides: Vec<Slide>) -> Vec<u8> {
     let mut package = Package::default();
     package.add_outline(slides.len());
     package.add_masters();
-    for (number, Slide { png, text, heading }) in (1..).zip(slides) {
-        let description = heading.description.as_ref().unwrap_or(&text);
+    for (number, Slide { png, text, mut heading }) in (1..).zip(slides) {
+        heading.link.take_if(|link| link.len() > LINK_MAX);
         let image = format!("ppt/media/image{number}.png");
-        let links = [part("slideLayout", 1), ("image", image.clone()), part("notesSlide", number)];
-        package.add(part("slide", number), "p:sld", &shapes::slide(&heading, description), &links);
+        let mut links = vec![part("slideLayout", 1), ("image", image.clone()), part("notesSlide", number)];
+        links.extend(heading.link.clone().map(|url| (HYPERLINK, url)));
+        package.add(part("slide", number), "p:sld", &shapes::slide(&heading), &links);
+        let text = format!("{text}\n\n{}", heading.credit);
         let links = [part("notesMaster", 1), part("slide", number)];
         package.add(part("notesSlide", number), "p:notes", &shapes::notes(&text, &heading.language), &links);
         package.files.push((image, png));
@@ -60,6 +86,9 @@ pub fn presentation(slides: Vec<Slide>) -> Vec<u8> {
 
 /// The kind of a file in the package, and its path.
 type Part = (&'static str, String);
+
+/// The kind of a link to a URL outside the package.
+const HYPERLINK: &str = "hyperlink";
 
 fn part(kind: &'static str, number: usize) -> Part {
     (kind, format!("ppt/{kind}s/{kind}{number}.xml"))
@@ -132,13 +161,15 @@ impl Package {
     /// The targets are relative to the folder of the part that links to them.
     fn add_links(&mut self, path: String, folder: &str, links: &[Part]) {
         let link = |(number, (kind, target)): (u32, &Part)| {
+            let mode = if *kind == HYPERLINK { r#" TargetMode="External""# } else { "" };
             let target = match folder {
+                _ if *kind == HYPERLINK => Escaped(target).to_string(),
                 "" => target.clone(),
                 "ppt" => target.replacen("ppt/", "", 1),
                 _ => target.replacen("ppt", "..", 1),
             };
             let kind = format!("{SCHEMAS}/officeDocument/2006/relationships/{kind}");
-            format!(r#"<Relationship Id="rId{number}" Type="{kind}" Target="{target}"/>"#)
+            format!(r#"<Relationship Id="rId{number}" Type="{kind}" Target="{target}"{mode}/>"#)
         };
         let links: String = (1..).zip(links).map(link).collect();
         self.add_xml(

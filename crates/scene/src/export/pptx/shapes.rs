@@ -11,6 +11,7 @@ const HEIGHT: f64 = 720.0;
 const MARGIN: f64 = 32.0;
 const TEXT_WIDTH: f64 = WIDTH - 2.0 * MARGIN;
 const TITLE_TOP: f64 = 20.0;
+const LINK_HEIGHT: f64 = 28.0;
 const LEADING: f64 = 1.3;
 
 /// The smallest and the largest type size.
@@ -28,7 +29,7 @@ pub const TEXT_STYLES: &str = r#"<p:txStyles>
 /// Left, top, width and height.
 type Area = [f64; 4];
 
-pub fn slide(heading: &Heading, description: &str) -> String {
+pub fn slide(heading: &Heading) -> String {
     // `theme` has the colours of the dark theme as its second pair.
     let (background, ink) = if heading.is_dark { ("tx2", "bg2") } else { ("bg1", "tx1") };
     let title = [Reason { parts: vec![(heading.title.clone(), true)], is_skipped: false }];
@@ -36,9 +37,27 @@ pub fn slide(heading: &Heading, description: &str) -> String {
     let (caption, caption_height) = paragraphs(&heading.caption, CAPTION_SIZES, ink, &heading.language);
     let caption_top = TITLE_TOP + title_height;
     let picture_top = heading.height.max(caption_top + caption_height);
-    let shapes = words(&title, caption_top, &caption, picture_top)
-        + &picture(heading.height, picture_top, description);
+    let bottom = if heading.link.is_some() { HEIGHT - LINK_HEIGHT } else { HEIGHT };
+    let mut shapes = words(&title, caption_top, &caption, picture_top)
+        + &picture(heading.height, [picture_top, bottom], &heading.description);
+    if heading.link.is_some() {
+        shapes += &link(heading);
+    }
     page(background, &shapes)
+}
+
+/// A line below the picture. The picture itself is no link, because a click on it must advance the slide.
+fn link(Heading { link_text, language, .. }: &Heading) -> String {
+    let run = format!(
+        r#"<a:p><a:r><a:rPr lang="{}" sz="1200"><a:hlinkClick r:id="rId4"/></a:rPr><a:t>{}</a:t></a:r></a:p>"#,
+        escaped(language),
+        escaped(link_text)
+    );
+    format!(
+        r#"<p:sp><p:nvSpPr><p:cNvPr id="5" name="Link"/><p:cNvSpPr txBox="1"/><p:nvPr/></p:nvSpPr>{}{}</p:sp>"#,
+        rectangle([MARGIN, HEIGHT - LINK_HEIGHT, TEXT_WIDTH / 2.0, LINK_HEIGHT]),
+        text_body(&run)
+    )
 }
 
 pub fn layout() -> String {
@@ -81,9 +100,16 @@ fn paragraphs(
     let language = escaped(language);
     let texts: Vec<String> =
         lines.iter().map(|line| line.parts.iter().map(|(text, _)| text.as_str()).collect()).collect();
-    let widest = texts.iter().map(|text| text_width(text, 1.0, true)).fold(1.0, f64::max);
+    let width = |line: &Reason| -> f64 {
+        line.parts.iter().map(|(text, is_bold)| text_width(text, 1.0, *is_bold)).sum()
+    };
+    let widest = lines.iter().map(width).fold(1.0, f64::max);
     let size = (TEXT_WIDTH / widest).floor().clamp(smallest, largest);
-    let rows: usize = texts.iter().map(|text| wrap(text, TEXT_WIDTH / size).len()).sum();
+    let rows_of = |(line, text): (&Reason, &String)| match width(line) * size <= TEXT_WIDTH {
+        true => 1,
+        false => wrap(text, TEXT_WIDTH / size).len(),
+    };
+    let rows: usize = lines.iter().zip(&texts).map(rows_of).sum();
     let mut xml = String::new();
     for line in lines {
         let strike = if line.is_skipped { "sngStrike" } else { "noStrike" };
@@ -115,15 +141,15 @@ fn placeholder((id, name): (u8, &str), kind: &str, area: Area, content: &str) ->
     )
 }
 
-/// The picture without its first `cropped` rows, as large as it fits below `top`.
-fn picture(cropped: f64, top: f64, description: &str) -> String {
-    let width = WIDTH * (HEIGHT - top) / (HEIGHT - cropped);
+/// The picture without its first `cropped` rows, as large as it fits between `top` and `bottom`.
+fn picture(cropped: f64, [top, bottom]: [f64; 2], description: &str) -> String {
+    let width = WIDTH * (bottom - top) / (HEIGHT - cropped);
     format!(
         r#"<p:pic><p:nvPicPr><p:cNvPr id="4" name="Picture" descr="{}"/><p:cNvPicPr/><p:nvPr/></p:nvPicPr>
         <p:blipFill><a:blip r:embed="rId2"/><a:srcRect t="{}"/><a:stretch><a:fillRect/></a:stretch></p:blipFill>{}</p:pic>"#,
         escaped(description),
         (100_000.0 * cropped / HEIGHT).round(),
-        rectangle([(WIDTH - width) / 2.0, top, width, HEIGHT - top])
+        rectangle([(WIDTH - width) / 2.0, top, width, bottom - top])
     )
 }
 

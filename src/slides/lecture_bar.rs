@@ -1,0 +1,74 @@
+//! The bar of a lecture, for those who have no clicker: back, forward, and the position, which opens the list of slides.
+
+use leptos::prelude::*;
+
+use super::{clicker, deck};
+use crate::store::Store;
+use crate::widgets::{Icon, on_press_outside};
+use model::words::plain;
+use scene::slide::DeckSlide;
+use scene::text::labels::args;
+
+#[component]
+pub fn LectureBar(store: Store, position: usize) -> impl IntoView {
+    let count = store.settings.read_value().deck.len();
+    let name = store.fill("slide.position", &args([("nth", plain(position + 1)), ("count", plain(count))]));
+    let is_open = RwSignal::new(false);
+    let toggle = NodeRef::<leptos::html::Button>::new();
+    let close_on_escape = move |event: leptos::ev::KeyboardEvent| {
+        if event.key() == "Escape" && is_open.get() {
+            is_open.set(false);
+            toggle.get().inspect(|toggle| drop(toggle.focus()));
+        }
+    };
+    view! {
+        <nav class="lecture-bar" aria-label=store.text("slide.lecture") on:keydown=close_on_escape>
+            <Step store is_forward=false/>
+            <button type="button" class="position" node_ref=toggle aria-label=name aria-expanded=move || is_open.get().to_string() on:click=move |_| is_open.set(!is_open.get())>
+                {format!("{} / {count}", position + 1)}
+            </button>
+            <Show when=move || is_open.get()><SlideList store position is_open/></Show>
+            <Step store is_forward=true/>
+        </nav>
+    }
+}
+
+#[component]
+fn Step(store: Store, is_forward: bool) -> impl IntoView {
+    let (key, icon) = if is_forward { ("button.step", "step") } else { ("button.back", "back") };
+    let is_at_end = move || {
+        store.press.track();
+        store.player.read_value().adjacent_press(is_forward).is_none()
+            && deck::adjacent_slide(store, is_forward).is_none()
+    };
+    view! {
+        <button type="button" class="press" aria-label=store.text(key) aria-disabled=move || is_at_end().then_some("true") on:click=move |_| _ = clicker::click(store, is_forward)>
+            <Icon name=icon/>
+        </button>
+    }
+}
+
+#[component]
+fn SlideList(store: Store, position: usize, is_open: RwSignal<bool>) -> impl IntoView {
+    on_press_outside(move |_| is_open.set(false));
+    let item = move |(nth, slide): (usize, &DeckSlide)| {
+        let (button, is_current) = (NodeRef::<leptos::html::Button>::new(), nth == position);
+        if is_current {
+            button.on_load(|button| drop(button.focus()));
+        }
+        let open = move |_| if is_current { is_open.set(false) } else { deck::open(store, nth, false) };
+        view! { <li><button type="button" node_ref=button aria-current=is_current.then_some("step") on:click=open>{title(store, slide)}</button></li> }
+    };
+    view! { <ol class="popup">{store.settings.read_value().deck.iter().enumerate().map(item).collect_view()}</ol> }
+}
+
+/// A question is listed by its words, because the lesson's name could give the answer away.
+fn title(store: Store, slide: &DeckSlide) -> String {
+    let key = match slide {
+        DeckSlide::Question(lesson) => Some(format!("{lesson}.aloud")),
+        DeckSlide::Run(slide) if !slide.presses.title.is_empty() => return slide.presses.title.clone(),
+        DeckSlide::Run(slide) => slide.presses.topic.as_ref().map(|topic| format!("topic.{topic}.title")),
+    };
+    let words = store.words.read_value();
+    key.and_then(|key| words.get(&key)).unwrap_or_else(|| words.text("slide.untitled")).to_string()
+}
