@@ -22,11 +22,12 @@ use solver::Picture;
 use solver::practice::{Exercise, Question};
 use tests::{World, words};
 
-const SHARES: [&str; 4] = [
+const SHARES: [&str; 5] = [
     include_str!("../released/shares.txt"),
     include_str!("../released/shares-v1.txt"),
     include_str!("../released/e08a8f5/shares.txt"),
     include_str!("../released/218b26ef/shares.txt"),
+    include_str!("../released/e855c43e/shares.txt"),
 ];
 
 #[test]
@@ -112,12 +113,23 @@ fn released_slides_keep_every_press() {
         let shown = (0..).zip(&frames).map(|(press, frame)| {
             let [own, plain] =
                 [&presses, &without_topic].map(|it| Caption::of_press(it, press, frame, &words));
-            (frame.at.us(), frame.event_count, own != plain)
+            (frame.at.us(), frame.event_count, (own.line, own.is_step) != (plain.line, plain.is_step))
         });
         changed.extend(missing_digest(&format!("presses {url}"), stable_hash(&shown.collect::<Vec<_>>())));
         changed.extend(changed_events(url, &mut world));
     }
     assert_unchanged(&changed);
+}
+
+#[test]
+fn an_own_slide_of_an_offline_deck_keeps_its_presses() {
+    let code = include_str!("../released/e855c43e/slides.txt").split("=== an own slide").nth(1).unwrap();
+    let query = code.split(['#', '"']).find_map(|part| part.split_once("page=en/sandbox/&amp;")).unwrap().1;
+    let url = format!("/en/sandbox/?{}", query.replace("&amp;", "&"));
+    let mut world = World::new(1);
+    let (_, frames) = play_slide(&mut world, &url);
+    assert_eq!([ms(frames[0].at), ms(frames[9].at)], ["4000", "8106"]);
+    assert_unchanged(changed_events(&url, &mut world).as_slice());
 }
 
 #[test]
