@@ -125,6 +125,16 @@ fn without_buttons_the_first_purchase_completes() {
 }
 
 #[test]
+fn the_contract_names_the_run_without_that_retry() {
+    let contract = include_str!("../../docs/contract/urls.md");
+    let share = contract.split("controls=none&s=").nth(1).unwrap().split('`').next().unwrap();
+    let mut screen = Screen::at(&format!("home?embed=1&controls=none&s={share}"));
+    screen.press(Action::Seek(Start::PURCHASED_AT));
+    assert_eq!(screen.driver.commands(), Start::lost_receipt().commands);
+    assert_eq!(request(&screen.frame).answer, Some(Answer::Unknown));
+}
+
+#[test]
 fn during_the_first_minute_an_election_has_one_candidate() {
     parallel_for_each(0..580 / sample_size(7, 1), |nth| {
         let at = Time::from_ms(2_020 + 100 * i64::from(nth * sample_size(7, 1)));
