@@ -120,7 +120,7 @@ fn a_line_that_could_mean_something_else_is_refused() {
         ("commitIndex = 2", "no-log"),
         ("leader 2", "no-log"),
         ("1 1", "unnamed"),
-        ("Follower,1,2,3", "indexes-or-log"),
+        ("Follower,1,2,3", "no-log"),
         ("Server,term,1,2", "state"),
         ("S0: 1 1 2, term=3", "state"),
         ("S0 1 (term: 3)", "state"),
