@@ -135,7 +135,7 @@ fn lesson_texts_are_complete_and_short() {
         "hint-2",
         "hint-3",
     ];
-    let of_question = ["aloud", "slide.answer-1", "slide.answer-2", "slide.answer-3", "slide.short"];
+    let of_question = ["aloud", "slide.answer-1", "slide.answer-2", "slide.answer-3", "slide.why"];
     for lesson in Lesson::ALL {
         let games = [("game", Some(&lesson.game)), ("game.second", lesson.second_game.as_ref())];
         let games = || games.into_iter().filter_map(|(table, game)| Some((table, game?)));
