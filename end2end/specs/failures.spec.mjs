@@ -150,18 +150,20 @@ for (const side of ['page', 'simulation']) {
   });
 }
 
-for (const [path, policy] of [
-  ['en/heartbeat/', "script-src 'self'"],
-  ['en/heartbeat/', "connect-src 'none'"],
-  ['playground.html', "script-src 'self'"],
+const BLOCKS = 'web server’s content security policy blocks';
+
+for (const [path, policy, advice] of [
+  ['en/heartbeat/', "script-src 'self'", BLOCKS],
+  ['en/heartbeat/', "connect-src 'none'", BLOCKS],
+  ['playground.html', "script-src 'self'", 'Download it, and open it from your computer'],
 ]) {
-  test(`${path} names the server's policy "${policy}" as the cause`, async ({ page, allowed, browserName }) => {
+  test(`${path} says what to do under the server's policy "${policy}"`, async ({ page, allowed, browserName }) => {
     test.skip(browserName === 'firefox', 'Playwright cannot add this header in Firefox');
     allowed.push(/^console: /);
     await page.route(`**/${path}`, async route => route.fulfill({
       response: await route.fetch(), headers: { 'content-type': 'text/html', 'content-security-policy': policy },
     }));
     await page.goto(path);
-    await expect(page.getByText('web server’s content security policy blocks')).toBeVisible();
+    await expect(page.getByText(advice)).toBeVisible();
   });
 }
