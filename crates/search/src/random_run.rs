@@ -256,4 +256,9 @@ mod tests {
         let result = run(187_854, crate::EVENTS, crate::correct_rules(7));
         assert_eq!((result.stuck, result.is_liveness_unchecked), (None, true));
     }
+
+    #[test]
+    fn a_read_under_a_lease_is_not_blamed_for_the_change_of_members_that_follows_it() {
+        assert_eq!(run(2_060_316, crate::EVENTS, crate::correct_rules(4)).mistake, None);
+    }
 }

@@ -108,8 +108,9 @@ impl Audit {
                     "a majority confirms a read after its arrival",
                 )?;
             }
-            // `check_lease` compares this answer with the replies that were sent.
-            Note::UsesLease { .. } => {
+            // `check_lease` compares this answer with the replies that were sent. The answer is that after the event,
+            // so it says nothing about the read if a change of the members has followed, which needs another majority.
+            Note::UsesLease { .. } if !has_note(|note| matches!(note, Note::ChangesMembers { .. })) => {
                 ensure(sim.lease_left(id).is_some(), "a lease is used only while it lasts")?
             }
             _ => {}
