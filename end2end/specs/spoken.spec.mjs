@@ -88,7 +88,7 @@ test('a default font of 32 px acts like a zoom', async ({ page, browserName }) =
 test('the focus stays on a button while the editor tests, and goes to the finding of a recording', async ({ page }) => {
   await open(page, 'en/write/');
   await button(page, 'Run tests').press('Enter');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/lost his sword/);
+  await expect(page.locator('.announcer')).toContainText('lost his sword');
   await expect(button(page, 'Run tests')).toBeFocused();
   await page.goto('en/your-raft/');
   await button(page, 'Show an example').press('Enter');

@@ -9,6 +9,7 @@ use leptos::prelude::*;
 use super::code_input::{CodeInput, body_range};
 use super::text::{question_text, with_code};
 use super::{EditorState, Outcome};
+use crate::stage::announcer::{Speaker, speak};
 use crate::widgets::Icon;
 use crate::widgets::concept::VerdictTag;
 use model::decisions::Type;
@@ -16,6 +17,7 @@ use model::frame::Evaluation;
 use model::words::plain;
 use scene::editor::annotations::error_message;
 use scene::editor::reference::{Input, signature, type_name};
+use scene::text::announcement::Sentence;
 use scene::text::labels::args;
 
 #[component]
@@ -72,22 +74,25 @@ pub fn CodePanel(editor: EditorState, evaluation: Memo<Option<Evaluation>>) -> i
 #[component]
 fn Feedback(editor: EditorState) -> impl IntoView {
     let store = editor.store;
-    let verdict = move || match editor.outcome.get() {
+    let violation = move || match editor.outcome.get() {
         Outcome::Violated(violation) if editor.code_error.with(Option::is_none) => {
-            let promise = editor.task.get().violated(violation.promise);
             let reasons = violation.reasons.iter().map(|reason| store.fill(&reason.key, &reason.args));
-            let reasons = reasons.collect::<Vec<_>>().join(" ");
-            Some(view! { <div><VerdictTag store promise/>" "<span>{reasons}</span></div> })
+            Some((editor.task.get().violated(violation.promise), reasons.collect::<Vec<_>>().join(" ")))
         }
         _ => None,
     };
     let hint = move || {
-        let text = store.text(&format!("write.hints.{}", editor.task.get().name()));
-        editor.has_hint.get().then(
-            || view! { <p class="task-hint"><b>{store.text("write.hint")}</b>" "<span>{text}</span></p> },
-        )
+        editor.has_hint.get().then(|| store.text(&format!("write.hints.{}", editor.task.get().name())))
     };
-    view! { <div class="feedback" aria-live="polite">{verdict}{hint}</div> }
+    speak(store, Speaker::Headline, move || {
+        violation().map(|(_, reasons)| reasons).into_iter().chain(hint()).map(Sentence::plain).collect()
+    });
+    view! {
+        <div class="feedback">
+            {move || violation().map(|(promise, reasons)| view! { <div><VerdictTag store promise/>" "<span>{reasons}</span></div> })}
+            {move || hint().map(|text| view! { <p class="task-hint"><b>{store.text("write.hint")}</b>" "<span>{text}</span></p> })}
+        </div>
+    }
 }
 
 /// Holding the undo button for this long resets the task to its starter code.

@@ -5,10 +5,12 @@ use leptos::prelude::*;
 
 use super::text::with_bold;
 use super::{EditorState, Outcome};
+use crate::stage::announcer::{Speaker, speak};
 use crate::stage::chain::StopButtons;
 use crate::store::hunt::HuntState;
 use model::wire::{HuntStatus, Violation};
 use model::words::plain;
+use scene::text::announcement::Sentence;
 use scene::text::labels::{args, grouped};
 use scene::text::promises::visible_promise;
 
@@ -77,10 +79,13 @@ pub fn Heading(editor: EditorState) -> impl IntoView {
         }
     };
     let is_searching = move || editor.outcome.with(|outcome| *outcome == Outcome::Searching);
+    // The count of runs changes too often to be spoken.
+    speak(store, Speaker::Episode, move || {
+        Vec::from_iter((!is_searching()).then(|| Sentence::plain(headline.get())))
+    });
     view! {
         <div class="outcome" class:wide=is_searching>
-            // The count of runs changes too often to be spoken.
-            <div role="status" aria-live=move || if is_searching() { "off" } else { "polite" }><h1 id="heading" prop:textContent=headline></h1></div>
+            <div role="status" aria-live="off"><h1 id="heading" prop:textContent=headline></h1></div>
             {below}
         </div>
     }
