@@ -42,7 +42,7 @@ pub struct TextFile {
     pub text: Option<String>,
 }
 
-/// Who wants to start over.
+/// The origin of a request to start over.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Asker {
     User,
