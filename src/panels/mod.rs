@@ -74,7 +74,8 @@ impl Panel {
 
 /// A store whose frame changes less often while the panels are out of sight, so that they cost the picture no time.
 fn calm_store(store: Store, is_near: RwSignal<bool>) -> Store {
-    let (frame, moment) = (RwSignal::new(store.frame.get_untracked()), reading_moment(store));
+    let frame = RwSignal::new(store.frame.get_untracked());
+    let moment = reading_moment(store);
     Effect::new(move |_| {
         moment.get();
         frame.set(if is_near.get() { store.frame.get() } else { store.frame.get_untracked() });

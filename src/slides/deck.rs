@@ -10,7 +10,8 @@ use scene::slide::{DeckSlide, Slide};
 
 /// The position of the current slide, from 0. `None` outside a lecture.
 pub fn position(store: Store) -> Option<usize> {
-    let (settings, parameters) = (store.settings.read_value(), parameters());
+    let settings = store.settings.read_value();
+    let parameters = parameters();
     let here = match store.presses() {
         Some(presses) => {
             DeckSlide::Run(Slide { presses, panels: settings.panels, share: parameters.get("s")? })

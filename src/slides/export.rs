@@ -188,7 +188,8 @@ pub fn draw(
         let (text, height) =
             (caption.line.plain_lines().join("\n"), raft_view::heading_height(&caption.line));
         let (title, caption) = (caption.line.decision, caption.line.reasons);
-        let (description, is_dark) = (raft_view::description(frame, words), theme == Some("dark"));
+        let description = raft_view::description(frame, words);
+        let is_dark = theme == Some("dark");
         let heading =
             pptx::Heading { title, caption, height, is_dark, description, ..pptx::Heading::new(words) };
         Some(Picture { svg, text, heading: Some(heading) })

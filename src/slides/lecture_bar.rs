@@ -52,7 +52,8 @@ fn Step(store: Store, is_forward: bool) -> impl IntoView {
 fn SlideList(store: Store, position: usize, is_open: RwSignal<bool>) -> impl IntoView {
     on_press_outside(move |_| is_open.set(false));
     let item = move |(nth, slide): (usize, &DeckSlide)| {
-        let (button, is_current) = (NodeRef::<leptos::html::Button>::new(), nth == position);
+        let button = NodeRef::<leptos::html::Button>::new();
+        let is_current = nth == position;
         if is_current {
             button.on_load(|button| drop(button.focus()));
         }

@@ -13,8 +13,9 @@ pub fn Description(store: Store, scene: Memo<Option<Scene>>, is_raft: bool) -> i
     let sentences = Memo::new(move |_| {
         // A memo that was never read follows nothing, so tracking it is not enough.
         moment.get();
-        let (scene, frame, words) =
-            (scene.read_untracked(), store.frame.read_untracked(), store.words.read_value());
+        let scene = scene.read_untracked();
+        let frame = store.frame.read_untracked();
+        let words = store.words.read_value();
         match frame.as_ref().zip(scene.as_ref()) {
             Some((frame, _)) if is_raft => describe(frame, Detail::Entries, &words),
             Some((frame, scene)) => describe_story(frame, scene, &words),

@@ -95,7 +95,8 @@ pub fn Lines(store: Store, episode: Memo<EpisodeView>) -> impl IntoView {
 
 /// Why the server of the current step has decided so. Only the Raft view has reasons.
 fn reasons(store: Store, episode: &EpisodeView) -> Option<impl IntoView + use<>> {
-    let (reasons, source) = (episode.reasons.clone(), episode.source.clone());
+    let reasons = episode.reasons.clone();
+    let source = episode.source.clone();
     (!reasons.is_empty() || source.is_some()).then(|| {
         let reasons = reasons.into_iter().map(|it| reason(store, it)).collect_view();
         view! { <div class="reasons">{reasons}{source.map(source_link)}</div> }
@@ -106,7 +107,8 @@ fn reasons(store: Store, episode: &EpisodeView) -> Option<impl IntoView + use<>>
 fn reveal_current_line(list: &Element, is_chosen: bool) {
     let current = if is_chosen { "li:has([aria-current])" } else { "li:last-child" };
     let Ok(Some(line)) = list.query_selector(current) else { return };
-    let (view, line) = (list.get_bounding_client_rect(), line.get_bounding_client_rect());
+    let view = list.get_bounding_client_rect();
+    let line = line.get_bounding_client_rect();
     // If they do not fit together, the line matters more than the end of its reasons.
     let distance = (line.bottom() - view.bottom()).max(0.0).min(line.top() - view.top());
     list.set_scroll_top(list.scroll_top() + distance.ceil() as i32);

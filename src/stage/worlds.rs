@@ -109,7 +109,8 @@ fn Title(store: Store, is_changed: bool, home_rule: RuleBuilder) -> impl IntoVie
 #[component]
 fn Lines(store: Store, is_changed: bool) -> impl IntoView {
     let lines = Memo::new(move |_| {
-        let (changed, correct) = (store.frame.read(), store.comparison.read());
+        let changed = store.frame.read();
+        let correct = store.comparison.read();
         let Some((changed, correct)) = changed.as_ref().zip(correct.as_ref()) else { return Vec::new() };
         let (own, other) = if is_changed { (changed, correct) } else { (correct, changed) };
         worlds::lines(own, other, &store.words.read_value())
@@ -134,7 +135,8 @@ fn Lines(store: Store, is_changed: bool) -> impl IntoView {
 fn Takeaway(store: Store, is_changed: bool) -> impl IntoView {
     let broken = broken(store);
     let text = Memo::new(move |_| {
-        let (promise, words) = (broken.get()?, store.words.read_value());
+        let promise = broken.get()?;
+        let words = store.words.read_value();
         match is_changed {
             true => Some(words.text(&format!("violation.{promise}")).to_string()),
             false => {

@@ -44,7 +44,9 @@ impl Player {
             Hold::Stop(_, nth) => SavedHold::Stop(*nth),
             Hold::Press(_) => SavedHold::Press,
         });
-        let (source, opening, mode) = (self.source.clone(), self.opening.clone(), self.mode.clone());
+        let source = self.source.clone();
+        let opening = self.opening.clone();
+        let mode = self.mode.clone();
         Bookmark { run, source, opening, mode, hold, view: self.view }
     }
 

@@ -223,8 +223,8 @@ impl Player {
     }
 
     fn go_to_first_picture(&mut self) {
-        let (Early { answered, at, .. }, settings) =
-            (std::mem::take(&mut self.visit.early), &self.visit.settings);
+        let Early { answered, at, .. } = std::mem::take(&mut self.visit.early);
+        let settings = &self.visit.settings;
         if matches!(self.mode, Mode::Slide { .. }) {
             // The clicker steps through a history from its beginning.
             if matches!(self.source, Source::Logs(_)) {

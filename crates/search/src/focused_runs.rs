@@ -68,12 +68,15 @@ fn busy(seed: u32, rules: Rules, rng: &mut Rng) -> RunResult {
 /// A server with a slow disk joins a busy cluster. It never has all committed entries, so only a round that it
 /// finishes in time can admit it. In half of the runs, the leader then hears it, but no majority.
 fn joining(seed: u32, rules: Rules, rng: &mut Rng) -> RunResult {
-    let (servers, latency) = (rng.pick(&[3, 4, 5]), Span::from_ms(1 + rng.below(20)));
+    let servers = rng.pick(&[3, 4, 5]);
+    let latency = Span::from_ms(1 + rng.below(20));
     let options = Options { servers, latency, jitter: Span::ZERO, customers: 1, ..Options::default() };
-    let (election_ms, sync) = (options.election.ms(), options.sync);
+    let election_ms = options.election.ms();
+    let sync = options.sync;
     let mut world = begin(seed, options, rules);
     let members = world.sim.server_ids();
-    let (leader, newcomer) = (members[0], ServerId::new(servers));
+    let leader = members[0];
+    let newcomer = ServerId::new(servers);
     // Ten purchases for each timeout.
     let sell_for = |world: &mut World, timeouts: u64| {
         for _ in 0..10 * timeouts {
@@ -114,7 +117,8 @@ fn leaving(seed: u32, rules: Rules, rng: &mut Rng) -> RunResult {
     let election = options.election;
     let mut world = begin(seed, options, rules);
     let servers = world.sim.server_ids();
-    let (leader, others) = (servers[0], &servers[1..]);
+    let leader = servers[0];
+    let others = &servers[1..];
     world.execute(Command::TimeOut { server: leader });
     wait(&mut world, election);
     world.execute(Command::RemoveServer { server: leader });

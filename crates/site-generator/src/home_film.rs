@@ -58,7 +58,8 @@ pub fn files(language: &Language) -> Result<Files> {
     });
     let played = PLAYED.as_ref().map_err(|why| anyhow!("{why:#}"))?;
     let file = |(name, form)| {
-        let (mut reel, layout) = (Reel::default(), Layout::of(&played[0].1[0].frame, form));
+        let mut reel = Reel::default();
+        let layout = Layout::of(&played[0].1[0].frame, form);
         let film = |(button, shown): &(&'static str, Vec<Shown>)| {
             record(button, shown, &layout, &mut reel, &language.words)
         };
@@ -80,9 +81,12 @@ fn play(button: Option<EarlyButton>) -> Result<Vec<Shown>> {
         }
         Ok((run, first))
     };
-    let (end, (mut run, first)) = (frame(&mut open()?.0, ToWorker::FinishEpisode)?, open()?);
-    let (mut pacer, viewer) = (Pacer::default(), Viewer { stride: Stride::Episode, speed: None, goal: None });
-    let (mut wanted, mut reached) = (first.at, first.at);
+    let end = frame(&mut open()?.0, ToWorker::FinishEpisode)?;
+    let (mut run, first) = open()?;
+    let mut pacer = Pacer::default();
+    let viewer = Viewer { stride: Stride::Episode, speed: None, goal: None };
+    let mut wanted = first.at;
+    let mut reached = first.at;
     let mut shown = vec![Shown { times: vec![first.at], frame: first }];
     for tick in 0..TICKS_MAX {
         let current = shown.last_mut().expect("there is a first frame");
@@ -99,7 +103,8 @@ fn play(button: Option<EarlyButton>) -> Result<Vec<Shown>> {
         };
         // The run stops at each line, even if more time was asked for.
         if let Some(frame) = &next {
-            (wanted, reached) = (frame.at, frame.at);
+            wanted = frame.at;
+            reached = frame.at;
         }
         current.times.push(reached);
         if reached >= end.at {
@@ -112,10 +117,13 @@ fn play(button: Option<EarlyButton>) -> Result<Vec<Shown>> {
 }
 
 fn record(button: &'static str, shown: &[Shown], layout: &Layout, reel: &mut Reel, words: &Words) -> Film {
-    let (mut shots, mut clock, mut told, mut ms) = (Vec::new(), Vec::new(), Vec::<(u32, _, _)>::new(), 0);
+    let mut shots = Vec::new();
+    let mut clock = Vec::new();
+    let mut told = Vec::<(u32, _, _)>::new();
+    let mut ms = 0;
     for Shown { frame, times } in shown {
-        let (question, markup) =
-            (EpisodeView::of(frame, words).and_then(|it| it.question), stills::episode(frame, words).0);
+        let question = EpisodeView::of(frame, words).and_then(|it| it.question);
+        let markup = stills::episode(frame, words).0;
         if told.last().is_none_or(|last| last.2 != markup) {
             told.push((ms, question, markup));
         }

@@ -79,7 +79,8 @@ fn CodeAndRun(editor: EditorState, is_hidden: Memo<bool>) -> impl IntoView {
     let store = editor.store;
     let shop = NodeRef::new();
     let layout = layout(store, aspect_ratio::ratio(shop), customers(store));
-    let (whole, evaluation) = (scene_of(store, layout), editor.evaluation());
+    let whole = scene_of(store, layout);
+    let evaluation = editor.evaluation();
     // The middle of the ring belongs to the call of the user's code.
     let scene = Memo::new(move |_| Some(Scene { notes: Vec::new(), center: None, ..whole.get()? }));
     let has_violation = move || editor.outcome.with(|outcome| matches!(outcome, Outcome::Violated(..)));

@@ -74,7 +74,8 @@ mod tests {
         let address = server.server_addr().to_string();
         serve(server, root.join("site"));
         let get = |url: &str| {
-            let (mut stream, mut response) = (TcpStream::connect(&address).unwrap(), String::new());
+            let mut stream = TcpStream::connect(&address).unwrap();
+            let mut response = String::new();
             write!(stream, "GET {url} HTTP/1.0\r\n\r\n").unwrap();
             stream.read_to_string(&mut response).unwrap();
             response

@@ -197,7 +197,8 @@ impl Script {
 
     /// The lines that do not come true in [`Script::run`]: refused actions, and expectations that fail.
     pub fn unmet(&self) -> Vec<String> {
-        let (mut player, mut unmet) = (Player::new(self, &[], true), Vec::new());
+        let mut player = Player::new(self, &[], true);
+        let mut unmet = Vec::new();
         for (line, step) in self.blocks.iter().flat_map(|block| &block.lines) {
             unmet.extend(player.step(line, step).err().map(|_| format!("{line}: it is refused")));
         }

@@ -123,8 +123,8 @@ fn customer(client: &ClientShape, words: &Words) -> Shape {
 
 /// The face has this scale, and the texts keep their size. A balance that may be outdated gets a question mark.
 fn in_a_corner(client: &ClientShape, scale: f64, words: &Words) -> Vec<Shape> {
-    let (Seat { facing, has_name, .. }, is_small) =
-        (client.seat, client.seat.style == CustomerStyle::SmallCorner);
+    let Seat { facing, has_name, .. } = client.seat;
+    let is_small = client.seat.style == CustomerStyle::SmallCorner;
     let anchor = if facing > 0.0 { Anchor::Start } else { Anchor::End };
     let line = |text: String, y: f64| Label::new(text, facing * 6.0 * scale, y).anchor(anchor).bold();
     let (name_size, size) = if is_small { (FONT, 17.0) } else { (18.0, 21.0) };
@@ -148,7 +148,8 @@ fn in_a_corner(client: &ClientShape, scale: f64, words: &Words) -> Vec<Shape> {
 
 /// The items beside a face of this scale. A second kind of item stands above the first.
 fn inventory(client: &ClientShape, scale: f64, words: &Words) -> Shape {
-    let (facing, size) = (client.seat.facing, 42.0 * scale);
+    let facing = client.seat.facing;
+    let size = 42.0 * scale;
     let first = Point::new(facing * (104.0 * scale + 0.55 * size), 112.0 * scale - size / 2.0);
     if has_only_a_receipt(client) {
         return group("inventory", vec![receipt(Point::new(facing * 104.0 * scale, first.y), facing, words)]);

@@ -211,7 +211,8 @@ impl Pacer {
 
     /// The message that brings the next sentence is news even if it is a heartbeat or a repetition.
     fn flight_speeds(&mut self, sentence: Sentence, frame: &Frame) -> Flights {
-        let (mut news, mut routine) = (Vec::new(), Vec::new());
+        let mut news = Vec::new();
+        let mut routine = Vec::new();
         for packet in flying(frame) {
             let is_cause = sentence.outlook.cause_sent == Some(packet.sent) && !sentence.is_repetition;
             if is_cause || !is_routine(packet, frame) && !self.repetitions.see_message(packet) {

@@ -49,7 +49,8 @@ pub fn paint(center: &Center, words: &Words) -> Shape {
             Label::new(text, at.x, at.y).size(size).bold().class("faint").shape()
         }
         Center::Cable { at, length, is_cut: true, .. } => {
-            let (half, end) = (units(length / 2.0 - 16.0), units(length / 2.0));
+            let half = units(length / 2.0 - 16.0);
+            let end = units(length / 2.0);
             let shapes = vec![
                 path_shape("link cut", &format!("M-{end} 0 h{half} M{end} 0 h-{half}")),
                 path_shape("struck", "M-7 -7 L7 7 M7 -7 L-7 7"),

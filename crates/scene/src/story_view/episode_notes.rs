@@ -115,8 +115,8 @@ pub(super) fn notes(episode: &Episode, frame: &Frame, layout: &Layout, scene: &S
         notes.extend(heartbeats_and_timer(frame, layout).into_iter().flatten());
     }
     if has_names && episode.question == Question::Arrival {
-        let (is_small, is_new) =
-            (layout.form.is_small(), matches!(episode.newest_fact(), Some(Fact::Commits { .. })));
+        let is_small = layout.form.is_small();
+        let is_new = matches!(episode.newest_fact(), Some(Fact::Commits { .. }));
         let cache = strips.first().and_then(Strip::receipt_at).map(|at| Note::Cache { at, is_small, is_new });
         // A phone has room for one name there.
         let log = strips.first().and_then(Strip::first_tile).filter(|_| !is_small || cache.is_none());

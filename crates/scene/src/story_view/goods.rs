@@ -84,7 +84,8 @@ impl Shelf {
     }
 
     pub fn paint(&self, words: &Words) -> Shape {
-        let (x, board) = (self.place.center().x, self.place.bottom() - LINE - 3.0);
+        let x = self.place.center().x;
+        let board = self.place.bottom() - LINE - 3.0;
         let size = board - self.place.top - 3.0;
         let sword = draw_item(Item::LegendarySword, Point::new(x, self.place.top + size / 2.0), size);
         let (class, text) = match self.swords {

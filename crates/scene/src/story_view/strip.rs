@@ -186,7 +186,8 @@ fn deleted(frame: &Frame, server: ServerId) -> Option<Tile> {
 
 pub fn paint(strip: &Strip, words: &Words) -> Shape {
     let cache = strip.receipt.map(|number| {
-        let (at, cache) = (strip.cache_at, receipt(request_number(number), strip.is_hit));
+        let at = strip.cache_at;
+        let cache = receipt(request_number(number), strip.is_hit);
         if strip.is_hit {
             let name = strip
                 .name_at

@@ -32,7 +32,8 @@ pub fn lines(own: &Frame, other: &Frame, words: &Words) -> Vec<(Time, LineView)>
         let times = frame.episode.iter().flat_map(|episode| &episode.lines).map(|line| line.at);
         times.zip(EpisodeView::of(frame, words).unwrap_or_default().lines).collect()
     };
-    let (mut lines, theirs) = (all(own), all(other));
+    let mut lines = all(own);
+    let theirs = all(other);
     let has =
         |lines: &[(Time, LineView)], line: &LineView| lines.iter().any(|(_, it)| it.text() == line.text());
     // Where only the other run has moved on, this one says what it is doing instead.

@@ -92,7 +92,8 @@ impl Diagram {
     /// The places beside a step that no other caption has taken, the best first.
     fn free_places(&self, step: usize, text: &str) -> Vec<Rect> {
         let size = if self.is_vertical { SIZE_BESIDE } else { SIZE };
-        let (at, width) = (self.position_of(&self.timeline.steps[step]), text_width(text, size, true));
+        let at = self.position_of(&self.timeline.steps[step]);
+        let width = text_width(text, size, true);
         let aside = width / 2.0 + GAP;
         let (offsets, across) = if self.is_vertical {
             let inwards = if at.x > self.breadth() / 2.0 { -aside } else { aside };

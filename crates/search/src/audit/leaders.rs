@@ -34,7 +34,8 @@ pub(super) struct LeaderRecord {
 
 impl Audit {
     pub(super) fn check_leader(&mut self, sim: &Sim, event: &TraceEvent, node: &Node) -> Checked {
-        let (id, timeout) = (node.config().id, sim.options().election);
+        let id = node.config().id;
+        let timeout = sim.options().election;
         let timeouts = |count: u64| Span::from_us(timeout.us() * count);
         let term = self.terms.entry(node.term()).or_default();
         let record = &mut term.leader_record;

@@ -54,7 +54,8 @@ impl Reel {
         let poses_at = |step: usize| -> Vec<motion::Pose> {
             motion::poses(scene, Moment { now: shot.times[step], reduced_motion: false }).collect()
         };
-        let (layers, shapes) = (paint::picture(scene, words), motion::shapes(scene, words));
+        let layers = paint::picture(scene, words);
+        let shapes = motion::shapes(scene, words);
         let standing: Vec<Vec<usize>> = layers.iter().map(|layer| self.numbers_of(children(layer))).collect();
         let moving = layers.iter().position(is_moving).expect("a picture has a moving layer");
         let mut frames: Vec<Keyframe> = Vec::new();

@@ -78,7 +78,8 @@ impl Run {
         let script = read(text)?;
         let unmet = script.unmet();
         ensure!(unmet.is_empty(), "{}", unmet.join("\n"));
-        let (whole, mut stops) = (script.run(), Vec::new());
+        let whole = script.run();
+        let mut stops = Vec::new();
         for (offset, _) in text.match_indices(STOP) {
             let (before, rest) = text.split_at(offset);
             let name = rest[STOP.len()..].lines().next().unwrap_or_default().to_string();

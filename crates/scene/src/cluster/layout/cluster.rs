@@ -78,13 +78,15 @@ impl Layout {
         let scale = self.form.server_scale().min(width / 104.0).min(height / 300.0).max(SERVER_SCALE_MIN);
         let middle =
             Point::new(self.area.center().x + width * (columns[0] - columns[1]) / 2.0, top + height / 2.0);
-        let (mut servers, mut floors) = (Vec::new(), Vec::new());
+        let mut servers = Vec::new();
+        let mut floors = Vec::new();
         for ((group, columns), side) in [left, right].iter().zip(columns).zip([-1.0, 1.0]) {
             let x = |column: f64| middle.x + side * (gap / 2.0 + width * column);
             floors.push(Rect::around(Point::new(x(columns / 2.0), middle.y), width * columns, height));
             for (nth, id) in group.iter().enumerate() {
                 // The bottom row fills first, so that the top row has room beside a crown.
-                let (column, is_top) = (nth / 2, nth == 0 || nth > 1 && nth % 2 == 1);
+                let column = nth / 2;
+                let is_top = nth == 0 || nth > 1 && nth % 2 == 1;
                 let y = if is_top { top + 74.0 * scale } else { top + height / 2.0 + 68.0 * scale };
                 servers.push((*id, Point::new(x(column as f64 + 0.5), y)));
             }

@@ -45,7 +45,8 @@ impl Layout {
     /// The best free place of this size next to a server, `gap` away from it. That is its outer side, if possible.
     pub(crate) fn place_beside(&self, at: Point, size: Point, gap: f64, taken: &[Rect]) -> Option<Rect> {
         let reach = REACH * self.scale;
-        let (aside, below) = (reach + gap + size.x / 2.0, reach + gap / 2.0 + size.y / 2.0);
+        let aside = reach + gap + size.x / 2.0;
+        let below = reach + gap / 2.0 + size.y / 2.0;
         let right = if at.x < self.middle.x - 1.0 { -aside } else { aside };
         let down = if at.y < self.middle.y { -reach } else { reach };
         let within = (at.x + right).clamp(size.x / 2.0, self.width - size.x / 2.0) - at.x;

@@ -41,7 +41,8 @@ pub struct Caption {
 pub(super) fn add(scene: &mut Scene, frame: &Frame, layout: &Layout) -> Option<()> {
     let episode = frame.episode.as_ref()?;
     episode.lines.last().filter(|newest| frame.at.since(newest.at) <= LASTS)?;
-    let (evidence, ring) = (findings::of(frame, episode)?, layout.ring?);
+    let evidence = findings::of(frame, episode)?;
+    let ring = layout.ring?;
     // Keep clear of a crown below the middle.
     let is_crown_low = scene.servers.iter().any(|it| it.role == Role::Leader && it.at.y > layout.middle.y);
     let lift = if is_crown_low { 6.0 * evidence.captions.len() as f64 } else { 0.0 };

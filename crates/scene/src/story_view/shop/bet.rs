@@ -56,7 +56,8 @@ pub fn bet_shapes(frame: &Frame, layout: &Layout, bet: Option<u32>, words: &Word
     let Some(Queue::Steady(waiting)) = Queue::of(frame) else { return Vec::new() };
     let lane = lane(layout);
     let place = |(position, at): (u32, &Point)| {
-        let (is_chosen, is_taken) = (Some(position) == bet, position <= waiting);
+        let is_chosen = Some(position) == bet;
+        let is_taken = position <= waiting;
         let (class, half) = match (is_chosen, is_taken) {
             (true, true) => ("place chosen taken", lane.tile / 2.0 + 3.0),
             (true, false) => ("place chosen", lane.tile / 2.0),

@@ -105,7 +105,8 @@ impl Plan {
         if first > last - COLUMNS {
             return self.outline(first, COLUMNS - 1) + &self.outline(COLUMNS, last);
         }
-        let (right, left) = (around(COLUMNS - 1), around(COLUMNS));
+        let right = around(COLUMNS - 1);
+        let left = around(COLUMNS);
         let mut corners = vec![start.at(0.0, 0.0), right.at(1.0, 0.0)];
         if last + 1 < SLOTS {
             corners.extend([right.at(1.0, 1.0), Point::new(end.right(), right.bottom())]);
@@ -202,7 +203,8 @@ pub(super) struct Rounds {
 
 impl Rounds {
     pub fn add(scene: &mut Scene, frame: &Frame, server: ServerId, is_wide: bool) -> Option<Rounds> {
-        let (plan, holder) = (plan(is_wide), frame.servers.iter().find(|it| it.id == server)?);
+        let plan = plan(is_wide);
+        let holder = frame.servers.iter().find(|it| it.id == server)?;
         let running = frame.servers.iter().filter(|it| !is_down(frame, it.id));
         let writer =
             leader(frame).or(running.max_by_key(|it| (it.last_term, it.last_index))).unwrap_or(holder);
@@ -226,7 +228,8 @@ impl Rounds {
         let end = if is_busy { Some(frame.at) } else { log.iter().filter_map(|it| it.committed_at).max() };
 
         // Each request flies to the place that it will take, and each reply goes back above the lane.
-        let (lane, mut places) = (plan.lane.lane(), length + 1..);
+        let lane = plan.lane.lane();
+        let mut places = length + 1..;
         reroute(scene, server, |packet| match packet.to {
             Endpoint::Server(_) => lane.way_to_end_of(places.next().unwrap_or(0)).to_vec(),
             Endpoint::Client(_) => {
@@ -327,7 +330,8 @@ impl Rounds {
 
     /// The boxes of the rounds, and the slots that are still empty.
     fn boxes(&self) -> Vec<Shape> {
-        let (mut shapes, mut first) = (Vec::new(), 0);
+        let mut shapes = Vec::new();
+        let mut first = 0;
         for round in self.rounds() {
             let class = if round[0].tile.is_committed { "round" } else { "round open" };
             shapes.push(path_shape(class, &self.plan.outline(first, first + round.len() - 1)));
@@ -342,7 +346,8 @@ impl Rounds {
     /// The log's orders and then the queue's. An order keeps its number in this list when it goes from one to the other,
     /// so the page keeps its element, and the style sheet lets it glide there.
     fn tiles(&self) -> Vec<Shape> {
-        let (lane, side) = (self.plan.lane.lane(), self.plan.lane.tile);
+        let lane = self.plan.lane.lane();
+        let side = self.plan.lane.tile;
         let logged = self.log.iter().enumerate().map(|(nth, it)| {
             let tile = Tile { is_unsynced: false, ..it.tile };
             (
@@ -360,7 +365,8 @@ impl Rounds {
 
     /// One segment for each committed round, and a pale one for the time since.
     fn time_bar(&self, words: &Words) -> Vec<Shape> {
-        let (plan, (start, end)) = (self.plan, self.period.unwrap_or_default());
+        let plan = self.plan;
+        let (start, end) = self.period.unwrap_or_default();
         let whole = end.since(start).max(TIME_BAR_MIN);
         let x = |at: Time| plan.time.left + plan.time.width * at.since(start).us() as f64 / whole.us() as f64;
         let segment = |tone, from: Time, to: Time| {

@@ -101,7 +101,8 @@ impl Kind {
 
 /// A note stands at the end of its row. The first important one that has no room there stands below the row's last column.
 pub(super) fn paint(notes: &[RowNote], rows: &[Row], grid: &Grid, words: &Words) -> Vec<Shape> {
-    let (mut shapes, mut is_corner_taken) = (Vec::new(), false);
+    let mut shapes = Vec::new();
+    let mut is_corner_taken = false;
     for note in notes {
         let text = note.kind.text(words);
         match beside(*note, &text, rows, grid) {
@@ -116,7 +117,8 @@ pub(super) fn paint(notes: &[RowNote], rows: &[Row], grid: &Grid, words: &Words)
 }
 
 fn beside(note: RowNote, text: &str, rows: &[Row], grid: &Grid) -> Option<Vec<Shape>> {
-    let (plan, left) = (grid.plan, grid.edge(rows[note.row].length()) + 10.0);
+    let plan = grid.plan;
+    let left = grid.edge(rows[note.row].length()) + 10.0;
     let font = plan.font - 1.0;
     let lines = wrap(text, (plan.size.x - left) / font);
     let top = below(Point::new(left, plan.y(note.row)), (1.0 - lines.len() as f64) / 2.0);
@@ -129,7 +131,8 @@ fn beside(note: RowNote, text: &str, rows: &[Row], grid: &Grid) -> Option<Vec<Sh
 
 /// Right below the row's last column. If the next row is in the way, the note moves on down, and names its server.
 fn beneath(note: RowNote, text: &str, rows: &[Row], grid: &Grid) -> Option<Vec<Shape>> {
-    let (plan, column) = (grid.plan, rows[note.row].length() - 1);
+    let plan = grid.plan;
+    let column = rows[note.row].length() - 1;
     let font = plan.font - 1.0;
     let place = |row: usize| {
         let lines = match row == note.row + 1 {

@@ -174,7 +174,8 @@ impl Grid {
     }
 
     fn tile(&self, tile: Tile, words: &Words) -> Shape {
-        let (size, term) = (self.tile_size(), tile.term.unwrap_or(0));
+        let size = self.tile_size();
+        let term = tile.term.unwrap_or(0);
         if !self.shows_terms {
             let item = tile.item.map(|item| draw_item(item, Point::default(), 0.72 * size.x.min(size.y)));
             return tile.with_content(size.x, size.y, item.into_iter().collect());
@@ -250,7 +251,10 @@ pub(super) struct Rows {
 /// Fits the scene's servers to the rows, and sends its messages along the lane.
 fn line_up(scene: &mut Scene, plan: &Plan) {
     for server in &mut scene.servers {
-        (server.timer, server.shown_term, server.speech, server.is_isolated) = (None, None, None, false);
+        server.timer = None;
+        server.shown_term = None;
+        server.speech = None;
+        server.is_isolated = false;
         if plan == &PHONE {
             server.face = Face::Plain;
         }
@@ -280,7 +284,8 @@ impl Rows {
         // An entry without an item looks the same on its way as in its row.
         for shape in scene.packets.iter_mut().filter(|it| it.packet.item.is_none()) {
             if let Some(Entry { term, .. }) = shape.packet.rpc.entries.last() {
-                let (tile, side) = (Tile { term: Some(*term), ..Tile::default() }, 2.0 * message::RADIUS);
+                let tile = Tile { term: Some(*term), ..Tile::default() };
+                let side = 2.0 * message::RADIUS;
                 shape.symbol[0] =
                     tile.with_content(side, side, vec![Label::new(term, 0.0, 0.0).bold().shape()]);
             }
@@ -294,12 +299,14 @@ impl Rows {
                 Endpoint::Client(_) => None,
             })
         });
-        let (rows, compared) = (frame.servers.iter().map(row).collect(), compared.collect());
+        let rows = frame.servers.iter().map(row).collect();
+        let compared = compared.collect();
         Some(Rows { grid, rows, flag: "", notes: Vec::new(), announced: None, compared })
     }
 
     pub fn add(scene: &mut Scene, frame: &Frame, is_wide: bool) -> Option<Rows> {
-        let (plan, game) = (plan(is_wide), frame.game.as_ref()?);
+        let plan = plan(is_wide);
+        let game = frame.game.as_ref()?;
         let grid = Grid::of(frame, plan);
         let rows: Vec<Row> = frame.servers.iter().map(|server| Row::of(frame, server, &grid)).collect();
         line_up(scene, plan);
@@ -310,7 +317,8 @@ impl Rows {
         if let Some(view) = &frame.clients.first()?.last_view
             && cheolsu.view.as_ref().is_some_and(|view| !view.is_stale)
         {
-            (cheolsu.account.money, cheolsu.account.items) = (view.money, view.items.clone());
+            cheolsu.account.money = view.money;
+            cheolsu.account.items = view.items.clone();
         }
 
         let carried = |packet: &Packet| {
@@ -369,14 +377,16 @@ impl Rows {
     }
 
     fn band(&self, nth: usize, row: &Row) -> Shape {
-        let (plan, width) = (self.grid.plan, self.grid.width * row.committed as f64);
+        let plan = self.grid.plan;
+        let width = self.grid.width * row.committed as f64;
         let top = plan.y(nth) - plan.row_height / 2.0;
         rectangle("water", Rect { left: plan.corner.x, top, width, height: plan.row_height + 0.5 }, 0.0)
     }
 
     /// The bar keeps its element while the row has none, so that it can glide in from the left.
     fn bar(&self, nth: usize, row: &Row, words: &Words) -> Shape {
-        let (plan, mut shapes) = (self.grid.plan, Vec::new());
+        let plan = self.grid.plan;
+        let mut shapes = Vec::new();
         let half = plan.row_height / 2.0;
         if row.committed > 0 {
             let above = if nth == 0 { self.flag_height() } else { half };
@@ -399,7 +409,8 @@ impl Rows {
     }
 
     fn row(&self, nth: usize, row: &Row, words: &Words) -> Shape {
-        let (grid, size) = (&self.grid, self.grid.tile_size());
+        let grid = &self.grid;
+        let size = self.grid.tile_size();
         let outline = Rect::around(Point::default(), size.x, size.y);
         let entry = |(column, (tile, mark)): (usize, &(Tile, Option<Mark>))| {
             let mark = mark.map(|_| rectangle("contradicted", outline.grown(2.5), 0.3 * size.y));
@@ -464,7 +475,8 @@ impl Rows {
 
     /// Beside the lane or, on a phone, at the end of the last row.
     fn heartbeat_name(&self, purchases: usize, words: &Words) -> Vec<Shape> {
-        let (plan, last) = (self.grid.plan, self.rows.len() - 1);
+        let plan = self.grid.plan;
+        let last = self.rows.len() - 1;
         let name = |at| label(words.text("part.heartbeat"), at).size(plan.font).bold();
         if plan == &WIDE {
             let [above, below] =
@@ -509,12 +521,15 @@ impl Chooser {
 
     /// The line after this many purchases, and a handle that says how many servers have the last of them.
     pub fn shapes(&self, purchases: u32, copies: usize, words: &Words) -> Vec<Shape> {
-        let (plan, x) = (self.grid.plan, self.grid.edge(purchases as usize));
+        let plan = self.grid.plan;
+        let x = self.grid.edge(purchases as usize);
         let y = (plan.y(self.rows - 1) + plan.row_height / 2.0 + plan.size.y) / 2.0;
         let name = Label::new(counted("copies", copies as u32, words), 0.0, 0.0).bold().class("on-gold");
-        let (half, height) = (name.width() / 2.0 + 26.0, 1.5 * plan.font);
+        let half = name.width() / 2.0 + 26.0;
+        let height = 1.5 * plan.font;
         let arrow = |side: f64| {
-            let (tip, back) = (side * (half - 10.0), side * (half - 15.0));
+            let tip = side * (half - 10.0);
+            let back = side * (half - 15.0);
             path_shape(
                 "chooser-arrow",
                 &line(&[Point::new(back, -5.0), Point::new(tip, 0.0), Point::new(back, 5.0)]),

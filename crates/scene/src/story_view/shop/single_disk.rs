@@ -210,7 +210,9 @@ pub(super) struct SingleDisk {
 
 impl SingleDisk {
     pub fn add(scene: &mut Scene, frame: &Frame, is_wide: bool) -> Option<SingleDisk> {
-        let (plan, server, client) = (plan(is_wide), frame.servers.first()?, frame.clients.first()?);
+        let plan = plan(is_wide);
+        let server = frame.servers.first()?;
+        let client = frame.clients.first()?;
         let disk = server.disk.as_ref()?;
         let memory = frame.accounts.iter().find(|account| account.owner == client.name);
         let stored = match disk.accounts.iter().find(|account| account.owner == client.name) {
@@ -296,7 +298,8 @@ impl SingleDisk {
     }
 
     fn memory(&self, words: &Words) -> Shape {
-        let (plan, row) = (self.plan, self.plan.row());
+        let plan = self.plan;
+        let row = self.plan.row();
         let title =
             Label::new(text("memory", words), row.left + 2.0, (plan.memory.top + row.top) / 2.0 + 1.0);
         let mut shapes = vec![
@@ -313,7 +316,8 @@ impl SingleDisk {
     }
 
     fn disk(&self, words: &Words) -> Shape {
-        let (plan, drum) = (self.plan, self.plan.drum);
+        let plan = self.plan;
+        let drum = self.plan.drum;
         let [left, top, width, height, half, rim] =
             [drum.left, drum.top, drum.width, drum.height, drum.width / 2.0, drum.width / 32.0].map(units);
         let arc = |way: &str| format!("a{half} {rim} 0 0 0 {way}{width} 0");
@@ -382,10 +386,11 @@ impl SingleDisk {
 
     /// One tile across both columns, which holds the change of the balance and of the items.
     fn entry(&self, logged: &Logged, words: &Words) -> Shape {
-        let (plan, row) = (self.plan, self.plan.on_disk(self.plan.row()));
+        let plan = self.plan;
+        let row = self.plan.on_disk(self.plan.row());
         let [money, items] = plan.cells.map(|cell| plan.on_disk(cell).at(0.5, 0.66));
-        let (gains_money, amount) =
-            (logged.change.money > 0, labels::money(logged.change.money.abs(), words));
+        let gains_money = logged.change.money > 0;
+        let amount = labels::money(logged.change.money.abs(), words);
         let figure = |text: &str, at| label(text, at).size(plan.figures).bold().shape();
         let mut shapes = vec![
             rectangle("paper", row, 14.0),
@@ -441,7 +446,8 @@ impl SingleDisk {
 
     /// The entry goes from the server to the log, past the values in memory.
     fn one_write(&self, logged: &Logged, words: &Words) -> Vec<Shape> {
-        let (plan, [_, end]) = (self.plan, self.plan.way(0));
+        let plan = self.plan;
+        let [_, end] = self.plan.way(0);
         let start = Point::new(plan.server.x, plan.memory.bottom() - 8.0);
         let across = [start.x, end.x].map(|x| Point::new(x, plan.gap()));
         let arrow = Arrow { kind: ArrowKind::Solid, path: vec![start, across[0], across[1], end] };

@@ -121,7 +121,8 @@ pub(super) enum Queue {
 
 impl Queue {
     pub fn of(frame: &Frame) -> Option<Queue> {
-        let (load, host) = (frame.load.as_ref()?, frame.hosts.first()?);
+        let load = frame.load.as_ref()?;
+        let host = frame.hosts.first()?;
         Some(match host.crash {
             Some(crash) => Queue::Lost(crash.lost),
             None if load.users >= load.service.as_ref()?.users_max() || host.queue > USUAL_QUEUE_MAX => {
@@ -184,8 +185,11 @@ pub(super) struct SingleServer {
 
 impl SingleServer {
     pub fn add(scene: &mut Scene, frame: &Frame, is_wide: bool) -> Option<SingleServer> {
-        let (plan, load, host) = (plan(is_wide), frame.load.as_ref()?, frame.hosts.first()?.clone());
-        let (service, queue) = (load.service.clone()?, Queue::of(frame)?);
+        let plan = plan(is_wide);
+        let load = frame.load.as_ref()?;
+        let host = frame.hosts.first()?.clone();
+        let service = load.service.clone()?;
+        let queue = Queue::of(frame)?;
         let columns = columns(frame, load, &service);
         let level = match queue {
             // The measured load of the last two seconds jumps about, as the queue does.
@@ -213,7 +217,8 @@ impl SingleServer {
         if cheolsu.mood == Mood::Happy && wait_us >= Some(NOTICED_WAIT_US) {
             cheolsu.mood = Mood::Waiting;
         }
-        let (lane, hand) = (plan.lane.lane(), cheolsu.seat.anchor);
+        let lane = plan.lane.lane();
+        let hand = cheolsu.seat.anchor;
         reroute(scene, host.id, |packet| match packet.to {
             Endpoint::Server(_) => lane.way_to_end_of(queue.tiles()).to_vec(),
             Endpoint::Client(_) => vec![lane.places[0], hand],
@@ -273,7 +278,9 @@ impl SingleServer {
     }
 
     fn lane(&self, words: &Words) -> Shape {
-        let (plan, lane, tiles) = (self.plan, self.plan.lane.lane(), self.queue.tiles());
+        let plan = self.plan;
+        let lane = self.plan.lane.lane();
+        let tiles = self.queue.tiles();
         let is_jammed = !matches!(self.queue, Queue::Steady(_));
         let ending = |text: &str, at| label(text, at).size(plan.font).anchor(Anchor::End).bold();
         let rate = ending(&self.rate(words), plan.rate);
@@ -323,7 +330,8 @@ impl SingleServer {
     }
 
     fn bars(&self, words: &Words) -> Vec<Shape> {
-        let (area, font) = (self.plan.bars, self.plan.font);
+        let area = self.plan.bars;
+        let font = self.plan.font;
         let step = area.width / self.columns.len().max(STEPS.len()) as f64;
         let longest = self.columns.iter().filter_map(|column| column.wait_us).fold(FULL_BAR_US, u64::max);
         let newest = self.columns.iter().rposition(|column| column.users == self.users);
@@ -346,7 +354,8 @@ impl SingleServer {
                 if tone == Tone::Jammed { alarm(label) } else { label.stress(tone == Tone::Now) }
             };
             let height = column.wait_us.map_or(0.0, |us| (area.height * us as f64 / longest as f64).max(3.0));
-            let (top, width) = (area.bottom() - height, f64::min(52.0, 0.62 * step));
+            let top = area.bottom() - height;
+            let width = f64::min(52.0, 0.62 * step);
             let wait = toned(column.wait_us.map_or("?".to_string(), |us| duration(us, words)), top - 12.0);
             if wait.rect().left < title(0.0).rect().right() {
                 title_y = title_y.min(top - 12.0 - LINE);

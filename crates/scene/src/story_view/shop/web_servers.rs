@@ -117,7 +117,8 @@ impl Plan {
     }
 
     fn lane(&self, nth: usize, servers: usize) -> Lane {
-        let (at, half) = (self.row(nth, servers), SERVER_HALF_SIZE * self.scale(servers));
+        let at = self.row(nth, servers);
+        let half = SERVER_HALF_SIZE * self.scale(servers);
         let width = self.lane_width.min(1.9 * half);
         let tile = self.tile.min(0.8 * width);
         let places = if servers > ROWS { NARROW_LANE_PLACES } else { LANE_PLACES };
@@ -126,9 +127,11 @@ impl Plan {
 
     /// The first is next to the database.
     fn funnel_places(&self) -> Vec<Point> {
-        let (across, down) = (1.17 * self.tile, 1.27 * self.tile);
+        let across = 1.17 * self.tile;
+        let down = 1.27 * self.tile;
         let column = |nth: u8| {
-            let (x, top) = (self.head.x - across * f64::from(nth), self.head.y - down * f64::from(nth) / 2.0);
+            let x = self.head.x - across * f64::from(nth);
+            let top = self.head.y - down * f64::from(nth) / 2.0;
             (0..=nth).map(move |row| Point::new(x, top + down * f64::from(row)))
         };
         (0..FUNNEL_COLUMNS).flat_map(column).collect()
@@ -136,8 +139,8 @@ impl Plan {
 
     /// A smooth curve from this height beside the web servers to that height at the database.
     fn curve(&self, from: f64, to: f64) -> Vec<Point> {
-        let (left, right) =
-            (self.column + 20.0 * self.web_scale, self.database.x - 24.0 * self.database_scale);
+        let left = self.column + 20.0 * self.web_scale;
+        let right = self.database.x - 24.0 * self.database_scale;
         let point = |along: f64| {
             Point::new(
                 left + along * (right - left),
@@ -148,7 +151,8 @@ impl Plan {
     }
 
     fn funnel(&self) -> Shape {
-        let (inset, mouth) = (12.0 * self.web_scale, 14.0 * self.database_scale);
+        let inset = 12.0 * self.web_scale;
+        let mouth = 14.0 * self.database_scale;
         let (top, bottom) = (self.top + inset, self.bottom - inset);
         let mut outline = vec![Point::new(self.column, top)];
         outline.extend(self.curve(top, self.database.y - mouth));
@@ -159,7 +163,8 @@ impl Plan {
 }
 
 pub(super) fn arrangement(frame: &Frame, is_wide: bool) -> Arrangement {
-    let (plan, webs) = (plan(is_wide), frame.hosts.len().saturating_sub(1));
+    let plan = plan(is_wide);
+    let webs = frame.hosts.len().saturating_sub(1);
     let place = |(nth, host): (usize, &Host)| match host.kind {
         HostKind::Web => (host.id, plan.row(nth, webs), plan.scale(webs)),
         _ => (host.id, plan.database, plan.database_scale),
@@ -197,7 +202,9 @@ pub(super) struct WebServers {
 
 impl WebServers {
     pub fn add(scene: &mut Scene, frame: &Frame, layout: &Layout, is_wide: bool) -> Option<WebServers> {
-        let (plan, load, (database, webs)) = (plan(is_wide), frame.load.as_ref()?, frame.hosts.split_last()?);
+        let plan = plan(is_wide);
+        let load = frame.load.as_ref()?;
+        let (database, webs) = frame.hosts.split_last()?;
         let named = named_machine(frame);
         let machine = |host: &Host| {
             Some(MachineShape {
@@ -233,7 +240,8 @@ impl WebServers {
 
     pub fn describe(&self, words: &Words) -> Vec<String> {
         let rates = [(self.orders_per_second, "orders-a-second"), (self.sales_per_second, "sales-a-second")];
-        let (count, [webs, database]) = (self.webs.len() as u32, self.storage());
+        let count = self.webs.len() as u32;
+        let [webs, database] = self.storage();
         let mut sentences = vec![
             rates.map(|(rate, name)| counted(name, rate, words)).join(", ") + ".",
             labelled(&counted("web-servers", count, words), &[counted(webs, count, words)]),
@@ -279,7 +287,8 @@ impl WebServers {
     }
 
     fn funnel(&self, words: &Words) -> Shape {
-        let (plan, database) = (self.plan, &self.database);
+        let plan = self.plan;
+        let database = &self.database;
         let mut places = plan.funnel_places();
         places.truncate(lane::piles(orders(database), PILE));
         let flow = |(nth, web): (usize, &Host)| {
@@ -311,8 +320,10 @@ impl WebServers {
     }
 
     fn lane(&self, nth: usize, web: &Host, words: &Words) -> Shape {
-        let (plan, lane) = (self.plan, self.plan.lane(nth, self.webs.len()));
-        let (tiles, is_narrow) = (lane::piles(orders(web), PILE), self.webs.len() > ROWS);
+        let plan = self.plan;
+        let lane = self.plan.lane(nth, self.webs.len());
+        let tiles = lane::piles(orders(web), PILE);
+        let is_narrow = self.webs.len() > ROWS;
         let is_bottleneck = self.is_bottleneck(web);
         let head = lane.places[0];
         let mut labels = Vec::new();
@@ -361,7 +372,8 @@ impl WebServers {
     }
 
     fn titles(&self, words: &Words) -> [Label; 4] {
-        let (plan, count) = (self.plan, self.webs.len() as u32);
+        let plan = self.plan;
+        let count = self.webs.len() as u32;
         let [webs, database] = self.storage();
         let of_database = |name, nth| {
             label(text(name, words), below(plan.database_title, nth)).anchor(plan.database_anchor)

@@ -184,7 +184,8 @@ impl Workers {
     }
 
     pub fn paint(&self, words: &Words) -> Vec<Shape> {
-        let (plan, top) = (self.plan, self.place(0).y - self.plan.lane_width / 2.0);
+        let plan = self.plan;
+        let top = self.place(0).y - self.plan.lane_width / 2.0;
         let floor = |nth: usize| {
             let y = self.place(nth).y;
             let path =
@@ -204,7 +205,8 @@ impl Workers {
     }
 
     fn order(&self, nth: usize, words: &Words) -> Vec<Shape> {
-        let (plan, at) = (self.plan, self.place(nth));
+        let plan = self.plan;
+        let at = self.place(nth);
         // Its two lines stand beside the tile in a lane of its own, and else below the lane.
         let (first, anchor) = match self.is_concurrent {
             true => (Point::new(at.x + plan.tile / 2.0 + 14.0, at.y - 10.0), Anchor::Start),

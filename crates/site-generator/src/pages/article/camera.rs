@@ -97,7 +97,9 @@ impl Camera {
             server.shown_term = (shows_terms && server.role != Role::Down).then_some(server.term);
             server.speech.take_if(|_| !self.shows(Part::Balances));
             // These numbers are not drawn, and would only split the shots.
-            (server.queue, server.entries_total, server.committed) = (0, 0, 0);
+            server.queue = 0;
+            server.entries_total = 0;
+            server.committed = 0;
         }
         for client in &mut scene.clients {
             client.speech.take_if(|speech| matches!(speech, Speech::Slogan(_)));

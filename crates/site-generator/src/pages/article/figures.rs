@@ -58,7 +58,8 @@ impl Film {
     }
 
     fn play(name: &'static str, script: &str) -> Result<Film> {
-        let (scenario, mut camera) = (Scenario::read(script)?, Camera::of(script)?);
+        let scenario = Scenario::read(script)?;
+        let mut camera = Camera::of(script)?;
         let mut play = |run: &Run| {
             let mut driver = Driver::new();
             driver.receive(ToWorker::Load(run.start.clone()));
@@ -94,7 +95,8 @@ impl Film {
 
     /// The caption of a stop, with the name of the button that leads there. Its first sentence is bold.
     fn caption(&self, run: usize, nth: usize, words: &Words) -> Markup {
-        let (picture, run) = (self.camera.describe(&self.frames[run][nth], words), &self.scenario.runs[run]);
+        let picture = self.camera.describe(&self.frames[run][nth], words);
+        let run = &self.scenario.runs[run];
         let stop = &run.stops[nth];
         let button = words.get(&format!("how-raft-works.film.{}.{}-button", self.name, stop.name));
         let since = nth.checked_sub(1).map(|before| run.stops[before].at);
