@@ -130,7 +130,7 @@ fn plain_shortcut(store: Store, key: &str) -> Shortcut {
         "-" => action(Action::SetSpeed(Some(next_speed(store.speed.get_untracked(), false)))),
         letter if letter.len() == 1 && letter.chars().all(|c| c.is_ascii_alphabetic()) => {
             // These send commands, which a recording does not accept.
-            letter_shortcut(store, letter).filter(|_| store.abilities().act)
+            if store.abilities().act { letter_shortcut(store, letter) } else { None }
         }
         "?" => Some(Box::new(move || store.overflow_open.set(true))),
         "Escape" if store.overflow_open.get_untracked() => {

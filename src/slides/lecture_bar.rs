@@ -24,7 +24,14 @@ pub fn LectureBar(store: Store, position: usize) -> impl IntoView {
     view! {
         <nav class="lecture-bar" aria-label=store.text("slide.lecture") on:keydown=close_on_escape>
             <Step store is_forward=false/>
-            <button type="button" class="position" node_ref=toggle aria-label=name aria-expanded=move || is_open.get().to_string() on:click=move |_| is_open.set(!is_open.get())>
+            <button
+                type="button"
+                class="position"
+                node_ref=toggle
+                aria-label=name
+                aria-expanded=move || is_open.get().to_string()
+                on:click=move |_| is_open.set(!is_open.get())
+            >
                 {format!("{} / {count}", position + 1)}
             </button>
             <Show when=move || is_open.get()><SlideList store position is_open/></Show>
@@ -42,7 +49,13 @@ fn Step(store: Store, is_forward: bool) -> impl IntoView {
             && deck::adjacent_slide(store, is_forward).is_none()
     };
     view! {
-        <button type="button" class="press" aria-label=store.text(key) aria-disabled=move || is_at_end().then_some("true") on:click=move |_| _ = clicker::click(store, is_forward)>
+        <button
+            type="button"
+            class="press"
+            aria-label=store.text(key)
+            aria-disabled=move || is_at_end().then_some("true")
+            on:click=move |_| _ = clicker::click(store, is_forward)
+        >
             <Icon name=icon/>
         </button>
     }

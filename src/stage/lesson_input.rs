@@ -22,9 +22,14 @@ use scene::text::labels::args;
 pub fn LessonInput(store: Store, layout: Memo<Layout>) -> impl IntoView {
     let has_queue = frame_memo(store, bet::has_bets);
     let slider = frame_memo(store, |frame| frame.game.as_ref()?.slider.clone());
+    let line_slider = move || {
+        let slider = slider.get().flatten()?;
+        let has_rows = layout.read().shop == Some(Subject::Rows);
+        has_rows.then(|| view! { <LineSlider store layout slider/> })
+    };
     view! {
         <Show when=move || has_queue.get() == Some(true)><Bet store layout/></Show>
-        {move || slider.get().flatten().filter(|_| layout.read().shop == Some(Subject::Rows)).map(|slider| view! { <LineSlider store layout slider/> })}
+        {line_slider}
     }
 }
 
@@ -107,7 +112,10 @@ fn LineSlider(store: Store, layout: Memo<Layout>, slider: Slider) -> impl IntoVi
     });
     let values = StoredValue::new(slider.values);
     let drag = move |event: PointerEvent| {
-        let pointer = pointer_position(&event).filter(|_| is_pressed(&event));
+        if !is_pressed(&event) {
+            return;
+        }
+        let pointer = pointer_position(&event);
         let Some((fraction, chooser)) = pointer.zip(chooser.get_untracked()) else { return };
         let value = chooser.value_at(chooser.area().at(fraction.x, fraction.y).x);
         let nearest = values.with_value(|all| all.iter().copied().min_by_key(|one| one.abs_diff(value)));

@@ -148,8 +148,10 @@ fn Takeaway(store: Store, is_changed: bool) -> impl IntoView {
     let count = Signal::derive(move || {
         Vec::from_iter(count.get().flatten().map(|count| count.paint(&store.words.read_value())))
     });
-    let verdict =
-        move || broken.get().filter(|_| is_changed).map(|promise| view! { <VerdictTag store promise/> });
+    let verdict = move || {
+        let promise = broken.get()?;
+        is_changed.then(|| view! { <VerdictTag store promise/> })
+    };
     move || {
         match text.get() {
         Some(text) => {

@@ -36,8 +36,11 @@ struct Shown {
     times: Vec<Time>,
 }
 
-/// The id of a button, and everything that the page shows after a press of it.
-type Played = (&'static str, Vec<Shown>);
+/// Everything that the page shows at the arrival, or after a press of `button`.
+struct Played {
+    button: Option<EarlyButton>,
+    shown: Vec<Shown>,
+}
 
 #[derive(Serialize)]
 struct Film {
@@ -53,17 +56,15 @@ struct Film {
 /// One file for each size of the picture.
 pub fn files(language: &Language) -> Result<Files> {
     static PLAYED: LazyLock<Result<Vec<Played>>> = LazyLock::new(|| {
-        let pressed = EarlyButton::ALL.map(|button| Ok((button.id(), play(Some(button))?)));
-        std::iter::once(play(None).map(|shown| ("", shown))).chain(pressed).collect()
+        let buttons = std::iter::once(None).chain(EarlyButton::ALL.map(Some));
+        buttons.map(|button| Ok(Played { button, shown: play(button)? })).collect()
     });
     let played = PLAYED.as_ref().map_err(|why| anyhow!("{why:#}"))?;
     let file = |(name, form)| {
         let mut reel = Reel::default();
-        let layout = Layout::of(&played[0].1[0].frame, form);
-        let film = |(button, shown): &(&'static str, Vec<Shown>)| {
-            record(button, shown, &layout, &mut reel, &language.words)
-        };
-        let films: Vec<Film> = played.iter().map(film).collect();
+        let layout = Layout::of(&played[0].shown[0].frame, form);
+        let films: Vec<Film> =
+            played.iter().map(|played| record(played, &layout, &mut reel, &language.words)).collect();
         Ok((format!("early-home-{name}-{}.json", language.lang), serde_json::to_vec(&(reel, films))?))
     };
     [("wide", Form::Wide), ("narrow", Form::Narrow)].into_iter().map(file).collect()
@@ -116,15 +117,15 @@ fn play(button: Option<EarlyButton>) -> Result<Vec<Shown>> {
     bail!("an episode of the home page does not end")
 }
 
-fn record(button: &'static str, shown: &[Shown], layout: &Layout, reel: &mut Reel, words: &Words) -> Film {
+fn record(played: &Played, layout: &Layout, reel: &mut Reel, words: &Words) -> Film {
     let mut shots = Vec::new();
     let mut clock = Vec::new();
     let mut told = Vec::<(u32, _, _)>::new();
     let mut ms = 0;
-    for Shown { frame, times } in shown {
+    for Shown { frame, times } in &played.shown {
         let question = EpisodeView::of(frame, words).and_then(|it| it.question);
         let markup = stills::episode(frame, words).0;
-        if told.last().is_none_or(|last| last.2 != markup) {
+        if told.last().is_none_or(|(_, _, previous)| *previous != markup) {
             told.push((ms, question, markup));
         }
         let ticks = times.len() - 1;
@@ -135,6 +136,7 @@ fn record(button: &'static str, shown: &[Shown], layout: &Layout, reel: &mut Ree
         ms += step_ms * steps as u32;
         shots.push(Shot { scene: draw(frame, layout), step_ms, times, is_stop: false });
     }
+    let button = played.button.map_or("", EarlyButton::id);
     Film { button, take: reel.record(&shots, words), clock, words: told }
 }
 

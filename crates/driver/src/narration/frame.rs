@@ -304,7 +304,8 @@ fn client(client: &SimClient, ledger: &Ledger, crowded: bool) -> Client {
         requests: newest
             .enumerate()
             .map(|(nth, sent)| {
-                request(sent, ledger.order((client.id, sent.number)).filter(|_| nth < TIMELINES_MAX))
+                let order = if nth < TIMELINES_MAX { ledger.order((client.id, sent.number)) } else { None };
+                request(sent, order)
             })
             .collect(),
         last_view: client.last_view.as_ref().map(|(server, shown)| view(*server, shown)),

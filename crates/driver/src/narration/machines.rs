@@ -103,7 +103,7 @@ fn host(sim: &Sim, machines: &Machines, host: &Machine, crashes: &Crashes) -> Ho
         answered: reading.answered,
         p50_us,
         p99_us,
-        crash: crashes.latest(host.id).filter(|_| !host.up),
+        crash: if host.up { None } else { crashes.latest(host.id) },
     }
 }
 

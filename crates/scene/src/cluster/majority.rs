@@ -150,7 +150,10 @@ impl Majority {
 
     /// The leader, the index of its newest purchase, and the copies up to a majority.
     fn of_newest_purchase(frame: &Frame) -> Option<(&Server, u64, Majority)> {
-        let leader = leader(frame).filter(|_| !frame.focuses_on(LessonFocus::UpdateQueue))?;
+        if frame.focuses_on(LessonFocus::UpdateQueue) {
+            return None;
+        }
+        let leader = leader(frame)?;
         let index = leader.log.iter().rfind(|entry| entry.item.is_some())?.index;
         if let Some(holders) = deciding_copies(frame, leader.id, index) {
             return Some((leader, index, Majority::new(frame, leader, Subject::Copies(index), holders)?));

@@ -83,7 +83,7 @@ fn entries(packet: &Packet, look: Look) -> Vec<Shape> {
 
 fn of_client(packet: &Packet, look: Look) -> Vec<Shape> {
     // The orders of a crowd come from different customers, so their numbers would say nothing.
-    let number = packet.number.filter(|_| look != Look::Batches);
+    let number = if look == Look::Batches { None } else { packet.number };
     let is_refusal = packet.kind == MessageKind::Redirect
         || !matches!(packet.answer, None | Some(Answer::Done | Answer::Accepted));
     let request = Tile { item: packet.item, ..Tile::default() };

@@ -125,9 +125,11 @@ pub fn server_shape(frame: &Frame, server: &frame::Server, layout: &Layout) -> O
             Point { x, y } if x.abs() > y.abs() => Point::new(x.signum(), 0.0),
             Point { y, .. } => Point::new(0.0, y.signum()),
         },
-        speech: disputed_balance(frame, server, layout.form.is_comparison())
-            .filter(|_| is_running(server))
-            .map(Speech::Balance),
+        speech: if is_running(server) {
+            disputed_balance(frame, server, layout.form.is_comparison()).map(Speech::Balance)
+        } else {
+            None
+        },
         is_isolated: is_isolated(frame, server.id),
         timer: server.timer.clone().filter(|_| server.role != Role::Down),
         queue: server.queue,

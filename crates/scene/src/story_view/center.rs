@@ -22,7 +22,7 @@ pub enum Center {
 pub(super) fn center(frame: &Frame, layout: &Layout, packets: &[PacketShape]) -> Option<Center> {
     let is_cut = partition::wall(frame, layout).is_some();
     if let Some([left, right]) = layout.regions {
-        let region = layout::remote_region(frame).filter(|_| coasts::west(frame).is_none());
+        let region = if coasts::west(frame).is_some() { None } else { layout::remote_region(frame) };
         let ping_ms = region.map(|region| region.ping_ms);
         return Some(Center::Cable { at: layout.middle, length: right.left - left.right(), ping_ms, is_cut });
     }

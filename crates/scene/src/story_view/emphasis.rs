@@ -36,6 +36,14 @@ pub(super) fn follow(scene: &mut Scene, episode: &Episode, frame: &Frame, layout
         scene.clients.iter_mut().for_each(|client| client.speech = read(client, episode, layout));
         return;
     }
+    dim_servers(scene, episode, frame);
+    if !layout.has_crowd() {
+        follow_with_customers(scene, episode, layout);
+    }
+}
+
+/// Dims the servers that the newest line is not about, and their messages.
+fn dim_servers(scene: &mut Scene, episode: &Episode, frame: &Frame) {
     let involved = involved(episode, frame, &scene.notes);
     let is_dimmed = |id: ServerId| involved.as_ref().is_some_and(|involved| !involved.contains(&id));
     let hides_timers = episode.question == Question::Arrival
@@ -45,7 +53,9 @@ pub(super) fn follow(scene: &mut Scene, episode: &Episode, frame: &Frame, layout
         && episode.takeaway.is_none();
     for server in &mut scene.servers {
         server.is_dimmed = is_dimmed(server.id);
-        server.timer.take_if(|_| hides_timers);
+        if hides_timers {
+            server.timer = None;
+        }
     }
     for shape in &mut scene.packets {
         if let (Endpoint::Server(from), Endpoint::Server(to)) = (shape.packet.from, shape.packet.to)
@@ -54,9 +64,14 @@ pub(super) fn follow(scene: &mut Scene, episode: &Episode, frame: &Frame, layout
             shape.symbol = vec![group("dimmed", std::mem::take(&mut shape.symbol))];
         }
     }
+}
+
+/// Gives each customer a bubble, and dims those who only look on.
+fn follow_with_customers(scene: &mut Scene, episode: &Episode, layout: &Layout) {
+    let is_hit = matches!(episode.newest_fact(), Some(Fact::FindsInCache { .. }));
     // The customer that the episode has named last.
     let subject = episode.lines.iter().rev().find_map(|line| line.fact.client());
-    for client in scene.clients.iter_mut().filter(|_| !layout.has_crowd()) {
+    for client in &mut scene.clients {
         let is_subject = subject.unwrap_or(CHEOLSU) == client.id;
         let request = client.requests.first();
         let is_unsure = request.is_some_and(|it| !it.waiting && it.answer == Some(Answer::Unknown));
@@ -80,8 +95,10 @@ pub(super) fn follow(scene: &mut Scene, episode: &Episode, frame: &Frame, layout
 /// The result of a customer's read, while that is the newest line about any customer.
 fn read(client: &ClientShape, episode: &Episode, layout: &Layout) -> Option<Speech> {
     let newest = episode.lines.iter().rfind(|line| line.fact.client().is_some())?;
-    let is_told = newest.kind == EventKind::Sees && newest.fact.client() == Some(client.id);
-    let &ViewShape { server, money, swords_in_stock, .. } = client.view.as_ref().filter(|_| is_told)?;
+    if newest.kind != EventKind::Sees || newest.fact.client() != Some(client.id) {
+        return None;
+    }
+    let &ViewShape { server, money, swords_in_stock, .. } = client.view.as_ref()?;
     // A lone customer on a phone stands too close to the ring for a sentence.
     let is_short = layout.form.is_small() && !client.seat.has_name;
     Some(match swords_in_stock {

@@ -65,7 +65,26 @@ pub enum Note {
 }
 
 pub(super) fn notes(episode: &Episode, frame: &Frame, layout: &Layout, scene: &Scene) -> Vec<Note> {
-    let strips = &scene.strips;
+    let mut notes = counts(frame, layout, scene);
+    if layout.form.is_comparison() || layout.has_crowd() {
+        return notes;
+    }
+    if has_room_for_names(frame, layout) {
+        let is_arrival = episode.question == Question::Arrival;
+        let is_lesson = frame.game.as_ref().is_some_and(|game| game.lesson == LessonId::Heartbeat);
+        if notes.is_empty() && (is_lesson || is_arrival && episode.takeaway.is_some()) {
+            notes.extend(heartbeats_and_timer(frame, layout).into_iter().flatten());
+        }
+        if is_arrival && let Some(strip) = scene.strips.first() {
+            notes.extend(log_and_cache(strip, episode, layout));
+        }
+    }
+    notes.extend(customers_receipt(episode, frame, layout));
+    notes
+}
+
+/// The votes of each candidate or, if those have no room, the one count that the story is about.
+fn counts(frame: &Frame, layout: &Layout, scene: &Scene) -> Vec<Note> {
     let mut counts = Majority::of_votes(frame);
     counts.retain(|votes| frame.servers.iter().all(|it| it.role == Role::Down || it.term <= votes.term));
     // There is one place inside the ring, and a low picture has no room for the counts of two neighbours.
@@ -90,75 +109,66 @@ pub(super) fn notes(episode: &Episode, frame: &Frame, layout: &Layout, scene: &S
                 pointer: Vec::new(),
             });
         }
-        let (spot, pointer) = spot(layout, majority.server, beside(majority.server))
-            .filter(|_| layout.has_room_inside() || beside(majority.server).is_some())?;
-        Some(Note::Count {
-            pointer: if beside(majority.server).is_none() { pointer } else { Vec::new() },
-            majority,
-            spot,
-        })
+        if let Some(spot) = beside(majority.server) {
+            return Some(Note::Count { majority, spot, pointer: Vec::new() });
+        }
+        let (spot, pointer) = spot(layout, majority.server, None)?;
+        layout.has_room_inside().then_some(Note::Count { majority, spot, pointer })
     };
-    let mut notes: Vec<Note> = counts.into_iter().filter_map(count).collect();
-    if layout.form.is_comparison() || layout.has_crowd() {
-        return notes;
-    }
-    // The parts are named at the top of a ring like the home page's, if its leader stands there.
-    let has_names = layout.ring.is_some()
-        && (frame.servers.len(), frame.clients.len()) == (5, 1)
+    counts.into_iter().filter_map(count).collect()
+}
+
+/// The parts are named at the top of a ring like the home page's, if its leader stands there.
+fn has_room_for_names(frame: &Frame, layout: &Layout) -> bool {
+    layout.ring.is_some()
+        && frame.servers.len() == 5
+        && frame.clients.len() == 1
         && layout.form != Form::Low
-        && leader(frame).is_some_and(|leader| leader.id == frame.servers[0].id);
-    let is_lesson = frame.game.as_ref().is_some_and(|game| game.lesson == LessonId::Heartbeat);
-    if has_names
-        && notes.is_empty()
-        && (is_lesson || episode.question == Question::Arrival && episode.takeaway.is_some())
-    {
-        notes.extend(heartbeats_and_timer(frame, layout).into_iter().flatten());
+        && leader(frame).is_some_and(|leader| leader.id == frame.servers[0].id)
+}
+
+fn log_and_cache(strip: &Strip, episode: &Episode, layout: &Layout) -> Vec<Note> {
+    let is_small = layout.form.is_small();
+    let is_new = matches!(episode.newest_fact(), Some(Fact::Commits { .. }));
+    let log = strip.first_tile().map(Note::Log);
+    let cache = strip.receipt_at().map(|at| Note::Cache { at, is_small, is_new });
+    // A phone has room for one name there.
+    if is_small { Vec::from_iter(cache.or(log)) } else { log.into_iter().chain(cache).collect() }
+}
+
+/// The receipt that the newest line is about: lost, or returned from a reply cache.
+fn customers_receipt(episode: &Episode, frame: &Frame, layout: &Layout) -> Option<Note> {
+    let fact = episode.newest_fact()?;
+    let client = frame.clients.iter().find(|client| Some(client.id) == fact.client())?;
+    let Seat { anchor: at, facing, .. } = layout.seat(client.id)?;
+    let is_answered =
+        matches!(episode.takeaway, Some(Takeaway::SavedReceipt | Takeaway::Done)) || super::has_ended(frame);
+    match *fact {
+        Fact::LosesReply { .. } if frame.packets.iter().all(|packet| packet.term.is_some()) => {
+            let number = client.requests.first()?.number;
+            Some(Note::LostReceipt { at, number, is_small: layout.form.is_small() })
+        }
+        Fact::FindsInCache { number, .. } if is_answered => {
+            // It stands close to the items, unless their count needs that place.
+            let closer = if client.account.items.values().any(|count| *count > 1) { 0.0 } else { 18.0 };
+            Some(Note::SavedReceipt { at: Point::new(at.x - closer * facing, at.y), number })
+        }
+        _ => None,
     }
-    if has_names && episode.question == Question::Arrival {
-        let is_small = layout.form.is_small();
-        let is_new = matches!(episode.newest_fact(), Some(Fact::Commits { .. }));
-        let cache = strips.first().and_then(Strip::receipt_at).map(|at| Note::Cache { at, is_small, is_new });
-        // A phone has room for one name there.
-        let log = strips.first().and_then(Strip::first_tile).filter(|_| !is_small || cache.is_none());
-        notes.extend(log.map(Note::Log).into_iter().chain(cache));
-    }
-    let named = episode.newest_fact().and_then(Fact::client);
-    let seated = frame
-        .clients
-        .iter()
-        .find(|client| Some(client.id) == named)
-        .zip(named.and_then(|id| layout.seat(id)));
-    notes.extend(seated.and_then(
-        |(client, Seat { anchor: at, facing, .. })| match *episode.newest_fact()? {
-            Fact::LosesReply { .. } if frame.packets.iter().all(|packet| packet.term.is_some()) => {
-                let number = client.requests.first()?.number;
-                Some(Note::LostReceipt { at, number, is_small: layout.form.is_small() })
-            }
-            Fact::FindsInCache { number, .. }
-                if matches!(episode.takeaway, Some(Takeaway::SavedReceipt | Takeaway::Done))
-                    || frame.game.as_ref().is_some_and(|game| game.ending.is_some()) =>
-            {
-                // It stands close to the items, unless their count needs that place.
-                let closer = if client.account.items.values().any(|count| *count > 1) { 0.0 } else { 18.0 };
-                Some(Note::SavedReceipt { at: Point::new(at.x - closer * facing, at.y), number })
-            }
-            _ => None,
-        },
-    ));
-    notes
 }
 
 /// Names the outline of the first server that is cut off, if there is room beside it.
 pub(super) fn cut_off(scene: &Scene, layout: &Layout) -> Option<Note> {
     let island = scene.servers.iter().find(|server| server.is_isolated && server.role != Role::Down)?;
-    let strips = layout.strips.iter().map(|(_, strip)| *strip).filter(|_| !scene.strips.is_empty());
     let spots = scene.notes.iter().filter_map(|note| match note {
         Note::Count { spot, .. } | Note::Timer { spot, .. } => Some(*spot),
         _ => None,
     });
     let term = layout.term_size.map(|size| Layout::term_area(layout.middle, size));
-    let taken: Vec<Rect> =
-        strips.chain(spots).chain(term).chain(scene.shelves.iter().map(|it| it.place)).collect();
+    let mut taken: Vec<Rect> = spots.chain(term).chain(scene.shelves.iter().map(|it| it.place)).collect();
+    if !scene.strips.is_empty() {
+        taken.extend(layout.strips.iter().map(|(_, strip)| *strip));
+    }
     // A server at the top has its strip on the right, so the name counts as being left of the middle.
     let at = Point::new(island.at.x - 2.0, island.at.y);
     let place = layout.place_beside(at, Point::new(56.0, LINE), 10.0, &taken)?;

@@ -73,7 +73,7 @@ pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
         servers,
         strips: if has_shelves { Vec::new() } else { strip::strips(frame, layout) },
         shelves: if has_shelves { goods::shelves(frame, layout) } else { Vec::new() },
-        prices: goods::price_list(frame, layout).filter(|_| layout.shop.is_none()),
+        prices: if layout.shop.is_some() { None } else { goods::price_list(frame, layout) },
         arrows: request_arrows::arrows(frame, layout),
         machines: Vec::new(),
         shop: None,

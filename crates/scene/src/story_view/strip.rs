@@ -108,7 +108,7 @@ pub(super) fn strips(frame: &Frame, layout: &Layout) -> Vec<Strip> {
         }
         let all_columns = (area.width / STRIP_STEP).round() as usize;
         // A single column belongs to the log, except at a hit.
-        let newest = newest.filter(|_| all_columns > 1);
+        let newest = if all_columns > 1 { newest } else { None };
         let is_enlarged = hit.is_some() && all_columns > 2;
         let cache_columns = usize::from(hit.is_some() || newest.is_some()) + usize::from(is_enlarged);
         let columns = all_columns - cache_columns;

@@ -70,7 +70,9 @@ fn of_server(frame: &Frame, server: &Server, detail: Detail, words: &Words) -> S
     let is_running = !matches!(server.role, Role::Down | Role::Unknown);
     let mut sentences =
         vec![words.fill(if is_running { "described.server" } else { "described.stopped" }, &values)];
-    if let Some(candidate) = server.voted_for.filter(|_| detail == Detail::Entries) {
+    if detail == Detail::Entries
+        && let Some(candidate) = server.voted_for
+    {
         sentences.push(words.fill("described.voted", &args([("server", plain(candidate))])));
     }
     sentences.push(match detail {

@@ -17,6 +17,9 @@ const SLOWDOWN_OF_MESSAGES: f64 = 7.0;
 const SLOWDOWN_OF_HEARTBEATS: f64 = 4.0;
 const SLOWDOWN_OF_TIMERS: f64 = 0.7;
 
+/// A wait between two messages keeps the pace of heartbeats for up to this many milliseconds of the film.
+const SHORT_WAIT_MS: f64 = 200.0;
+
 /// A shot in which nothing moves lasts at most this many milliseconds.
 const STILL_MAX_MS: f64 = 600.0;
 
@@ -33,8 +36,21 @@ pub struct Shot {
     pub is_stop: bool,
 }
 
+/// A shot whose end is still being found.
+struct Cut {
+    scene: Scene,
+    until: Time,
+    is_stop: bool,
+}
+
+impl Cut {
+    fn looks_like(&self, other: &Scene) -> bool {
+        self.scene == Scene { at: self.scene.at, ..other.clone() }
+    }
+}
+
 impl Shot {
-    fn new((scene, until, is_stop): (Scene, Time, bool)) -> Shot {
+    fn new(Cut { scene, until, is_stop }: Cut) -> Shot {
         let us = until.since(scene.at).us() as i64;
         let ms = duration_ms(&scene, us as f64 / 1_000.0);
         let steps = (ms / POSE_MS).ceil().max(1.0) as i64;
@@ -45,8 +61,8 @@ impl Shot {
 
 /// The shots from the first of `stops`, at which `driver` stands, to the last.
 pub fn shots(mut driver: Driver, stops: &[Time], mut draw: impl FnMut(&Frame) -> Scene) -> Result<Vec<Shot>> {
-    // Each scene with the time until which it lasts, and whether it is a stop.
-    let (mut cuts, mut now): (Vec<(Scene, Time, bool)>, Time) = (Vec::new(), stops[0]);
+    let mut cuts: Vec<Cut> = Vec::new();
+    let mut now = stops[0];
     for &stop in stops {
         loop {
             now = stop.min(now + TICK);
@@ -57,24 +73,21 @@ pub fn shots(mut driver: Driver, stops: &[Time], mut draw: impl FnMut(&Frame) ->
                 FromWorker::Unchanged { .. } => None,
                 _ => bail!("the simulation did not advance"),
             };
-            if let Some((_, until, _)) = cuts.last_mut() {
-                *until = now;
+            if let Some(last) = cuts.last_mut() {
+                last.until = now;
             }
-            let is_new = |scene: &Scene| {
-                is_stop
-                    || cuts.last().is_none_or(|(last, ..)| *last != Scene { at: last.at, ..scene.clone() })
-            };
-            if let Some(scene) = frame.map(|frame| draw(&frame)).filter(is_new) {
-                if is_stop {
-                    // A heartbeat that stands still would look like news.
-                    let mut calm = scene.clone();
-                    calm.packets.retain(|shape| !shape.packet.kind.is_heartbeat());
-                    cuts.push((calm, now, true));
-                }
-                cuts.push((scene, now, false));
-            }
+            let Some(frame) = frame else { continue };
+            let scene = draw(&frame);
             if is_stop {
+                // A heartbeat that stands still would look like news.
+                let mut calm = scene.clone();
+                calm.packets.retain(|shape| !shape.packet.kind.is_heartbeat());
+                cuts.push(Cut { scene: calm, until: now, is_stop: true });
+                cuts.push(Cut { scene, until: now, is_stop: false });
                 break;
+            }
+            if !cuts.last().is_some_and(|last| last.looks_like(&scene)) {
+                cuts.push(Cut { scene, until: now, is_stop: false });
             }
         }
     }
@@ -87,9 +100,8 @@ fn duration_ms(scene: &Scene, ms: f64) -> f64 {
     match flying.peek().is_some() {
         true if flying.all(|shape| shape.packet.kind.is_heartbeat()) => SLOWDOWN_OF_HEARTBEATS * ms,
         true => SLOWDOWN_OF_MESSAGES * ms,
-        // A short wait between two messages keeps their pace.
         false if scene.servers.iter().any(|server| server.timer.is_some()) => {
-            f64::max(SLOWDOWN_OF_TIMERS * ms, f64::min(SLOWDOWN_OF_HEARTBEATS * ms, 200.0))
+            f64::max(SLOWDOWN_OF_TIMERS * ms, f64::min(SLOWDOWN_OF_HEARTBEATS * ms, SHORT_WAIT_MS))
         }
         false => STILL_MAX_MS.min(SLOWDOWN_OF_MESSAGES * ms),
     }

@@ -31,13 +31,16 @@ impl Layout {
         let rings = self.rings(ids.len(), has_strips, 1.0);
         let smallest = rings[rings.len() - 1];
         let plain = rings.into_iter().map(on).find(is_clear).unwrap_or_else(|| on(smallest));
+        if !has_strips {
+            return plain;
+        }
         let radius = plain.ring.map_or(0.0, |ring| ring.radius);
         let attempt = |(columns, radius_share, size_share): (u8, f64, f64)| {
             let rings = self.rings(ids.len(), true, size_share).into_iter();
             let large = rings.filter(|ring| ring.radius >= radius_share * radius);
             large.map(on).filter(is_clear).find_map(|layout| layout.with_strips(columns))
         };
-        ATTEMPTS.into_iter().filter(|_| has_strips).find_map(attempt).unwrap_or(plain)
+        ATTEMPTS.into_iter().find_map(attempt).unwrap_or(plain)
     }
 
     /// The rings that fit into the area, largest first. Their servers have at most this `share` of their usual size.

@@ -107,7 +107,8 @@ impl Layout {
         let client = [from, to].into_iter().find(|end| is_client(*end)).and_then(|client| self.at(client));
         // Of up to five servers, none stands between a corner and the inside of the ring.
         let is_blocked = self.servers.len() > 5 || self.has_crowd() || to == AT_THE_DOOR;
-        let approach = self.ring.filter(|_| is_blocked).zip(client).and_then(|(ring, start)| {
+        let blocking_ring = if is_blocked { self.ring } else { None };
+        let approach = blocking_ring.zip(client).and_then(|(ring, start)| {
             let gaps = (0..self.servers.len()).map(|nth| ring.seat(nth).middle(ring.seat(nth + 1)));
             let routes = gaps.flat_map(|end| {
                 [Point::new(end.x, start.y), Point::new(start.x, end.y), start.middle(end)]
@@ -148,8 +149,8 @@ impl Layout {
         let avoids_term = !self.form.is_small() || !is_client(from) && !is_client(to);
         let term = self.term_size.filter(|_| avoids_term).map(|size| Layout::term_area(self.middle, size));
         let strips = self.strips.iter().map(|(_, strip)| *strip);
-        let figures = self.clients.iter().filter(|_| !self.has_crowd() && self.shop.is_none());
-        let figures = figures.map(|(_, seat)| seat.room()[0].grown(-CLEARANCE / 2.0));
+        let in_corners = if self.has_crowd() || self.shop.is_some() { &[] } else { self.clients.as_slice() };
+        let figures = in_corners.iter().map(|(_, seat)| seat.room()[0].grown(-CLEARANCE / 2.0));
         others.filter_map(face).chain(figures).chain(term).chain(strips).chain(self.count_places()).collect()
     }
 }

@@ -19,7 +19,9 @@ impl Layout {
     }
 
     pub fn spot_beside(&self, at: Point) -> Option<Rect> {
-        self.ring.filter(|_| !self.form.is_small() && !self.form.is_comparison())?;
+        if self.ring.is_none() || self.form.is_small() || self.form.is_comparison() {
+            return None;
+        }
         let (aside, down, reach) = (at.x - self.middle.x, at.y - self.middle.y, REACH * self.scale);
         let (side, rise) =
             (if aside < -1.0 { -1.0 } else { 1.0 }, -down.signum() * (reach + SPOT.y / 2.0) + 6.0);

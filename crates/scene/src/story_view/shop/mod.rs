@@ -194,7 +194,9 @@ pub(super) fn add(scene: &mut Scene, subject: Subject, frame: &Frame, layout: &L
     // Timers matter only in an election, and the lane shows the queue.
     let has_election = frame.servers.len() > 1 && leader(frame).is_none();
     for server in &mut scene.servers {
-        server.timer.take_if(|_| !has_election);
+        if !has_election {
+            server.timer = None;
+        }
         server.queue = 0;
     }
     // The games under load run too fast to follow a single message, and a dot stands for Cheolsu's order too.

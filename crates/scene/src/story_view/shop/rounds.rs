@@ -169,7 +169,8 @@ impl Logged {
         let request =
             client.and_then(|client| client.requests.iter().find(|it| Some(it.number) == entry.number));
         let tile = Tile::of(server, entry);
-        let committed_at = request.and_then(|it| it.timeline.committed_at).filter(|_| tile.is_committed);
+        let committed_at =
+            if tile.is_committed { request.and_then(|it| it.timeline.committed_at) } else { None };
         Logged { tile, is_refused: is_refused(frame, server, entry), committed_at }
     }
 

@@ -271,13 +271,30 @@ fn line_up(scene: &mut Scene, plan: &Plan) {
     }
 }
 
+/// The row and column of each message's preceding entry, at its sender and its receiver.
+fn compared_places(packets: &[PacketShape]) -> Vec<(usize, usize)> {
+    let mut places = Vec::new();
+    for PacketShape { packet, .. } in packets {
+        // A refusal names the same entry, so the outlines stay while it returns.
+        let Some(index @ 1..) = packet.rpc.prev.map(|entry| entry.index).or(packet.rpc.rejected) else {
+            continue;
+        };
+        for end in [packet.from, packet.to] {
+            if let Endpoint::Server(id) = end {
+                places.push((id.index().into(), index as usize - 1));
+            }
+        }
+    }
+    places
+}
+
 impl Rows {
     pub fn add_indexed(
         scene: &mut Scene,
         frame: &Frame,
         is_wide: bool,
         columns: u8,
-        marks: bool,
+        marks_preceding: bool,
     ) -> Option<Rows> {
         let grid = Grid::indexed(plan(is_wide), columns);
         line_up(scene, grid.plan);
@@ -291,16 +308,8 @@ impl Rows {
             }
         }
         let row = |server| Row { committed: 0, ..Row::of(frame, server, &grid) };
-        // A refusal names the same entry, so the outlines stay while it returns.
-        let compared = scene.packets.iter().filter(|_| marks).flat_map(|PacketShape { packet, .. }| {
-            let index = packet.rpc.prev.map(|entry| entry.index).or(packet.rpc.rejected);
-            [packet.from, packet.to].into_iter().filter_map(move |end| match end {
-                Endpoint::Server(id) => Some((id.index().into(), index?.checked_sub(1)? as usize)),
-                Endpoint::Client(_) => None,
-            })
-        });
         let rows = frame.servers.iter().map(row).collect();
-        let compared = compared.collect();
+        let compared = if marks_preceding { compared_places(&scene.packets) } else { Vec::new() };
         Some(Rows { grid, rows, flag: "", notes: Vec::new(), announced: None, compared })
     }
 
@@ -322,8 +331,11 @@ impl Rows {
         }
 
         let carried = |packet: &Packet| {
-            let index = packet.rpc.leader_commit.filter(|_| packet.kind == MessageKind::Heartbeat)?;
-            Some(grid.columns_up_to(index)).filter(|purchases| *purchases > 0 && !grid.shows_terms)
+            if packet.kind != MessageKind::Heartbeat || grid.shows_terms {
+                return None;
+            }
+            let purchases = grid.columns_up_to(packet.rpc.leader_commit?);
+            (purchases > 0).then_some(purchases)
         };
         for shape in &mut scene.packets {
             if let Some(purchases) = carried(&shape.packet) {
@@ -340,13 +352,12 @@ impl Rows {
             _ if !grid.shows_terms && game.is_complete() => "high-water-mark",
             _ => "committed",
         };
-        let announced = announced.filter(|_| game.ending.is_none());
         Some(Rows {
             notes: row_notes::of(frame, &rows, &grid),
             grid,
             rows,
             flag,
-            announced,
+            announced: if game.ending.is_some() { None } else { announced },
             compared: Vec::new(),
         })
     }
@@ -462,6 +473,9 @@ impl Rows {
     }
 
     fn column_numbers(&self) -> Vec<Shape> {
+        if self.grid.shows_terms {
+            return Vec::new();
+        }
         let has_purchase = |column: &usize| {
             self.rows.iter().any(|row| row.entries.get(*column).is_some_and(|(tile, _)| tile.item.is_some()))
         };
@@ -470,7 +484,7 @@ impl Rows {
             let at = Point::new(self.grid.cell(0, column).x, plan.corner.y - 0.65 * plan.font);
             label(column + 1, at).size(plan.font).stress(false).shape()
         };
-        (0..self.grid.count).filter(|_| !self.grid.shows_terms).take_while(has_purchase).map(number).collect()
+        (0..self.grid.count).take_while(has_purchase).map(number).collect()
     }
 
     /// Beside the lane or, on a phone, at the end of the last row.

@@ -473,8 +473,8 @@ impl SingleDisk {
         ]);
         // Without a sword on disk, there is none to carry up.
         let carried = if values.items.is_empty() { 0..1 } else { 0..2 };
-        let riders = carried.filter(|_| is_done).map(|nth| rider("up", ways[nth], nth, values));
-        shapes.push(group("", riders.collect()));
+        let riders = carried.map(|nth| rider("up", ways[nth], nth, values));
+        shapes.push(group("", if is_done { riders.collect() } else { Vec::new() }));
         shapes
     }
 }

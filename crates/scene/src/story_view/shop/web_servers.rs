@@ -272,7 +272,8 @@ impl WebServers {
 
     pub fn paint(&self, words: &Words) -> Vec<Shape> {
         let lanes = self.webs.iter().enumerate().map(|(nth, web)| self.lane(nth, web, words));
-        let free = (self.webs.len()..ROWS).filter(|_| self.shows_free_rows).map(|nth| self.free_row(nth));
+        let rows = if self.shows_free_rows { ROWS } else { self.webs.len() };
+        let free = (self.webs.len()..rows).map(|nth| self.free_row(nth));
         let hosts = || self.webs.iter().chain([&self.database]);
         let look = if hosts().any(has_queue) { Look::Pile } else { Look::Lost };
         let has_piles = hosts().any(|host| lane::piles(orders(host), PILE) > 0);

@@ -79,7 +79,9 @@ impl Camera {
         let mut scene = story_view::draw(&frame, &layout);
         scene.arrows.clear();
         scene.links.retain(|link| link.kind != LinkKind::Working);
-        scene.center.take_if(|_| !self.shows(Part::Terms));
+        if !self.shows(Part::Terms) {
+            scene.center = None;
+        }
         scene.notes.retain(|note| match note {
             Note::Count { majority, .. } => majority.subject == Subject::Votes && self.shows(Part::Ballots),
             Note::CutOff(_) => true,
@@ -87,15 +89,20 @@ impl Camera {
             _ => false,
         });
         // The count stays for as long as its leader does.
-        let copies = Majority::of_own_purchase(whole).filter(|_| self.shows(Part::Copies));
-        let spot = layout.spot_inside(layout.middle);
-        scene.notes.extend(copies.map(|majority| Note::Count { majority, spot, pointer: Vec::new() }));
+        if self.shows(Part::Copies)
+            && let Some(majority) = Majority::of_own_purchase(whole)
+        {
+            let spot = layout.spot_inside(layout.middle);
+            scene.notes.push(Note::Count { majority, spot, pointer: Vec::new() });
+        }
         let terms =
             || frame.servers.iter().filter(|server| server.role != Role::Down).map(|server| server.term);
         let shows_terms = self.shows(Part::Terms) && terms().min() != terms().max();
         for server in &mut scene.servers {
             server.shown_term = (shows_terms && server.role != Role::Down).then_some(server.term);
-            server.speech.take_if(|_| !self.shows(Part::Balances));
+            if !self.shows(Part::Balances) {
+                server.speech = None;
+            }
             // These numbers are not drawn, and would only split the shots.
             server.queue = 0;
             server.entries_total = 0;
@@ -130,13 +137,18 @@ impl Camera {
         frame.servers.truncate(self.logs.map_or(usize::MAX, |(rows, _)| rows));
         frame.packets.retain(|packet| self.shows_packet(packet));
         for server in &mut frame.servers {
-            server.timer.take_if(|_| !self.shows(Part::Timers));
+            if !self.shows(Part::Timers) {
+                server.timer = None;
+            }
             // No figure is about the moment before an entry is on disk.
             server.durable_index = server.last_index;
         }
         if !self.shows(Part::Receipts) {
             frame.answers.clear();
-            frame.packets.iter_mut().for_each(|packet| (packet.number, packet.is_saved) = (None, false));
+            for packet in &mut frame.packets {
+                packet.number = None;
+                packet.is_saved = false;
+            }
         }
         // The captions tell the story. The picture needs only these lines, and dims nothing without the others.
         if let Some(episode) = &mut frame.episode {
