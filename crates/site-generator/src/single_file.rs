@@ -60,7 +60,11 @@ pub fn file(site: &Site, pages: &[(Route, Page)], texts: &[(&str, String)]) -> R
     let is_copy = |name: &str| name.contains(".wasm.") || name.starts_with("early-") || name == STAGE_STYLES;
     let is_embedded = |name: &str| !INLINED.contains(&name) && !LEFT_OUT.contains(&name) && !is_copy(name);
     for (name, content) in template.app.iter().filter(|(name, _)| is_embedded(name)) {
-        let encoded = gzip_base64(name, content)?;
+        // A release has gzip copies of its wasm files, which Zopfli has made smaller.
+        let encoded = match template.app.get(&format!("{name}.gzip")) {
+            Some(copy) => STANDARD.encode(copy),
+            None => gzip_base64(name, content)?,
+        };
         let _ = writeln!(html, "<script type=\"text/plain\" data-file=\"{name}\">{encoded}</script>");
     }
     for name in INLINED.iter().filter(|name| name.ends_with(".js")) {
