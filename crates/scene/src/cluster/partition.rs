@@ -5,8 +5,8 @@ use model::frame::Frame;
 use model::ids::{Endpoint, ServerId};
 use model::sort::SortFew;
 
-use super::is_cut;
 use super::layout::{Layout, far_servers};
+use super::queries::{is_cut, is_down};
 use crate::graphics::geometry::Route;
 
 /// How far the wall reaches beyond the ring.
@@ -83,7 +83,7 @@ fn spokes(frame: &Frame, layout: &Layout) -> Option<Wall> {
 }
 
 /// The wall between two groups of servers that cannot reach each other. `None` if there are no such
-/// groups, if one of them is a single server, or if a group's servers are not adjacent on the ring.
+/// groups, if one of them is a single server or is down, or if a group's servers are not adjacent on the ring.
 fn chord(frame: &Frame, layout: &Layout) -> Option<Wall> {
     let ids: Vec<ServerId> = frame.servers.iter().map(|server| server.id).collect();
     let count = ids.len();
@@ -97,6 +97,10 @@ fn chord(frame: &Frame, layout: &Layout) -> Option<Wall> {
     // Try only ranges that exclude the first server, so that none has to wrap around the ring.
     let mut parts = (1..count).flat_map(|first| (first + 2..=count).map(move |last| (first, last)));
     let (first, last) = parts.find(is_apart)?;
+    let mut others = ids[..first].iter().chain(&ids[last..]);
+    if ids[first..last].iter().all(|id| is_down(frame, *id)) || others.all(|id| is_down(frame, *id)) {
+        return None;
+    }
     let at = |nth: usize| layout.at(Endpoint::Server(ids[nth % count]));
     let gap = |nth: usize| Some(at(nth - 1)?.middle(at(nth)?));
     let (start, end) = (gap(first)?, gap(last)?);

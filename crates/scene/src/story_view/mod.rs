@@ -1,6 +1,7 @@
 //! The Story view, which shows what happens to the customers. [`draw`] turns a frame and a layout into a
 //! [`Scene`]. The modules here build the parts that only this view has; the rest is in [`crate::cluster`].
 
+mod barriers;
 pub mod center;
 mod emphasis;
 pub mod episode_notes;
@@ -89,6 +90,7 @@ pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
     if let Some(subject) = layout.shop {
         shop::add(&mut scene, subject, frame, layout);
     }
+    barriers::stop_lost_messages(&mut scene);
     if layout.shop.is_none() && !is_disputed {
         emphasis::follow(&mut scene, frame.episode.as_ref().unwrap_or(&Episode::default()), frame, layout);
     }

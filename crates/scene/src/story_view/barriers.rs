@@ -1,0 +1,39 @@
+//! Stops a lost message at the barrier that the picture shows: the outline of a server that is cut off, or the wall of
+//! a partition. It would otherwise fly through, and be crossed out just before its receiver.
+
+use model::ids::Endpoint;
+
+use crate::Scene;
+use crate::cluster::{LinkKind, LinkShape, message, motion};
+use crate::graphics::geometry::{Point, along};
+
+/// How much of its route the message of a server that is cut off covers. That is just enough to see it leave.
+const AT_OUTLINE: f64 = 0.12;
+
+/// Routes and walls are compared at this many points each.
+const SAMPLES: u8 = 40;
+
+pub(super) fn stop_lost_messages(scene: &mut Scene) {
+    for shape in scene.packets.iter_mut().filter(|shape| shape.packet.cut) {
+        let sender = scene.servers.iter().find(|server| shape.packet.from == Endpoint::Server(server.id));
+        let barrier = if sender.is_some_and(|sender| sender.is_isolated) {
+            Some(AT_OUTLINE)
+        } else {
+            fractions().find(|fraction| touches_wall(along(&shape.path, *fraction), &scene.links))
+        };
+        if let Some(barrier) = barrier {
+            // A lost message always stops at the same fraction of its path, so the path is shortened to match.
+            let kept = barrier / motion::WALL;
+            shape.path = fractions().map(|fraction| along(&shape.path, kept * fraction)).collect();
+        }
+    }
+}
+
+fn touches_wall(at: Point, links: &[LinkShape]) -> bool {
+    let mut walls = links.iter().filter(|link| link.kind == LinkKind::Wall);
+    walls.any(|wall| fractions().any(|fraction| wall.route.at(fraction).distance(at) < message::RADIUS))
+}
+
+fn fractions() -> impl Iterator<Item = f64> {
+    (0..=SAMPLES).map(|nth| f64::from(nth) / f64::from(SAMPLES))
+}
