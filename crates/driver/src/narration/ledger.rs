@@ -178,7 +178,7 @@ impl Ledger {
         let (client, _) = id;
         let was_acknowledged =
             std::mem::replace(&mut self.orders.entry(id).or_default().is_acknowledged, true);
-        if !was_acknowledged && newest_shop(sim).is_none() {
+        if !was_acknowledged {
             self.apply_reply_to_account(sim, client, goods);
         }
         let is_repeated = self.sale(id)?.is_repeated;
@@ -192,10 +192,16 @@ impl Ledger {
     }
 
     /// Updates the displayed account from the reply alone, for when no leader has an authoritative
-    /// state.
+    /// state, or the client still waits for another reply.
     fn apply_reply_to_account(&mut self, sim: &Sim, client: ClientId, goods: Goods) {
         let displayed =
             self.client_accounts.get_or_insert_with(client, || super::initial_account(sim, client));
+        // A late reply may confirm a purchase that is displayed already.
+        let count = displayed.items.get(&goods.item).copied().unwrap_or(0);
+        let actual = newest_shop(sim).and_then(|shop| shop.accounts().get(&client.owner()));
+        if actual.is_some_and(|actual| actual.count(goods.item) <= count) {
+            return;
+        }
         displayed.money -= sim.options().prices.of(goods.item) * i64::from(goods.count);
         *displayed.items.entry(goods.item).or_default() += i64::from(goods.count);
     }

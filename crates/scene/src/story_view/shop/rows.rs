@@ -266,6 +266,10 @@ fn line_up(scene: &mut Scene, plan: &Plan) {
     for shape in &mut scene.packets {
         let arrival = plan.stop(shape.packet.to).into_iter().rev();
         shape.path = plan.stop(shape.packet.from).into_iter().chain(arrival).collect();
+        // An order with its number would reach beyond the edge of a phone.
+        if plan == &PHONE && shape.packet.kind == MessageKind::Request {
+            shape.symbol = message::symbol(&shape.packet, None, message::Look::Batches);
+        }
         // A tail would point across the lane's bends.
         shape.symbol.retain(|part| !part.attributes.contains(&("class", "tail".to_string())));
     }
@@ -322,13 +326,6 @@ impl Rows {
         let cheolsu = scene.clients.first_mut()?;
         cheolsu.speech =
             cheolsu.view.as_ref().map(|view| Speech::Read { server: view.server, won: view.money });
-        // While he waits for a reply, he knows his account from that read.
-        if let Some(view) = &frame.clients.first()?.last_view
-            && cheolsu.view.as_ref().is_some_and(|view| !view.is_stale)
-        {
-            cheolsu.account.money = view.money;
-            cheolsu.account.items = view.items.clone();
-        }
 
         let carried = |packet: &Packet| {
             if packet.kind != MessageKind::Heartbeat || grid.shows_terms {
