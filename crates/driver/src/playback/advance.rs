@@ -209,7 +209,9 @@ impl Driver {
     fn asks_to_watch(&self) -> bool {
         let tells_heartbeats = matches!(self.run.steps.headline(), Some((Fact::Heartbeats { .. }, _)));
         let shows_headline = self.stride != Stride::Episode && self.run.steps.step(self.stride).is_none();
-        self.cue().is_some() || tells_heartbeats && shows_headline
+        // A lone server has neither heartbeats nor timers to watch.
+        let has_followers = self.run.sim.options().servers > 1;
+        self.cue().is_some() && has_followers || tells_heartbeats && shows_headline
     }
 
     fn pause_state(&self) -> PauseState {
