@@ -207,3 +207,16 @@ test('while a chapter plays, the main button keeps its place and the focus, and 
   await expect(page.locator('#switch.main')).toBeFocused();
   await expect(page.locator('.episode li')).toHaveCount(4);
 });
+
+test('on a small phone, the lines of a playing chapter stand between the heading and the picture', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await Playground.open(page, 'en/boss/', { speed: 0.1 });
+  await play(page, ['crash-a', 'crash-b', 'wake-e'], HANDS.mouse);
+  const line = page.locator('.story-lines li').first();
+  await expect(line).toBeHidden();
+  await page.locator('#move-go.main').click();
+  await expect(line).toBeVisible();
+  const [heading, lines, picture] = await Promise.all(['#heading', '.episode', '.stage .picture'].map(it => page.locator(it).boundingBox()));
+  expect(lines.y).toBeGreaterThanOrEqual(heading.y + heading.height);
+  expect(lines.y + lines.height).toBeLessThan(picture.y);
+});

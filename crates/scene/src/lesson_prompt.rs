@@ -3,6 +3,7 @@
 
 use model::frame::{ChallengeTask, Frame, GoalDone, MainButton};
 use model::lesson::LessonId;
+use model::time::Time;
 use model::words::{Args, Words, plain};
 
 use crate::cluster::leader;
@@ -28,10 +29,16 @@ pub fn prompt(frame: &Frame, words: &Words) -> Option<[String; 2]> {
     };
     let main = game.main_button.as_ref().and_then(MainButton::name);
     let first = main.or(game.moves.first().map(String::as_str))?;
-    // A decision may have its own prompt, for the main button in this chapter or for the move in general.
+    // The move `go` only resumes playback, and may stay on offer. What it has set going is told by the lines.
+    if first == "go" && has_line_after(frame, game.last_command) {
+        return None;
+    }
+    // A decision may have its own prompt: for the main button in this chapter, for this number of web servers, or for
+    // the move in general.
+    let of_machines = frame.load.as_ref().map(|load| format!("ask-{first}-{}", load.web_servers));
     let of_chapter =
         game.chapter.iter().filter(|_| main.is_some()).map(|chapter| format!("ask-{first}-{chapter}"));
-    for key in of_chapter.chain([format!("ask-{first}")]) {
+    for key in of_chapter.chain(of_machines).chain([format!("ask-{first}")]) {
         if let Some(question) = optional_text(&key) {
             return Some([question, optional_text(&format!("{key}-more")).unwrap_or_default()]);
         }
@@ -52,6 +59,10 @@ pub fn question(frame: &Frame, words: &Words) -> Option<String> {
 
 fn has_begun(frame: &Frame) -> bool {
     frame.episode.as_ref().is_some_and(|episode| !episode.lines.is_empty())
+}
+
+fn has_line_after(frame: &Frame, time: Time) -> bool {
+    frame.episode.iter().flat_map(|episode| &episode.lines).any(|line| line.at > time)
 }
 
 fn values(frame: &Frame, words: &Words) -> Args {
@@ -86,7 +97,6 @@ mod tests {
     use super::*;
     use crate::cluster::tests::{frame, words};
     use model::frame::Game;
-    use model::time::Time;
 
     fn game(moves: &[&str], ending: Option<&str>) -> Game {
         Game {
