@@ -38,6 +38,7 @@ mod share;
 mod shop_pictures;
 mod shrink;
 mod spoken;
+mod story_moments;
 mod text_keys;
 mod texts;
 mod time_travel;

@@ -4,7 +4,7 @@
 use model::frame::{Answer, Client, ClientAccount, EntryKind, Frame, Request};
 use model::ids::ClientId;
 use model::promise::PromiseId;
-use model::shop::{Item, Owner};
+use model::shop::Owner;
 use model::words::Words;
 
 use super::account_view::{ViewShape, view_shape};
@@ -146,7 +146,8 @@ fn in_a_corner(client: &ClientShape, scale: f64, words: &Words) -> Vec<Shape> {
     shapes
 }
 
-/// The items beside a face of this scale. A second kind of item stands above the first.
+/// The items beside a face of this scale. A second kind of item stands above the first or, while a speech bubble
+/// has that place, next to it.
 fn inventory(client: &ClientShape, scale: f64, words: &Words) -> Shape {
     let facing = client.seat.facing;
     let size = 42.0 * scale;
@@ -154,14 +155,24 @@ fn inventory(client: &ClientShape, scale: f64, words: &Words) -> Shape {
     if has_only_a_receipt(client) {
         return group("inventory", vec![receipt(Point::new(facing * 104.0 * scale, first.y), facing, words)]);
     }
-    let owned = client.account.items.iter().filter(|(_, count)| **count > 0);
-    let drawn = |(nth, (kind, count)): (usize, (&Item, &i64))| {
-        let at = Point::new(first.x, first.y - 1.1 * size * nth as f64);
-        let label = Label::new(format!("×{count}"), at.x + facing * 0.42 * size, at.y + size / 2.0 - 6.0);
-        let label = label.anchor(if facing > 0.0 { Anchor::Start } else { Anchor::End }).class("count");
-        std::iter::once(draw_item(*kind, at, size)).chain((*count > 1).then(|| label.shape()))
-    };
-    let mut shapes: Vec<Shape> = owned.enumerate().flat_map(drawn).collect();
+    let mut shapes = Vec::new();
+    let mut at = first;
+    for (kind, count) in client.account.items.iter().filter(|(_, count)| **count > 0) {
+        shapes.push(draw_item(*kind, at, size));
+        let mut width = size;
+        if *count > 1 {
+            let label = Label::new(format!("×{count}"), at.x + facing * 0.42 * size, at.y + size / 2.0 - 6.0);
+            width += label.width();
+            shapes.push(
+                label.anchor(if facing > 0.0 { Anchor::Start } else { Anchor::End }).class("count").shape(),
+            );
+        }
+        if client.speech.is_some() {
+            at.x += facing * width;
+        } else {
+            at.y -= 1.1 * size;
+        }
+    }
     if shapes.is_empty() {
         shapes.push(rounded_square("empty", first, 0.42 * size, 0.25 * size));
     }

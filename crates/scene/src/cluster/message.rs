@@ -67,7 +67,13 @@ pub fn symbol(packet: &Packet, heading: Option<f64>, look: Look) -> Vec<Shape> {
 fn entries(packet: &Packet, look: Look) -> Vec<Shape> {
     // A frame lists only the first entries of a long message, and the last one may be of a later term.
     let term = packet.rpc.entries.get(packet.entries as usize - 1).map(|entry| entry.term);
-    let tile = Tile { term: term.or(packet.term), item: packet.item, ..Tile::default() };
+    // An item keeps the colour of its own entry, even if later entries travel with it.
+    let purchase = packet.rpc.entries.iter().rfind(|entry| entry.item.is_some() && entry.item == packet.item);
+    let colour = match purchase {
+        Some(entry) if look != Look::Numbers => Some(entry.term),
+        _ => term.or(packet.term),
+    };
+    let tile = Tile { term: colour, item: packet.item, ..Tile::default() };
     let number = |number: String| {
         let label = Label::new(number, 0.0, 0.0).bold();
         tile.with_content((label.width() + 6.0).max(2.0 * RADIUS), 2.0 * RADIUS, vec![label.shape()])

@@ -11,9 +11,14 @@ use crate::cluster::customer::ClientShape;
 use crate::cluster::layout::{Lane, Layout};
 use crate::cluster::{Speech, ViewShape, leader};
 use crate::graphics::arrow::{Arrow, ArrowKind};
+use crate::graphics::geometry::{Point, Route, along};
 use crate::graphics::shape::group;
 
 const CHEOLSU: ClientId = ClientId::of_customer(1);
+
+/// The distances from the middle of a receipt at which its arrow turns towards it, and ends.
+const TURN_DISTANCE: f64 = 60.0;
+const TIP_DISTANCE: f64 = 21.0;
 
 pub(super) fn follow(scene: &mut Scene, episode: &Episode, frame: &Frame, layout: &Layout) {
     scene.notes = episode_notes::notes(episode, frame, layout, scene);
@@ -26,9 +31,12 @@ pub(super) fn follow(scene: &mut Scene, episode: &Episode, frame: &Frame, layout
 
     if let Some(&Fact::FindsInCache { server, client, .. }) = episode.newest_fact()
         && !layout.form.is_comparison()
+        && let Some(mut path) = layout.path(Endpoint::Server(server), Endpoint::Client(client), Lane::Outer)
     {
-        let path = layout.path(Endpoint::Server(server), Endpoint::Client(client), Lane::Outer);
-        scene.arrows = Vec::from_iter(path.map(|path| Arrow { kind: ArrowKind::Solid, path }));
+        if let Some(receipt) = scene.notes.iter().find_map(Note::saved_receipt) {
+            path = aimed_at(receipt, &path);
+        }
+        scene.arrows = vec![Arrow { kind: ArrowKind::Solid, path }];
     }
     // Both runs of a comparison stay whole, so that they can be compared.
     if layout.form.is_comparison() {
@@ -40,6 +48,17 @@ pub(super) fn follow(scene: &mut Scene, episode: &Episode, frame: &Frame, layout
     if !layout.has_crowd() {
         follow_with_customers(scene, episode, layout);
     }
+}
+
+/// Turns the end of a reply's path towards the receipt in the customer's hand, and stops it just short of that.
+fn aimed_at(receipt: Point, path: &[Point]) -> Vec<Point> {
+    let points = (0..=32).map(|nth| along(path, f64::from(nth) / 32.0));
+    let mut kept: Vec<Point> = points.take_while(|at| at.distance(receipt) > TURN_DISTANCE).collect();
+    let start = kept.pop().unwrap_or(path[0]);
+    let control = start.plus(start.direction_to(along(path, 1.0)), TURN_DISTANCE / 3.0);
+    let end = receipt.plus(receipt.direction_to(control), TIP_DISTANCE);
+    kept.extend(Route { start, control, end }.points());
+    kept
 }
 
 /// Dims the servers that the newest line is not about, and their messages.

@@ -143,12 +143,13 @@ fn customers_receipt(episode: &Episode, frame: &Frame, layout: &Layout) -> Optio
     let Seat { anchor: at, facing, .. } = layout.seat(client.id)?;
     let is_answered =
         matches!(episode.takeaway, Some(Takeaway::SavedReceipt | Takeaway::Done)) || super::has_ended(frame);
+    let is_hand_full = client.account.items.values().filter(|count| **count > 0).count() > 1;
     match *fact {
         Fact::LosesReply { .. } if frame.packets.iter().all(|packet| packet.term.is_some()) => {
             let number = client.requests.first()?.number;
             Some(Note::LostReceipt { at, number, is_small: layout.form.is_small() })
         }
-        Fact::FindsInCache { number, .. } if is_answered => {
+        Fact::FindsInCache { number, .. } if is_answered && !is_hand_full => {
             // It stands close to the items, unless their count needs that place.
             let closer = if client.account.items.values().any(|count| *count > 1) { 0.0 } else { 18.0 };
             Some(Note::SavedReceipt { at: Point::new(at.x - closer * facing, at.y), number })
@@ -210,6 +211,10 @@ impl Note {
 
     pub(super) fn covers(&self, point: Point) -> bool {
         matches!(self, Note::Count { spot, .. } | Note::Timer { spot, .. } if spot.distance(point) == 0.0)
+    }
+
+    pub(super) fn saved_receipt(&self) -> Option<Point> {
+        if let Note::SavedReceipt { at, .. } = self { Some(*at) } else { None }
     }
 
     /// The servers whose copies this note counts.

@@ -1,6 +1,6 @@
 //! The strip outside each server: a receipt for its reply cache, and the newest purchases in its log.
 
-use model::frame::{Entry, Episode, Fact, Frame, Role, Server};
+use model::frame::{Answer, Entry, Episode, Fact, Frame, Role, Server};
 use model::ids::{Endpoint, ServerId};
 use model::rules::Dedupe;
 use model::words::Words;
@@ -33,7 +33,7 @@ pub struct Strip {
     /// The scale of the receipt at a cache hit, and the place of its name if there is room.
     hit_scale: f64,
     name_at: Option<Point>,
-    /// The number of the newest request in the reply cache.
+    /// The number of the newest purchase in the reply cache, or else of the newest refusal.
     pub receipt: Option<u64>,
     /// True if the server has just answered from its reply cache.
     pub is_hit: bool,
@@ -92,7 +92,8 @@ pub(super) fn strips(frame: &Frame, layout: &Layout) -> Vec<Strip> {
     let strip = |(server, (_, area)): (&Server, &(ServerId, Rect))| {
         let hit = hit.filter(|(id, _)| *id == server.id).map(|(_, number)| number);
         let cached = frame.answers.iter().filter(|saved| saved.server == server.id);
-        let newest = cached.max_by_key(|saved| (saved.index, saved.number));
+        // The strip omits refused orders, so the receipt of one would seem to belong to the purchase beside it.
+        let newest = cached.max_by_key(|saved| (saved.answer == Answer::Done, saved.index, saved.number));
         let sold =
             server.log.iter().filter(|entry| entry.item.is_some() && !is_refused(frame, server, entry));
         let own = sold.map(|entry| Some((Tile::of(server, entry), Mark::of(frame, server, entry))));

@@ -144,7 +144,8 @@ fn beneath(note: RowNote, text: &str, rows: &[Row], grid: &Grid) -> Option<Vec<S
         let x = (grid.cell(row, column).x)
             .max(grid.edge(rows[row].length()) + 4.0 + half)
             .min(plan.size.x - half);
-        let top = below(Point::new(x, plan.y(row)), (1.0 - lines.len() as f64) / 2.0);
+        // In the middle of a row, the note would seem to be about that row.
+        let top = Point::new(x, plan.y(row) - plan.row_height / 2.0 + 0.75 * font);
         let line = |(nth, line)| styled(line, below(top, nth as f64)).shape();
         (x - half > grid.edge(rows[row].length()) && lines.len() <= 2)
             .then(|| lines.iter().enumerate().map(line).collect())
