@@ -88,14 +88,19 @@ test('the code of 1.3.0 works with the newest files', async ({ page }) => {
   await follow(page, 'PageDown', [0, 1, 2, 3, 4, 5, 'After']);
 });
 
-test('a deck with the embed.js of 1.3.0 plays the newest single file', async ({ page }) => {
-  const released = name => readFileSync(ours(`../../tests/released/e855c43e/${name}`), 'utf8');
-  const slides = released('slides.txt').match(/^<section><script src="embed.js".*$/gm);
-  const files = { 'embed.js': released('embed.js'), 'consensus-playground-1.3.0 (1).html': readFileSync(ours('../../dist/playground.html')) };
-  await page.goto(pathToFileURL(join(await writeDeck(slides.join(''), files), 'index.html')).href);
-  await page.waitForFunction(() => window.Reveal?.isReady());
-  await follow(page, 'PageDown', [0, 1, 2, 3, 4, 5, 0, 1, 2, 0, 1]);
-});
+for (const release of ['e855c43e', '1.4.0']) {
+  test(`a deck with the embed.js of ${release} plays the newest single file`, async ({ page }) => {
+    const released = name => readFileSync(ours(`../../tests/released/${name}`), 'utf8');
+    const slides = released('e855c43e/slides.txt').match(/^<section><script src="embed.js".*$/gm);
+    const files = {
+      'embed.js': released(`${release}/embed.js`),
+      'consensus-playground-1.3.0 (1).html': readFileSync(ours('../../dist/playground.html')),
+    };
+    await page.goto(pathToFileURL(join(await writeDeck(slides.join(''), files), 'index.html')).href);
+    await page.waitForFunction(() => window.Reveal?.isReady());
+    await follow(page, 'PageDown', [0, 1, 2, 3, 4, 5, 0, 1, 2, 0, 1]);
+  });
+}
 
 test('a saved lecture plays by touch, from a server that accepts one exact URL', async ({ page, browser }) => {
   test.slow();

@@ -22,12 +22,13 @@ use solver::Picture;
 use solver::practice::{Exercise, Question};
 use tests::{World, words};
 
-const SHARES: [&str; 5] = [
+const SHARES: [&str; 6] = [
     include_str!("../released/shares.txt"),
     include_str!("../released/shares-v1.txt"),
     include_str!("../released/e08a8f5/shares.txt"),
     include_str!("../released/218b26ef/shares.txt"),
     include_str!("../released/e855c43e/shares.txt"),
+    include_str!("../released/1.4.0/shares.txt"),
 ];
 
 #[test]
