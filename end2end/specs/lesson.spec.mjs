@@ -129,7 +129,11 @@ test('a bet on the line is answered, and the next try has its own', async ({ pag
   await line.click({ position: { x: width - 20, y: height - 20 } });
   await expect(line).toHaveAttribute('aria-valuetext', 'Position 1 of 24');
   await line.press('ArrowRight');
-  for (const press of ['more', 'more', 'few']) await page.locator(`#move-${press}`).click();
+  // A press before the worker has answered the last one would count as the same press.
+  for (const [buyers, move] of [['50,000', 'more'], ['70,000', 'more'], ['90,000', 'few']]) {
+    await expect(page.locator('#lesson')).toContainText(`At ${buyers} customers`);
+    await page.locator(`#move-${move}`).click();
+  }
   await expect(page.locator('#lesson')).toContainText(/You guessed 2, and \d+ are waiting\./);
   await page.locator('#move-million').click();
   await page.locator('#again').click();

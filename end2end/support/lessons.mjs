@@ -7,6 +7,7 @@ const measured = count => ({ see: `.column:has-text("ms") >> nth=${count - 1}` }
 /** One server after the other. */
 const joins = servers => [...servers].flatMap(server => ['join', { see: `#server-${server}` }]);
 const leave = servers => [...servers].flatMap(server => ['leave', { see: `html:not(:has(#server-${server}))` }]);
+const addWebServers = numbers => [...numbers].flatMap(nth => ['add', { see: `#server-web-${nth}` }]);
 const touch = servers => [...servers].map(server => ({ server }));
 
 /**
@@ -18,7 +19,7 @@ export const LESSONS = {
   'single-server': [
     ['more', measured(2), 'more'], ['more', measured(4), 'more', measured(5), 'few'], ['million'],
   ],
-  'stateless-web-servers': [['add', 'add', 'add'], [{ server: 'web-3' }], [{ server: 'database' }]],
+  'stateless-web-servers': [addWebServers('234'), [{ server: 'web-3' }], [{ server: 'database' }]],
   'write-ahead-log': [
     ['start', { main: 'pull' }],
     ['again', 'start', 'go', { see: '.client.happy' }, 'pull'],
