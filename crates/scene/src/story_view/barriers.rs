@@ -1,10 +1,11 @@
 //! Stops a lost message at the barrier that the picture shows: the outline of a server that is cut off, or the wall of
 //! a partition. It would otherwise fly through, and be crossed out just before its receiver.
 
+use model::frame::{Frame, Packet};
 use model::ids::Endpoint;
 
 use crate::Scene;
-use crate::cluster::{LinkKind, LinkShape, message, motion};
+use crate::cluster::{LinkKind, LinkShape, is_cut, message, motion};
 use crate::graphics::geometry::{Point, along};
 
 /// How much of its route the message of a server that is cut off covers. That is just enough to see it leave.
@@ -13,8 +14,8 @@ const AT_OUTLINE: f64 = 0.12;
 /// Routes and walls are compared at this many points each.
 const SAMPLES: u8 = 40;
 
-pub(super) fn stop_lost_messages(scene: &mut Scene) {
-    for shape in scene.packets.iter_mut().filter(|shape| shape.packet.cut) {
+pub(super) fn stop_lost_messages(scene: &mut Scene, frame: &Frame) {
+    for shape in scene.packets.iter_mut().filter(|shape| is_blocked(&shape.packet, frame)) {
         let sender = scene.servers.iter().find(|server| shape.packet.from == Endpoint::Server(server.id));
         let barrier = if sender.is_some_and(|sender| sender.is_isolated) {
             Some(AT_OUTLINE)
@@ -26,6 +27,14 @@ pub(super) fn stop_lost_messages(scene: &mut Scene) {
             let kept = barrier / motion::WALL;
             shape.path = fractions().map(|fraction| along(&shape.path, kept * fraction)).collect();
         }
+    }
+}
+
+/// Outlines and walls stand between servers. A customer's message is lost for other reasons.
+fn is_blocked(packet: &Packet, frame: &Frame) -> bool {
+    match (packet.from, packet.to) {
+        (Endpoint::Server(from), Endpoint::Server(to)) => packet.cut && is_cut(frame, from, to),
+        _ => false,
     }
 }
 

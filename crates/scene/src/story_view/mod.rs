@@ -90,7 +90,7 @@ pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
     if let Some(subject) = layout.shop {
         shop::add(&mut scene, subject, frame, layout);
     }
-    barriers::stop_lost_messages(&mut scene);
+    barriers::stop_lost_messages(&mut scene, frame);
     if layout.shop.is_none() && !is_disputed {
         emphasis::follow(&mut scene, frame.episode.as_ref().unwrap_or(&Episode::default()), frame, layout);
     }
