@@ -131,6 +131,25 @@ fn a_confirmed_purchase_is_in_the_hand_while_another_order_waits() {
 }
 
 #[test]
+fn a_customer_who_sells_and_buys_at_once_sees_only_balances_that_he_had() {
+    let mut world = home();
+    world.retry();
+    world.until_answered(1);
+    let client = ClientId::of_customer(1);
+    let shield = Command::Buy { client, item: Item::MagicShield, count: None, server: None };
+    let sale = Command::Sell { client, item: Item::LegendarySword, count: None, server: None };
+    for command in [sale, shield.clone(), shield] {
+        world.act(command);
+        world.advance(world.frame().at.ms() + 10);
+    }
+    play_until(&mut world, |frame| {
+        let cheolsu = &frame.clients[0];
+        assert!(cheolsu.account.money >= 90_000, "{:?}", cheolsu.account);
+        cheolsu.requests.iter().all(|request| !request.waiting)
+    });
+}
+
+#[test]
 fn the_receipt_beside_a_purchase_is_not_that_of_a_refused_order() {
     let frame =
         World::of(Driver::play(LessonId::LeaderAndFollowers, "switch at-once", LessonId::SEED)).frame();
@@ -139,10 +158,13 @@ fn the_receipt_beside_a_purchase_is_not_that_of_a_refused_order() {
 }
 
 #[test]
-fn each_new_web_server_gets_its_own_answer() {
-    for (moves, expected) in [("add", "Two web servers sell more."), ("add add", "A third adds no sales.")] {
-        let frame = after_moves(LessonId::StatelessWebServers, moves).frame();
-        assert_eq!(heading(&frame).as_deref(), Some(expected));
+fn each_new_web_server_gets_its_own_answer_once_it_has_worked() {
+    let answers = [("add", "Two web servers sell more."), ("add add", "Three sell no more than two.")];
+    for (moves, expected) in answers {
+        let mut world = after_moves(LessonId::StatelessWebServers, moves);
+        assert_eq!(heading(&world.frame()), None);
+        world.ask(ToWorker::NextStop);
+        assert_eq!(heading(&world.frame()).as_deref(), Some(expected));
     }
 }
 

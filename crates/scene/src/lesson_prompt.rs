@@ -29,8 +29,11 @@ pub fn prompt(frame: &Frame, words: &Words) -> Option<[String; 2]> {
     };
     let main = game.main_button.as_ref().and_then(MainButton::name);
     let first = main.or(game.moves.first().map(String::as_str))?;
-    // The move `go` only resumes playback, and may stay on offer. What it has set going is told by the lines.
-    if first == "go" && has_line_after(frame, game.last_command) {
+    // A move may stay on offer while its result plays, and then the lines replace the prompt. This is so for `go`,
+    // which only resumes playback, and for a new web server.
+    let has_resumed = first == "go" && has_line_after(frame, game.last_command);
+    let is_measuring = frame.load.is_some() && main.is_none() && game.commands > 0;
+    if has_resumed || is_measuring {
         return None;
     }
     // A decision may have its own prompt: for the main button in this chapter, for this number of web servers, or for

@@ -202,6 +202,10 @@ impl Ledger {
         if actual.is_some_and(|actual| actual.count(goods.item) <= count) {
             return;
         }
+        // The money may come from selling an item, which only the next refresh displays.
+        if actual.is_some() && has_asked_to_sell(sim, client) {
+            return;
+        }
         displayed.money -= sim.options().prices.of(goods.item) * i64::from(goods.count);
         *displayed.items.entry(goods.item).or_default() += i64::from(goods.count);
     }
@@ -285,6 +289,11 @@ impl Ledger {
             None => !has_request(sim, leader, order),
         }
     }
+}
+
+fn has_asked_to_sell(sim: &Sim, client: ClientId) -> bool {
+    let mut requests = sim.clients().iter().filter(|it| it.id == client).flat_map(|it| &it.requests);
+    requests.any(|request| matches!(request.trade, Trade::Sell(_)))
 }
 
 /// The authoritative accounts: those of the newest leader or, in lessons 1 and 2, of a machine. `None`
