@@ -410,6 +410,7 @@ fn the_notes_of_episodes_are_legible() {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn every_cast_is_legible_and_shows_its_receipts() {
     let findings = Findings::default();
     let forms = [Form::Wide, Form::Low, Form::Narrow, Form::World, Form::SmallWorld];

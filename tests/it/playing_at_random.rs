@@ -188,6 +188,7 @@ fn kept(screen: &mut Screen) -> String {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn a_reloaded_page_equals_one_that_was_not_reloaded() {
     let urls = [&SLIDES[..], &FRAMES].concat();
     parallel_for_each(0..sample_size(600, 6_000), |seed| {

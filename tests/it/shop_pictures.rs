@@ -255,6 +255,7 @@ fn an_overwritten_purchase_lies_at_the_end_of_its_row() {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn every_moment_of_every_ending_and_challenge_is_legible() {
     let findings = Findings::default();
     let lessons = [
