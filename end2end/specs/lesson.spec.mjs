@@ -140,7 +140,7 @@ test('a bet on the line is answered, and the next try has its own', async ({ pag
   await expect(page.locator('.place.chosen')).toHaveCount(0);
 });
 
-test('the orders in a lane move for a few seconds at rest, and not at all with reduced motion', async ({ page }) => {
+test('the orders in a lane move for a few seconds at rest, and not at all with reduced motion', async ({ page, browserName }) => {
   const moving = () => page.evaluate(() => document.querySelector('.picture').getAnimations({ subtree: true }).length);
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await Playground.open(page, 'en/stateless-web-servers/', {});
@@ -148,6 +148,7 @@ test('the orders in a lane move for a few seconds at rest, and not at all with r
   await page.locator('#move-add.main').waitFor();
   expect(await moving()).toBeGreaterThan(0);
   await expect.poll(moving).toBe(0);
+  test.skip(browserName === 'firefox', 'Playwright cannot emulate reduced motion in Firefox');
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await Playground.open(page, 'en/stateless-web-servers/');
   await page.locator('.picture .flow').first().waitFor({ state: 'attached' });
