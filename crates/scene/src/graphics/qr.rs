@@ -25,9 +25,12 @@ pub struct Code {
 pub fn code(text: &str) -> Option<Code> {
     let code = QrCode::encode_text(text, QrCodeEcc::Low).ok().filter(|code| code.size() <= MAX_SIZE)?;
     let mut path = String::new();
+    // Each run starts relative to the previous one. Such numbers repeat, so pages with codes compress better.
+    let (mut last_x, mut last_y) = (-MARGIN, -MARGIN);
     for y in 0..code.size() {
         for (x, length) in dark_runs(&code, y) {
-            path.push_str(&format!("M{} {}h{length}v1h-{length}z", x + MARGIN, y + MARGIN));
+            path.push_str(&format!("m{} {}h{length}v1h-{length}z", x - last_x, y - last_y));
+            (last_x, last_y) = (x, y);
         }
     }
     Some(Code { size: (code.size() + 2 * MARGIN) as u32, path })
@@ -66,11 +69,13 @@ mod tests {
     fn pixels(code: &Code, scale: usize) -> (usize, Vec<u8>) {
         let width = code.size as usize * scale;
         let mut image = vec![255; width * width];
-        for run in code.path.split('M').skip(1) {
-            let (x, rest) = run.split_once(' ').unwrap();
-            let (y, rest) = rest.split_once('h').unwrap();
-            let (length, _) = rest.split_once('v').unwrap();
-            let [x, y, length] = [x, y, length].map(|number| number.parse::<usize>().unwrap());
+        let (mut x, mut y) = (0_usize, 0_usize);
+        for run in code.path.split('m').skip(1) {
+            let (right, rest) = run.split_once(' ').unwrap();
+            let (down, rest) = rest.split_once('h').unwrap();
+            let length: usize = rest.split_once('v').unwrap().0.parse().unwrap();
+            x = x.checked_add_signed(right.parse().unwrap()).unwrap();
+            y += down.parse::<usize>().unwrap();
             for row in y * scale..(y + 1) * scale {
                 image[row * width + x * scale..row * width + (x + length) * scale].fill(0);
             }
