@@ -29,8 +29,7 @@ pub fn prompt(frame: &Frame, words: &Words) -> Option<[String; 2]> {
     };
     let main = game.main_button.as_ref().and_then(MainButton::name);
     let first = main.or(game.moves.first().map(String::as_str))?;
-    // A move may stay on offer while its result plays, and then the lines replace the prompt. This is so for `go`,
-    // which only resumes playback, and for a new web server.
+    // The moves `go` and `add` stay on offer while their results play. Show no prompt during that time.
     let has_resumed = first == "go" && has_line_after(frame, game.last_command);
     let is_measuring = frame.load.is_some() && main.is_none() && game.commands > 0;
     if has_resumed || is_measuring {
