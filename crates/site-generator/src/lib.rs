@@ -3,6 +3,7 @@
 //! Every page is ordinary HTML that is readable without scripts. Pages with a simulation show a still
 //! picture until the app has loaded.
 
+mod assets;
 mod films;
 mod home_film;
 mod pages;
@@ -10,6 +11,7 @@ mod preview;
 mod routes;
 mod single_file;
 mod stills;
+mod styles;
 mod template;
 mod thumbnails;
 pub mod wasm;
@@ -23,11 +25,11 @@ use std::sync::LazyLock;
 use anyhow::{Context, Result, anyhow, bail};
 use driver::lesson::Lesson;
 use model::escape::Escaped;
-use model::words::toml_loader;
+use model::words::toml_loader::{self, Language};
 use pages::Site;
 use pages::class_questions::ClassQuestion;
 use pages::home_counterexample::HomeCounterexample;
-use pages::{article, lesson, prepared_slides};
+use pages::lesson;
 use routes::Route;
 use template::{Page, Template};
 
@@ -36,32 +38,6 @@ pub type Files = BTreeMap<String, Vec<u8>>;
 
 /// The root of the repository.
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
-
-/// Files of `www/` that other sites, browsers, hosts and cached pages look for in the root of the site.
-const IN_ROOT: [&str; 5] = ["_headers", "favicon.svg", "preview.png", "embed.d.ts", "recover.js"];
-
-/// The `@supports` condition around all styles. Older browsers get no styles, because partial styling
-/// would be worse than plain text. `launch.js` shows their users a notice.
-const REQUIRED_CSS_FEATURES: &str = "selector(&) and selector(:has(a)) and (grid-template-rows: subgrid)";
-
-/// Scripts of `www/` that only our own pages load.
-const SCRIPTS: [&str; 8] = [
-    "article.js",
-    "boot.js",
-    "exercises.js",
-    "grading.js",
-    "lecture.js",
-    "lecture-export.js",
-    "lecturers.js",
-    "your-raft.js",
-];
-
-/// The style sheets that home, the lessons and the sandbox do without.
-const NOT_FOR_STAGES: [&str; 6] =
-    ["article.css", "exercises.css", "lecturers.css", "task-bar.css", "write.css", "your-raft.css"];
-
-static NOTICES: LazyLock<Result<String>> =
-    LazyLock::new(|| notices::generate(&["page", "worker"], "wasm32-unknown-unknown"));
 
 #[derive(Default)]
 pub struct Settings {
@@ -79,48 +55,13 @@ pub struct Settings {
 /// instead of the repository's, because `cargo xtask serve` and `trunk serve` add their reload scripts there.
 pub fn write_site(folder: &Path, wasm_files: Files, settings: &Settings) -> Result<()> {
     let address = settings.url.as_deref().map(checked_url).transpose()?;
-    let mut languages = toml_loader::load(&toml_loader::folder()).map_err(anyhow::Error::msg)?;
-    for language in languages.iter().filter(|language| !language.untranslated.is_empty()) {
-        let texts: String = language
-            .untranslated
-            .iter()
-            .map(|text| format!("\n  locales/{}/{text}", language.lang))
-            .collect();
-        if settings.complete && language.must_be_complete() {
-            bail!("these texts are not translated:{texts}");
-        }
-        eprintln!("site: these texts are in English, because they are not translated:{texts}");
+    let languages = load_languages(settings)?;
+    for name in assets::IN_ROOT {
+        write(folder, name, read(&assets::source(name))?)?;
     }
-    if settings.complete {
-        for language in &mut languages {
-            language.words = std::mem::take(&mut language.words).on_missing(model::words::panic_on_missing);
-        }
-    }
-    if settings.pseudo {
-        languages.push(toml_loader::pseudo(&languages[0]).map_err(anyhow::Error::msg)?);
-    }
-    let www = Path::new(ROOT).join("www");
-    for name in IN_ROOT {
-        write(folder, name, read(&www.join(name))?)?;
-    }
-    let joined =
-        |names: &[&str]| names.iter().map(|name| read_text(&www.join(name))).collect::<Result<String>>();
-    let notices = NOTICES.as_ref().map_err(|why| anyhow!("{why:#}"))?;
-    let texts = [("embed.js", joined(&["embed.js", "slide-element.js"])?), (notices::FILE, notices.clone())];
+    let texts = assets::handed_out()?;
     texts.iter().try_for_each(|(name, text)| write(folder, name, text))?;
-    let mut app = wasm_files;
-    let parts: [&[&str]; 2] = [&["site.js", "start.js"], &["film.js", "early.js", "launch.js"]];
-    for names in parts.into_iter().chain(SCRIPTS.iter().map(std::slice::from_ref)) {
-        app.insert(names[names.len() - 1].to_string(), without_comment_lines(&joined(names)?).into_bytes());
-    }
-    app.extend(languages.iter().map(words::solver_file).collect::<Result<Files>>()?);
-    for language in &languages {
-        app.extend(words::language_files(language)?);
-        app.extend(home_film::files(language)?.into_iter().chain(prepared_slides::early_files(language)?));
-    }
-    app.extend(languages.iter().map(article::figures::file).collect::<Result<Files>>()?);
-    app.insert("style.css".to_string(), styles(&www.join("css"), &[])?.into_bytes());
-    app.insert(template::STAGE_STYLES.to_string(), styles(&www.join("css"), &NOT_FOR_STAGES)?.into_bytes());
+    let app = assets::app_files(wasm_files, &languages)?;
     let html = [folder, Path::new(ROOT)].iter().find_map(|folder| read_text(&folder.join("index.html")).ok());
     let html = html.context("there is no index.html")?;
     let template = Template::new(&with_origin(&html, address), app)?;
@@ -172,46 +113,28 @@ pub fn write_site(folder: &Path, wasm_files: Files, settings: &Settings) -> Resu
     }
 }
 
-/// Concatenates the style sheets that `style.css` imports, so that browsers need only one request.
-fn styles(folder: &Path, left_out: &[&str]) -> Result<String> {
-    let list = read_text(&folder.join("style.css"))?;
-    let names = list.lines().filter_map(|line| line.strip_prefix("@import \"")?.strip_suffix("\";"));
-    let names = names.filter(|name| !left_out.contains(name));
-    let sheets: String = names.map(|name| read_text(&folder.join(name))).collect::<Result<_>>()?;
-    let sheets = without_comments(&sheets);
-    let light = only_light(&read_text(&folder.join("tokens.css"))?);
-    Ok(format!(
-        "@supports {REQUIRED_CSS_FEATURES} {{\n{sheets}}}\n\
-         @supports {REQUIRED_CSS_FEATURES} and (not (color: light-dark(red, red))) {{\n{light}}}\n"
-    ))
-}
-
-/// Removes comments and indentation, which are a fifth of the download.
-fn without_comments(sheet: &str) -> String {
-    let code: String =
-        sheet.split("*/").map(|part| part.split_once("/*").map_or(part, |(code, _)| code)).collect();
-    code.lines().map(str::trim).filter(|line| !line.is_empty()).flat_map(|line| [line, "\n"]).collect()
-}
-
-/// Removes the lines of a script that hold only a comment, and the indentation. That is a third of the download.
-fn without_comment_lines(script: &str) -> String {
-    let is_comment = |line: &str| {
-        let is_whole = line.starts_with("/*") && line.find("*/").is_none_or(|end| end + 2 == line.len());
-        is_whole || line == "*" || ["//", "* ", "*/"].iter().any(|start| line.starts_with(start))
-    };
-    let lines = script.lines().map(str::trim).filter(|line| !line.is_empty() && !is_comment(line));
-    lines.flat_map(|line| [line, "\n"]).collect()
-}
-
-/// Replaces each `light-dark()` with its light colour, for browsers that lack the function.
-fn only_light(sheet: &str) -> String {
-    let mut parts = sheet.split("light-dark(");
-    let before = parts.next().unwrap_or_default().to_string();
-    parts.fold(before, |sheet, pair| {
-        let (light, rest) = pair.split_once(',').unwrap_or((pair, ""));
-        let (_dark, rest) = rest.split_once(')').unwrap_or((rest, ""));
-        sheet + light + rest
-    })
+fn load_languages(settings: &Settings) -> Result<Vec<Language>> {
+    let mut languages = toml_loader::load(&toml_loader::folder()).map_err(anyhow::Error::msg)?;
+    for language in languages.iter().filter(|language| !language.untranslated.is_empty()) {
+        let texts: String = language
+            .untranslated
+            .iter()
+            .map(|text| format!("\n  locales/{}/{text}", language.lang))
+            .collect();
+        if settings.complete && language.must_be_complete() {
+            bail!("these texts are not translated:{texts}");
+        }
+        eprintln!("site: these texts are in English, because they are not translated:{texts}");
+    }
+    if settings.complete {
+        for language in &mut languages {
+            language.words = std::mem::take(&mut language.words).on_missing(model::words::panic_on_missing);
+        }
+    }
+    if settings.pseudo {
+        languages.push(toml_loader::pseudo(&languages[0]).map_err(anyhow::Error::msg)?);
+    }
+    Ok(languages)
 }
 
 /// Adds the site's origin to every `'self'` in a content security policy. A strictly sandboxed iframe

@@ -4,19 +4,17 @@
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
-use std::io::Write as _;
 use std::sync::Mutex;
 
 use anyhow::Result;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use flate2::Compression;
-use flate2::write::GzEncoder;
 use model::escape::Escaped;
 
+use crate::assets::{self, LoadedBy, SCRIPTS};
 use crate::pages::Site;
 use crate::routes::Route;
-use crate::template::{Page, STAGE_STYLES};
+use crate::template::Page;
 
 /// The file's name in the root of the site.
 pub const NAME: &str = "playground.html";
@@ -25,19 +23,6 @@ pub const NAME: &str = "playground.html";
 const POLICY: &str = "default-src 'none'; script-src 'unsafe-inline' 'wasm-unsafe-eval' blob:; \
     style-src 'unsafe-inline'; img-src data: blob:; worker-src blob:; connect-src data: blob:; \
     base-uri 'none'; form-action 'none'";
-
-/// The files that are inlined uncompressed, because the browser needs them at startup.
-const INLINED: [&str; 9] = [
-    "style.css",
-    "start.js",
-    "launch.js",
-    "article.js",
-    "exercises.js",
-    "lecture.js",
-    "lecture-export.js",
-    "lecturers.js",
-    "your-raft.js",
-];
 
 /// The homework grader, which is large and is not needed in a lecture.
 const LEFT_OUT: [&str; 3] = ["grading.js", "grader.js", "grader_bg.wasm"];
@@ -55,10 +40,15 @@ pub fn file(site: &Site, pages: &[(Route, Page)], texts: &[(&str, String)]) -> R
         template.build,
         template.text("style.css")
     );
+    let scripts =
+        SCRIPTS.iter().filter(|it| it.loaded_by != LoadedBy::Workers && !LEFT_OUT.contains(&it.name));
+    let inlined: Vec<&str> = scripts.map(|script| script.name).collect();
+    // The app is at hand, so it needs no recordings to answer before it.
+    let is_needless = |name: &str| {
+        assets::is_compressed_copy(name) || name.starts_with("early-") || LEFT_OUT.contains(&name)
+    };
     // Embed the other files as compressed data, which `launch.js` unpacks.
-    // The app is at hand, so nothing needs to answer before it.
-    let is_copy = |name: &str| name.contains(".wasm.") || name.starts_with("early-") || name == STAGE_STYLES;
-    let is_embedded = |name: &str| !INLINED.contains(&name) && !LEFT_OUT.contains(&name) && !is_copy(name);
+    let is_embedded = |name: &str| !inlined.contains(&name) && !name.ends_with(".css") && !is_needless(name);
     for (name, content) in template.app.iter().filter(|(name, _)| is_embedded(name)) {
         // A release has gzip copies of its wasm files, which Zopfli has made smaller.
         let encoded = match template.app.get(&format!("{name}.gzip")) {
@@ -67,7 +57,7 @@ pub fn file(site: &Site, pages: &[(Route, Page)], texts: &[(&str, String)]) -> R
         };
         let _ = writeln!(html, "<script type=\"text/plain\" data-file=\"{name}\">{encoded}</script>");
     }
-    for name in INLINED.iter().filter(|name| name.ends_with(".js")) {
+    for name in inlined {
         let _ = writeln!(html, "<script>{}</script>", template.text(name));
     }
     for (name, text) in texts {
@@ -99,9 +89,7 @@ fn gzip_base64(name: &str, content: &[u8]) -> Result<String> {
     static ENCODED: Mutex<BTreeMap<String, (Vec<u8>, String)>> = Mutex::new(BTreeMap::new());
     let mut encoded = ENCODED.lock().expect("compressing does not panic");
     if encoded.get(name).is_none_or(|(old, _)| old != content) {
-        let mut packer = GzEncoder::new(Vec::new(), Compression::default());
-        packer.write_all(content)?;
-        encoded.insert(name.to_string(), (content.to_vec(), STANDARD.encode(packer.finish()?)));
+        encoded.insert(name.to_string(), (content.to_vec(), STANDARD.encode(assets::gzip(content)?)));
     }
     Ok(encoded[name].1.clone())
 }

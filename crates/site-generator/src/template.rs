@@ -9,7 +9,8 @@ use maud::Markup;
 use model::escape::Escaped;
 use siphasher::sip::SipHasher13;
 
-use super::Files;
+use crate::styles::STAGE_STYLES;
+use crate::{Files, assets};
 
 /// The parts of a page that fill the template.
 pub struct Page {
@@ -30,9 +31,6 @@ pub struct Template {
     /// The wasm modules, scripts, styles and translations of this build.
     pub app: Files,
 }
-
-/// The styles of a page that is mostly its stage. They are the others without those of single pages.
-pub const STAGE_STYLES: &str = "stage.css";
 
 const HTML: &str = "<html lang=\"en\">";
 const HEAD: &str = "<!--page:head-->";
@@ -62,7 +60,7 @@ impl Template {
     pub fn fill(&self, page: &Page) -> String {
         let attribute = |(name, value): &(&str, String)| format!(" {name}=\"{}\"", Escaped(value));
         let mut attributes: String = page.attributes.iter().map(attribute).collect();
-        attributes.extend(self.app.contains_key("page_bg.wasm.brotli").then_some(" data-packed"));
+        attributes.extend(assets::has_compressed_copies(&self.app).then_some(" data-packed"));
         let is_stage = |(name, value): &(&str, String)| {
             *name == "data-page" && ["home", "lesson", "sandbox"].contains(&value.as_str())
         };

@@ -42,7 +42,7 @@ use super::preview::Preview;
 use super::template::{Page, Template};
 use super::words;
 use crate::routes::{PageKind, Route};
-use crate::stills;
+use crate::{assets, stills};
 use class_questions::ClassQuestion;
 use home_counterexample::HomeCounterexample;
 use lesson::LessonArticle;
@@ -278,14 +278,7 @@ impl Site<'_> {
     /// The `<script>` elements of a page that has its own scripts. The single-file build inlines these
     /// scripts in its own head instead.
     fn scripts(&self, kind: PageKind, root: &str) -> Markup {
-        let names: &[&str] = match kind {
-            PageKind::Lecturers => &["lecturers.js", "lecture.js", "lecture-export.js"],
-            PageKind::Homework => &["lecturers.js", "grading.js"],
-            PageKind::Article => &["article.js"],
-            PageKind::Exercises => &["exercises.js"],
-            PageKind::YourRaft => &["your-raft.js"],
-            _ => &[],
-        };
+        let names = assets::scripts_of(kind);
         html! { @for name in names { script src={ (root) (self.template.folder()) "/" (name) } {} } }
     }
 

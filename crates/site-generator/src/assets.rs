@@ -1,0 +1,141 @@
+//! Declares the files that pages load, and bundles them. A new script needs only a row in [`SCRIPTS`].
+
+use std::io::Write;
+use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
+
+use anyhow::{Result, anyhow};
+use flate2::Compression;
+use flate2::write::GzEncoder;
+use model::words::toml_loader::Language;
+
+use crate::pages::{article, prepared_slides};
+use crate::routes::PageKind::{self, Article, Exercises, Homework, Lecturers, YourRaft};
+use crate::{Files, ROOT, home_film, read_text, styles, words};
+
+/// Files of `www/` that other sites, browsers, hosts and cached pages look for in the root of the site.
+pub const IN_ROOT: [&str; 5] = ["_headers", "favicon.svg", "preview.png", "embed.d.ts", "recover.js"];
+
+pub struct Script {
+    /// Its name in `www/` and in the site.
+    pub name: &'static str,
+    /// The files of `www/` that it uses, which are put before it.
+    uses: &'static [&'static str],
+    pub loaded_by: LoadedBy,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub enum LoadedBy {
+    /// `index.html` names it.
+    EveryPage,
+    Pages(&'static [PageKind]),
+    Workers,
+}
+
+/// In the order in which they run.
+pub const SCRIPTS: [Script; 10] = [
+    Script { name: "start.js", uses: &["site.js"], loaded_by: LoadedBy::EveryPage },
+    Script { name: "launch.js", uses: &["film.js", "early.js"], loaded_by: LoadedBy::EveryPage },
+    Script { name: "boot.js", uses: &[], loaded_by: LoadedBy::Workers },
+    Script::of("article.js", &[Article]),
+    Script::of("exercises.js", &[Exercises]),
+    Script::of("lecturers.js", &[Lecturers, Homework]),
+    Script::of("lecture.js", &[Lecturers]),
+    Script::of("lecture-export.js", &[Lecturers]),
+    Script::of("grading.js", &[Homework]),
+    Script::of("your-raft.js", &[YourRaft]),
+];
+
+impl Script {
+    const fn of(name: &'static str, pages: &'static [PageKind]) -> Script {
+        Script { name, uses: &[], loaded_by: LoadedBy::Pages(pages) }
+    }
+
+    fn bundle(&self) -> Result<String> {
+        Ok(without_comment_lines(&joined(&[self.uses, &[self.name]].concat())?))
+    }
+}
+
+/// The names of the scripts that a page loads in addition to those of every page.
+pub fn scripts_of(kind: PageKind) -> impl Iterator<Item = &'static str> {
+    SCRIPTS
+        .iter()
+        .filter(move |script| matches!(script.loaded_by, LoadedBy::Pages(pages) if pages.contains(&kind)))
+        .map(|script| script.name)
+}
+
+pub fn source(name: &str) -> PathBuf {
+    Path::new(ROOT).join("www").join(name)
+}
+
+/// The text files in the site's root that the single file can hand out too.
+pub fn handed_out() -> Result<[(&'static str, String); 2]> {
+    static NOTICES: LazyLock<Result<String>> =
+        LazyLock::new(|| notices::generate(&["page", "worker"], "wasm32-unknown-unknown"));
+    let notices = NOTICES.as_ref().map_err(|why| anyhow!("{why:#}"))?;
+    Ok([("embed.js", joined(&["embed.js", "slide-element.js"])?), (notices::FILE, notices.clone())])
+}
+
+/// Everything in the folder `app-<hash>/`.
+pub fn app_files(wasm_files: Files, languages: &[Language]) -> Result<Files> {
+    let mut app = wasm_files;
+    for script in &SCRIPTS {
+        app.insert(script.name.to_string(), script.bundle()?.into_bytes());
+    }
+    app.extend(styles::files()?);
+    for language in languages {
+        app.extend(words::language_files(language)?);
+        app.extend([words::solver_file(language)?, article::figures::file(language)?]);
+        app.extend(home_film::files(language)?);
+        app.extend(prepared_slides::early_files(language)?);
+    }
+    if has_compressed_copies(&app) {
+        let json = app.iter().filter(|(name, _)| name.ends_with(".json"));
+        let copies = json.map(|(name, content)| Ok((format!("{name}.gzip"), gzip(content)?)));
+        app.extend(copies.collect::<Result<Files>>()?);
+    }
+    Ok(app)
+}
+
+/// A release has compressed copies of its wasm and JSON files, because some hosts compress nothing.
+pub fn has_compressed_copies(app: &Files) -> bool {
+    app.keys().any(|name| is_compressed_copy(name))
+}
+
+pub fn is_compressed_copy(name: &str) -> bool {
+    name.ends_with(".gzip") || name.ends_with(".brotli")
+}
+
+pub fn gzip(content: &[u8]) -> Result<Vec<u8>> {
+    let mut packer = GzEncoder::new(Vec::new(), Compression::default());
+    packer.write_all(content)?;
+    Ok(packer.finish()?)
+}
+
+fn joined(names: &[&str]) -> Result<String> {
+    names.iter().map(|name| read_text(&source(name))).collect()
+}
+
+/// Removes the indentation of a script and the comments that begin a line. That is a third of the download.
+fn without_comment_lines(script: &str) -> String {
+    let mut code = String::new();
+    let mut rest = script.trim_start();
+    while !rest.is_empty() {
+        let end = if rest.starts_with("/*") { "*/" } else { "\n" };
+        let (part, after) = rest.split_once(end).unwrap_or((rest, ""));
+        if !part.starts_with("/*") && !part.starts_with("//") {
+            code.extend([part.trim_end(), "\n"]);
+        }
+        rest = after.trim_start();
+    }
+    code
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn only_comments_are_removed_from_a_script() {
+        let script = "/**\n * Why.\n */\nconst area = width\n  * height;\n// How.\n/** @type {A} */ (a).b();";
+        assert_eq!(super::without_comment_lines(script), "const area = width\n* height;\n(a).b();\n");
+    }
+}
