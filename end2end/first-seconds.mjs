@@ -5,31 +5,29 @@
 // Prints the medians of five visits: the first paint, the recorded answer to a press that is made as soon as possible, the
 // live simulation's first answer, the bytes loaded until then, and the layout shift. With PLAIN=1, the server compresses nothing.
 import { readFileSync } from 'node:fs';
-import { createServer } from 'node:http';
 import { fileURLToPath } from 'node:url';
-import { gzipSync } from 'node:zlib';
 import { chromium } from '@playwright/test';
+import { serveFolder } from './support/network.mjs';
 
 const VISITS = 5;
 /** How long to watch for layout shifts after the first answer. */
 const SETTLE_MS = 1_000;
-const TYPES = {
-  html: 'text/html', js: 'text/javascript', json: 'application/json', css: 'text/css', wasm: 'application/wasm', svg: 'image/svg+xml',
-};
+/** How long a reader stays in the article after using a figure. */
+const READING_MS = 10_000;
 
 /** @typedef {{ paint: number, recorded: number, answer: number, kb: number, shift: number }} Visit */
 
 const folders = [fileURLToPath(new URL('../dist/', import.meta.url)), ...process.argv.slice(2)];
-const sites = await Promise.all(folders.map(serve));
+const sites = await Promise.all(folders.map(folder => serveFolder(folder, !process.env.PLAIN)));
 const browser = await chromium.launch({ executablePath: process.env.CHROME });
 console.log('| site | page | first paint, s | recorded answer, s | live answer, s | KB until then | layout shift |\n|---|---|---|---|---|---|---|');
-for (const name of /** @type {const} */ (['home', 'lesson', 'slide'])) {
+for (const name of /** @type {const} */ (['home', 'lesson', 'slide', 'lesson after the article'])) {
   /** @type {Visit[][]} */
   const visits = sites.map(() => []);
   // In turns, so that a busy minute hits all of them.
   for (let nth = 0; nth < VISITS; nth++) {
-    for (const [site, { port }] of sites.entries()) {
-      visits[site].push(await visit(`http://127.0.0.1:${port}/en/${paths(folders[site])[name]}`));
+    for (const [site, { url }] of sites.entries()) {
+      visits[site].push(await visit(`${url}en/${paths(folders[site])[name]}`, name === 'lesson after the article'));
     }
   }
   for (const [site, all] of visits.entries()) {
@@ -40,7 +38,7 @@ for (const name of /** @type {const} */ (['home', 'lesson', 'slide'])) {
   }
 }
 await browser.close();
-for (const { server } of sites) server.close();
+for (const site of sites) site.close();
 
 /**
  * The measured pages. The slide is the site's first prepared one.
@@ -48,38 +46,16 @@ for (const { server } of sites) server.close();
  */
 function paths(folder) {
   const lecturers = readFileSync(`${folder}/en/lecturers/index.html`, 'utf8').replaceAll('&amp;', '&');
-  return { home: '', lesson: 'heartbeat/', slide: /sandbox\/\?[^"]*presses=[^"]*/.exec(lecturers)?.[0] };
-}
-
-/**
- * Serves a built site. Like most hosts, it compresses only the types that it knows.
- * @param {string} folder
- * @returns {Promise<{ server: import('node:http').Server, port: number }>}
- */
-async function serve(folder) {
-  /** @type {Map<string, Buffer>} */
-  const packed = new Map();
-  const server = createServer((request, response) => {
-    const path = new URL(request.url ?? '', 'http://site').pathname.replace(/\/$/, '/index.html');
-    try {
-      const type = Object.entries(TYPES).find(([end]) => path.endsWith(`.${end}`))?.[1];
-      const encoding = type && !process.env.PLAIN ? 'gzip' : 'identity';
-      const content = readFileSync(`${folder}/${path}`);
-      if (!packed.has(path)) packed.set(path, encoding === 'gzip' ? gzipSync(content) : content);
-      response.writeHead(200, { 'content-type': type ?? 'application/octet-stream', 'content-encoding': encoding }).end(packed.get(path));
-    } catch {
-      response.writeHead(404).end();
-    }
-  });
-  await new Promise(resolve => server.listen(0, '127.0.0.1', () => resolve(null)));
-  return { server, port: /** @type {import('node:net').AddressInfo} */ (server.address()).port };
+  const lesson = 'heartbeat/';
+  return { home: '', lesson, 'lesson after the article': lesson, slide: /sandbox\/\?[^"]*presses=[^"]*/.exec(lecturers)?.[0] };
 }
 
 /**
  * @param {string} address
+ * @param {boolean} hasReadArticle
  * @returns {Promise<Visit>}
  */
-async function visit(address) {
+async function visit(address, hasReadArticle) {
   const context = await browser.newContext({ viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true });
   const page = await context.newPage();
   const devtools = await context.newCDPSession(page);
@@ -87,6 +63,11 @@ async function visit(address) {
   const slow = { offline: false, latency: 150, downloadThroughput: 1.6e6 / 8, uploadThroughput: 750e3 / 8 };
   await devtools.send('Network.emulateNetworkConditions', slow);
   await devtools.send('Emulation.setCPUThrottlingRate', { rate: 4 });
+  if (hasReadArticle) {
+    await page.goto(new URL('../how-raft-works/', address).href);
+    await page.locator('figure .forward').first().tap();
+    await page.waitForTimeout(READING_MS);
+  }
   await page.addInitScript(markAnswerAndShifts);
   await page.addInitScript(pressEarly);
   await page.goto(address, { waitUntil: 'commit' });
@@ -123,7 +104,7 @@ function pressEarly() {
     if (!hasPressed && (slide || isHome && button?.checkVisibility())) {
       hasPressed = true;
       if (isHome) button?.click();
-      else dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown' }));
+      else document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown', bubbles: true }));
     }
     requestAnimationFrame(look);
   });
@@ -137,7 +118,7 @@ function readMarks() {
   const time = (/** @type {string} */ name) => performance.getEntriesByName(name)[0].startTime;
   const answer = Math.max(time('playground-ready'), time('answer'));
   const files = performance.getEntries().filter(entry => entry instanceof PerformanceResourceTiming);
-  const bytes = files.filter(file => file.responseEnd < answer).reduce((sum, file) => sum + file.encodedBodySize, 0);
+  const bytes = files.filter(file => file.responseEnd < answer && file.transferSize > 0).reduce((sum, file) => sum + file.encodedBodySize, 0);
   const shifts = /** @type {PerformanceMark[]} */ (performance.getEntriesByName('shift'));
   const [paint, recorded] = [time('first-contentful-paint'), performance.getEntriesByName('recorded')[0]?.startTime];
   return { paint, recorded: recorded ? Math.max(recorded, paint) : 0, answer, kb: bytes / 1024, shift: shifts.reduce((sum, mark) => sum + mark.detail, 0) };

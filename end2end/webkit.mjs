@@ -15,6 +15,7 @@ import { HOSTS, PORT, SITE } from './support/addresses.mjs';
 import { ANSWERS } from './support/answers.mjs';
 import { serve } from './support/serve.mjs';
 import { copyCode, deckWith, shownInDeck } from './support/slides.mjs';
+import { openEveryWay, saveLecture } from './support/starting.mjs';
 
 const DRIVER = PORT + 1;
 const DIST = fileURLToPath(new URL('../dist/', import.meta.url));
@@ -128,7 +129,10 @@ const CHECKS = {
     await press('#example');
     await ready();
   },
-  'the site as one file, from the disk': () => open(`file://${DIST}playground.html?page=ko/heartbeat/`),
+  'starting: the site, the single file and a saved lecture, from any server and from the disk': async () => {
+    await browser.get(`${SITE}en/lecturers/`);
+    await openEveryWay(await browser.executeScript(saveLecture), join(home, 'saved'), open);
+  },
   'a frame with sandbox="allow-scripts"': async () => {
     const src = `${SITE}${STRICT}?embed=1`;
     await browser.get(`${HOSTS}frame.html?${new URLSearchParams({ src, sandbox: 'allow-scripts' })}`);

@@ -12,8 +12,9 @@ use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::MessagePort;
 
+use crate::browser::handover::Handover;
 use crate::browser::history::push_run_entry;
-use crate::browser::page_config::set_attribute;
+use crate::browser::page_config::{is_framed, set_attribute};
 use crate::browser::worker::{OnReply, WorkerClient};
 use crate::browser::{session_state, solver};
 use crate::store::Store;
@@ -29,6 +30,7 @@ const LINES_MAX: usize = 1_000;
 
 pub struct Runtime {
     store: Store,
+    pub handover: Handover,
     worker: Rc<WorkerClient>,
     /// An effect can cause another input, whose effects must come after these.
     effects: RefCell<VecDeque<Effect>>,
@@ -36,18 +38,22 @@ pub struct Runtime {
     pub askers: RefCell<VecDeque<OnReply>>,
     /// Gets the effects for the host page, once that part of the app has loaded.
     pub to_host: Cell<fn(Store, Effect)>,
+    /// The events of the home page's film, which the host hears of once it is connected.
+    pub unreported: RefCell<Vec<Effect>>,
     on_tick: Closure<dyn FnMut(f64)>,
     is_tick_requested: Cell<bool>,
 }
 
 impl Runtime {
-    pub fn new(store: Store, port: MessagePort) -> Runtime {
+    pub fn new(store: Store, port: MessagePort, handover: Handover) -> Runtime {
         Runtime {
             store,
+            handover,
+            unreported: RefCell::default(),
             worker: WorkerClient::open(port, move |hello| store.input(Input::Worker(Box::new(hello)))),
             effects: RefCell::default(),
             askers: RefCell::default(),
-            to_host: Cell::new(|_, _| ()),
+            to_host: Cell::new(keep_for_host),
             on_tick: Closure::new(move |now_ms| store.input(Input::Tick(now_ms))),
             is_tick_requested: Cell::default(),
         }
@@ -93,6 +99,15 @@ impl Runtime {
             }
             Effect::Events(_) | Effect::Answer(_) => self.to_host.get()(store, effect),
         }
+    }
+}
+
+fn keep_for_host(store: Store, effect: Effect) {
+    if let Some(runtime) = store.runtime.get_value()
+        && is_framed()
+        && store.settings.read_value().loses_receipt
+    {
+        runtime.unreported.borrow_mut().push(effect);
     }
 }
 

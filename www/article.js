@@ -1,5 +1,6 @@
 // The controls of the figures in "How Raft works". `film.js` draws them. Without scripts, a figure is its captions and a
 // picture of each run.
+/* global createProjector, loader, playground */
 addEventListener('DOMContentLoaded', async () => {
   'use strict';
 
@@ -7,33 +8,49 @@ addEventListener('DOMContentLoaded', async () => {
    * @typedef {{stops: number[]}} Take
    * @typedef {(take: Take, time: number) => void} Projector
    * @typedef {[reel: object, takes: Record<string, Take[]>]} Films
-   * @typedef {object} Tools
-   * @property {{parsed: Promise<void>}} [playground]
-   * @property {(name: string) => Promise<Films>} readJson
-   * @property {(picture: Element, reel: object) => Projector} createProjector
    */
-  const { playground, readJson, createProjector } = /** @type {Tools} */ (/** @type {unknown} */ (window));
+  if (!('loader' in window)) return;
   // The single file unpacks its page after this event.
-  await playground?.parsed;
+  await playground.parsed;
   const main = document.querySelector('main');
   if (!main?.dataset.films) return;
   const words = main.dataset;
-  const calm = matchMedia('(prefers-reduced-motion: reduce)');
 
   /** After a longer gap between two animation frames, the film goes on from where it was. */
   const GAP_MAX_MS = 100;
 
-  const films = readJson(main.dataset.films);
-  films.catch(() => main.classList.add('without-films'));
-  for (const figure of main.querySelectorAll('figure')) connect(figure);
+  load(main);
+  // A reader who uses a figure is likely to try a lesson or a live run next.
+  for (const figure of main.querySelectorAll('figure')) {
+    for (const name of ['click', 'input']) figure.addEventListener(name, loader.prefetch);
+  }
 
-  /** @param {HTMLElement} figure */
-  async function connect(figure) {
+  /**
+   * Without their films, the figures are stills. A press on one, or a connection that returns, tries again.
+   * @param {HTMLElement} article
+   */
+  async function load(article) {
+    /** @type {Promise<Films | null>} */
+    const films = loader.readJson(article.dataset.films ?? '').catch(() => null);
+    const figures = [...article.querySelectorAll('figure')];
+    window.ononline = null;
+    await Promise.all(figures.map(figure => connect(figure, films)));
+    const hasFailed = article.classList.toggle('without-films', !await films);
+    if (!hasFailed) return;
+    window.ononline = () => load(article);
+    for (const figure of figures) figure.onclick = () => load(article);
+  }
+
+  /**
+   * @param {HTMLElement} figure
+   * @param {Promise<Films | null>} films
+   */
+  async function connect(figure, films) {
     // A press that comes before the films is repeated once they are there.
     /** @type {HTMLElement | null} */
     let early = null;
     figure.onclick = ({ target }) => { early = target instanceof Element ? target.closest('button') : null; };
-    const loaded = await films.catch(() => null);
+    const loaded = await films;
     figure.onclick = null;
     if (!loaded) return;
     const [picture] = figure.querySelectorAll('svg');
@@ -107,7 +124,7 @@ addEventListener('DOMContentLoaded', async () => {
 
     function playOn() {
       goal = following() ?? now;
-      if (calm.matches) return arrive(goal);
+      if (playground.reducesMotion()) return arrive(goal);
       let last = performance.now();
       (function tick() {
         const clock = performance.now();
@@ -160,7 +177,7 @@ addEventListener('DOMContentLoaded', async () => {
       if (!seen.isIntersecting && now < goal) jump(goal);
       if (seen.intersectionRatio < 0.8 || !starts) return;
       starts = false;
-      if (goal === 0 && !calm.matches) playOn();
+      if (goal === 0 && !playground.reducesMotion()) playOn();
     }, { threshold: [0, 0.85] }).observe(screen);
     show();
   }

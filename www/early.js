@@ -1,186 +1,51 @@
-// Answers presses before the app has loaded, from what the build has played in the real simulation: the home page from
-// its films (`crates/site-generator/src/home_film.rs`), and a prepared slide from a picture of each press. It leaves its
-// position in attributes of <html>, and stops when the app takes them (`src/browser/page_config.rs`). The build puts
-// this file between `film.js` and `launch.js`, which calls it.
-(() => {
-  'use strict';
+// Owns the input until the app takes over. Presses, shortcuts and clicker keys go into one queue. A recording
+// (`early-home.js`, `early-slide.js`) answers them from the front for as long as it can, and the app gets the rest in
+// the same order (`src/browser/handover.rs`).
+/* global playground */
+/* exported early */
+
+/**
+ * @typedef {object} EarlyInput A press of a button or a key.
+ * @property {string} [button] The button's id.
+ * @property {HTMLElement} [element] The button itself, if it has no id.
+ * @property {KeyboardEventInit} [key]
+ * @property {boolean} [isOnStage] Whether the key goes to the stage's shortcuts.
+ * @property {number} [direction] On a slide, 1 for forward and -1 for back.
+ *
+ * @typedef {object} Recording
+ * @property {(input: EarlyInput) => boolean} answer Returns false if the input needs the app.
+ * @property {() => object} stop Returns its position, as `Early` in `crates/player/src/page.rs`.
+ */
+const early = (() => {
   const html = document.documentElement;
-  const query = new URLSearchParams(/** @type {any} */ (window).playground?.search);
+  const query = new URLSearchParams(playground.search);
 
-  /**
-   * @typedef {{button: string, take: object, clock: number[][], words: [number, string | null, string][]}} Film
-   * @typedef {object} Tools
-   * @property {Promise<void>} parsed
-   * @property {(name: string) => Promise<any>} readJson
-   * @property {() => Promise<Record<string, string>>} ownWords
-   * @property {(poster: string, alt: string) => Promise<HTMLImageElement>} decodePoster
-   * @typedef {(picture: Element, reel: object) => (take: object, time: number) => void} CreateProjector
-   */
-  const { createProjector } = /** @type {{createProjector: CreateProjector}} */ (/** @type {unknown} */ (window));
+  /** The keys of `src/controls/shortcuts.rs`, and those of `src/slides/clicker.rs`. */
+  const SHORTCUTS = /^([ bcfr1-9+=?-]|Arrow(Left|Right)|Home|End)$/i;
+  /** @type {Record<string, number>} */
+  const CLICKER_KEYS = { PageDown: 1, ArrowRight: 1, ' ': 1, PageUp: -1, ArrowLeft: -1 };
+  /** @type {Record<string, number>} */
+  const CLICKER_BUTTONS = { 'step-forward': 1, 'step-back': -1 };
 
-  /** Parameters that change neither a run nor its words. */
-  const LOOKS = /^(lang|theme|motion|utm_\w+|\w+clid)$/;
-  const SLIDE_LOOKS = /^(embed|present|view|host|deck|controls|links|faces|autoplay|autosize|id)$/;
+  const BUTTONS = '#stage button:not(.poster), button.live, :is(.early-presses, .lecture-bar) button';
 
-  /** The query under which the home page has its large picture. `src/stage/mod.rs` uses the same. */
-  const WIDE_HOME = '(min-width: 62.5em) and (min-height: 31.25em)';
+  /** Carries the queue and the focus from one slide of a lecture to the next, which is another page. */
+  const STORAGE_KEY = 'playground.turn';
 
-  /** After a longer gap between two animation frames, a film goes on from where it was. */
-  const GAP_MAX_MS = 100;
+  /** @type {EarlyInput[]} */
+  let queue = [];
+  /** @type {'script' | 'handing-over' | 'app' | 'next-page'} */
+  let owner = 'script';
+  /** @type {Recording | undefined} */
+  let recording;
+  let isReplaying = false;
 
-  /** Speaks for `src/stage/announcer.rs` until the app has loaded. */
+  const isQuestion = () => html.matches('.ask');
+  const hasPresses = () => !isQuestion() && query.get('view') === 'raft' && Number(query.get('presses') ?? query.get('steps')) > 0;
+  const takesClicker = () => (isQuestion() || hasPresses()) && !(query.get('host') === 'deck' && html.matches('.framed'));
+
+  /** Speaks until `src/stage/announcer.rs` does. */
   const announcer = element('div', { className: 'unseen', ariaLive: 'polite' });
-  const announce = (/** @type {string} */ textContent) => announcer.replaceChildren(element('p', { textContent }));
-
-  /** True until the app has taken over, or has failed to load. */
-  const isEarly = () => 'plays' in html.dataset && !html.dataset.failed;
-
-  /** @param {Tools} tools */
-  async function answerHome({ parsed, readJson }) {
-    const isWide = matchMedia(WIDE_HOME).matches;
-    const loading = readJson(`early-home-${isWide ? 'wide' : 'narrow'}-${html.dataset.choose ?? html.lang}.json`);
-    /** @type {[[object, Film[]], void]} */
-    const [[reel, films]] = await Promise.all([loading, parsed]);
-    const picture = document.querySelector(isWide ? '#stage .pictures svg' : '#stage .for-phones svg');
-    if (!picture || !isEarly()) return;
-    document.getElementById('stage')?.append(announcer);
-    const project = createProjector(picture, reel);
-    const { motion = matchMedia('(prefers-reduced-motion: reduce)').matches ? 'reduce' : 'full' } = html.dataset;
-    let [film, now, last, request, told] = [films[0], 0, 0, 0, ''];
-
-    function tick() {
-      if (!isEarly()) return;
-      const [end] = film.clock[film.clock.length - 1];
-      now = motion === 'reduce' ? end : Math.min(now + Math.min(performance.now() - last, GAP_MAX_MS), end);
-      last = performance.now();
-      project(film.take, now);
-      html.dataset.playedUs = String(simulatedTime(film.clock, now));
-      const [, question, episode] = film.words.filter(([from]) => from <= now).at(-1) ?? film.words[0];
-      if (episode !== told) tell(question, episode);
-      told = episode;
-      if (now < end) request = requestAnimationFrame(tick);
-    }
-
-    /** @param {Film} next */
-    function play(next) {
-      cancelAnimationFrame(request);
-      [film, now, last] = [next, 0, performance.now()];
-      tick();
-    }
-
-    /** Takes the first press out of those that `start.js` keeps for the app. */
-    function answer() {
-      const [id, ...later] = (html.dataset.early ?? '').trim().split(' ');
-      const next = films.find(({ button }) => id && button === id);
-      if (!next || film.button || !isEarly()) return;
-      Object.assign(html.dataset, { answered: id, early: later.join(' ') });
-      delete document.getElementById(id)?.dataset.early;
-      play(next);
-    }
-
-    play(film);
-    answer();
-    addEventListener('click', answer);
-  }
-
-  /**
-   * @param {number[][]} clock pairs of a time of the film and a simulated time
-   * @param {number} now
-   */
-  function simulatedTime(clock, now) {
-    const nth = clock.findIndex(([ms]) => ms > now);
-    if (nth < 1) return clock[clock.length - 1][1];
-    const [[fromMs, fromUs], [toMs, toUs]] = [clock[nth - 1], clock[nth]];
-    return Math.floor(fromUs + (toUs - fromUs) * (now - fromMs) / (toMs - fromMs));
-  }
-
-  /**
-   * Shows the words of a film as `src/stage/episode.rs` does.
-   * @param {string | null} question
-   * @param {string} markup
-   */
-  function tell(question, markup) {
-    const [heading, episode] = [document.getElementById('heading'), document.querySelector('#stage .episode')];
-    const fresh = Object.assign(document.createElement('template'), { innerHTML: markup }).content.children[0];
-    const sentences = (/** @type {Element | null} */ list) => [...list?.querySelectorAll('li, .takeaway') ?? []].map(it => it.textContent);
-    const known = [heading?.textContent, ...sentences(episode)];
-    announce([question, ...sentences(fresh)].filter(text => text && !known.includes(text)).join(' '));
-    episode?.replaceChildren(...fresh.childNodes);
-    episode?.setAttribute('data-suggests', fresh.getAttribute('data-suggests') ?? '');
-    const list = episode?.querySelector('ol');
-    list?.scrollTo(0, list.scrollHeight);
-    if (!heading || !question || heading.textContent === question) return;
-    heading.before(Object.assign(document.createElement('p'), { className: 'slogan', textContent: heading.textContent }));
-    heading.textContent = question;
-  }
-
-  /**
-   * A slide takes its presses from keys, a deck and two buttons. A prepared one shows each of them. Any other shows its
-   * first picture or its title, and the number of the press.
-   * @param {Tools} tools
-   */
-  async function answerSlide(tools) {
-    const count = Number(query.get('presses') ?? query.get('steps'));
-    /** @type {string[]} */
-    let pictures = [];
-    let press = query.has('step') ? NaN : 0;
-    let show = () => {};
-    const go = (/** @type {number} */ wanted) => {
-      if (!isEarly() || !(wanted >= 0) || Math.min(wanted, count) === press) return false;
-      press = Math.min(Math.floor(wanted), count);
-      html.dataset.playedPress = String(press);
-      show();
-      return true;
-    };
-    const deckCounts = query.get('host') === 'deck';
-    addEventListener('message', ({ source, data }) => {
-      if (source === window.parent && data?.playground === 1 && data.cmd === 'press' && typeof data.press === 'number') go(data.press);
-    });
-    addEventListener('keydown', event => {
-      const isOnButton = event.key === ' ' && event.target instanceof HTMLButtonElement;
-      const by = { PageDown: 1, ArrowRight: 1, ' ': 1, PageUp: -1, ArrowLeft: -1 }[event.key];
-      const isPlain = !(event.shiftKey || event.altKey || event.ctrlKey || event.metaKey);
-      if (by && isPlain && !isOnButton && !deckCounts && go(press + by)) event.preventDefault();
-    });
-    // `slide-element.js` then repeats its press, which may have come before anybody listened.
-    if (window.name === 'consensus-slide') window.parent.postMessage('consensus-slide:found', '*');
-
-    const prepared = preparedPictures(tools).catch(() => []);
-    const words = await tools.ownWords();
-    const textContent = [query.get('title'), words['card.loading']].filter(Boolean).join('\n');
-    const [first, counter] = [element('div', { className: 'first-picture', textContent }), element('output', {})];
-    const button = (/** @type {string} */ sign, /** @type {string} */ name, /** @type {number} */ by) =>
-      element('button', { type: 'button', textContent: sign, ariaLabel: words[name], onclick: () => go(press + by) });
-    const bar = element('div', { className: 'early-presses' });
-    bar.append(counter, ...deckCounts || query.get('controls') === 'none' ? [] : [button('‹', 'button.back', -1), button('›', 'button.step', 1)]);
-    if (!isEarly()) return;
-    document.getElementById('stage')?.append(first, announcer, ...query.has('step') ? [] : [bar]);
-    show = () => {
-      if (pictures[press]) first.innerHTML = pictures[press];
-      if (press) announce(first.querySelector('[data-says]')?.getAttribute('data-says') ?? '');
-      counter.textContent = pictures.length || !press ? '' : `${press} / ${count} …`;
-    };
-    show();
-    // The limit on the length keeps a damaged link from filling the memory.
-    const poster = /^#poster=([\w-]{1,20000})$/.exec(location.hash)?.[1];
-    if (poster && !query.has('step')) return first.replaceChildren(await tools.decodePoster(poster, textContent));
-    pictures = await prepared;
-    if (isEarly()) show();
-  }
-
-  /**
-   * The picture of each press, if the URL is that of a prepared slide and changes nothing but its look.
-   * @param {Tools} tools
-   * @returns {Promise<string[]>}
-   */
-  async function preparedPictures({ readJson }) {
-    const topic = query.get('topic') ?? '';
-    if (!topic || !html.dataset.topics?.split(' ').includes(topic) || location.hash.includes('=')) return [];
-    /** @type {{parameters: Record<string, string>, pictures: string[]}} */
-    const { parameters, pictures } = await readJson(`early-slide-${topic}-${html.lang}.json`);
-    const names = [...query.keys(), ...Object.keys(parameters)].filter(name => !LOOKS.test(name) && !SLIDE_LOOKS.test(name));
-    return names.every(name => query.getAll(name).join() === parameters[name]) ? pictures : [];
-  }
 
   /**
    * @param {string} name
@@ -190,18 +55,179 @@
     return Object.assign(document.createElement(name), properties);
   }
 
-  /**
-   * A failure here is harmless: the page then waits for the app.
-   * @param {Tools} tools
-   */
-  function answerEarly(tools) {
-    html.dataset.plays = '';
-    const isSlide = 'raft' in html.dataset && !html.matches('.ask') && (query.has('presses') || query.has('steps'));
-    // The single file has its app at hand, and an embedded home page opens at its first picture.
-    const isOwnHome = html.dataset.page === 'home' && !html.dataset.view && !('single' in html.dataset) && window.parent === window;
-    if (isSlide && query.get('ctl') !== '1') answerSlide(tools).catch(() => {});
-    else if (isOwnHome && [...query.keys()].every(name => LOOKS.test(name)) && !location.hash.includes('=')) answerHome(tools).catch(() => {});
+  /** Starts to keep input. Returns the id of the button that had the focus on the lecture's previous slide. */
+  function listen() {
+    addEventListener('click', event => keep(event, inputOfClick(event)), true);
+    addEventListener('keydown', event => keep(event, inputOfKey(event)), true);
+    finishHeldPress('mousedown', 'mouseup');
+    finishHeldPress('keydown', 'keyup');
+    try {
+      const carried = JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? '');
+      if (carried.deck !== query.get('deck')) return '';
+      sessionStorage.removeItem(STORAGE_KEY);
+      queue = carried.queue;
+      return String(carried.focus);
+    } catch {
+      return '';
+    }
   }
 
-  Object.assign(window, { answerEarly });
+  /**
+   * @param {UIEvent} event
+   * @param {EarlyInput | undefined} input
+   */
+  function keep(event, input) {
+    if (!input || owner === 'app' || isReplaying || html.dataset.failed && !input.direction) return;
+    event.preventDefault();
+    event.stopImmediatePropagation();
+    // As in the app, a double click on these is one press.
+    if (event.detail === 2 && ['button-crash-leader', 'button-retry', 'try'].includes(input.button ?? '')) return;
+    queue.push(input);
+    answerQueue();
+  }
+
+  /** @param {Event} event */
+  function buttonOf({ target }) {
+    const button = target instanceof Element ? target.closest(BUTTONS) : null;
+    return button instanceof HTMLElement && button.ariaDisabled !== 'true' ? button : undefined;
+  }
+
+  /**
+   * @param {MouseEvent} event
+   * @returns {EarlyInput | undefined}
+   */
+  function inputOfClick(event) {
+    const button = buttonOf(event);
+    return button?.id ? { button: button.id, direction: CLICKER_BUTTONS[button.id] } : button && { element: button };
+  }
+
+  /**
+   * @param {KeyboardEvent} event
+   * @returns {EarlyInput | undefined}
+   */
+  function inputOfKey({ target, key: name = '', code, shiftKey, ctrlKey, metaKey, altKey }) {
+    const isIn = (/** @type {string} */ selector) => target instanceof Element && target.closest(selector) !== null;
+    const pressesTarget = isIn('a, button, summary') && [' ', 'Enter'].includes(name);
+    if (altKey || pressesTarget || isIn('input, select, textarea, dialog, [role=menu]')) return undefined;
+    // With a Korean input method, only the code names the letter.
+    const letter = /^[ -~]$/.test(name) ? undefined : /^Key(.)/.exec(code)?.[1].toLowerCase();
+    const key = { key: letter ?? name, shiftKey, ctrlKey, metaKey };
+    const isOnStage = isIn('#stage');
+    const direction = isQuestion() && name === 'Enter' ? 1 : CLICKER_KEYS[name];
+    const isPlain = !shiftKey && !ctrlKey && !metaKey;
+    if (direction && isPlain && takesClicker() && !(isOnStage && name === ' ')) return { key, isOnStage, direction };
+    const stepsByPage = isOnStage && 'raft' in html.dataset && !query.has('host') && name.startsWith('Page');
+    const isShortcut = ctrlKey || metaKey ? /^z$/i.test(key.key) : SHORTCUTS.test(key.key) || stepsByPage;
+    const reachesStage = isOnStage || target === document.body && worksWithoutFocus(name);
+    return isShortcut && reachesStage && !isSwitchedOff(key) ? { key, isOnStage: true } : undefined;
+  }
+
+  /** @param {string} key */
+  function worksWithoutFocus(key) {
+    const { top = 0, bottom = 0 } = document.getElementById('stage')?.getBoundingClientRect() ?? {};
+    return top + bottom > 0 && !html.matches('.embed') && !hasPresses() && !['Home', 'End'].includes(key);
+  }
+
+  /** @param {{key: string, ctrlKey: boolean, metaKey: boolean}} key */
+  function isSwitchedOff({ key, ctrlKey, metaKey }) {
+    try {
+      return /^\S$/.test(key) && !ctrlKey && !metaKey && localStorage.getItem('playground.shortcuts-off') !== null;
+    } catch {
+      return false;
+    }
+  }
+
+  /**
+   * Browsers send no click if the app has replaced a button while the mouse or the space bar held it down.
+   * @param {'mousedown' | 'keydown'} down
+   * @param {'mouseup' | 'keyup'} up
+   */
+  function finishHeldPress(down, up) {
+    addEventListener(down, event => {
+      const button = buttonOf(event);
+      const isPress = event instanceof MouseEvent ? event.button === 0 : event.key === ' ' && !event.repeat;
+      if (!button || !isPress || 'ready' in html.dataset) return;
+      const { left, right, top, bottom } = button.getBoundingClientRect();
+      addEventListener(up, end => {
+        const hasLeft = end instanceof MouseEvent && (end.x < left || end.x > right || end.y < top || end.y > bottom);
+        if (button.isConnected || hasLeft) return;
+        end.preventDefault();
+        document.getElementById(button.id)?.click();
+      }, { once: true });
+    }, true);
+  }
+
+  function answerQueue() {
+    while (owner === 'script' && queue.length && recording?.answer(queue[0])) queue.shift();
+    html.toggleAttribute('data-waits', queue.length > 0);
+  }
+
+  /**
+   * Lets a recording answer, unless the app was quicker. Returns whether it may.
+   * @param {Recording} loaded
+   */
+  function offer(loaded) {
+    if (owner !== 'script') return false;
+    recording = loaded;
+    document.querySelector('main')?.append(announcer);
+    return true;
+  }
+
+  /** @param {string} textContent */
+  function announce(textContent) {
+    if (textContent) announcer.replaceChildren(element('p', { textContent }));
+  }
+
+  /**
+   * Stops the recording, and returns its position and the queue. New input joins the queue until the app has emptied
+   * it, so nothing is lost while the run opens, and nothing overtakes.
+   */
+  function takeOver() {
+    if (owner === 'script') owner = 'handing-over';
+    return { position: recording?.stop() ?? {}, replayNext };
+  }
+
+  /** Sends the oldest input to the app's own listeners. Returns false if there is none. */
+  function replayNext() {
+    if (owner === 'next-page') return false;
+    const input = queue.shift();
+    html.toggleAttribute('data-waits', Boolean(input));
+    if (!input) {
+      owner = 'app';
+      // A screen reader may not have fetched the last sentence yet.
+      setTimeout(() => announcer.remove(), 1_000);
+      return false;
+    }
+    isReplaying = true;
+    if (input.key) {
+      const event = new KeyboardEvent('keydown', { ...input.key, bubbles: true, cancelable: true });
+      document.querySelector(input.isOnStage ? '#stage .stage' : 'body')?.dispatchEvent(event);
+    } else {
+      (input.element ?? document.getElementById(input.button ?? ''))?.click();
+    }
+    isReplaying = false;
+    return true;
+  }
+
+  /** Keeps the clicker's further presses and the focus for the slide of the lecture that is about to open. */
+  function passOn() {
+    if (owner === 'next-page') return;
+    owner = 'next-page';
+    const focus = document.activeElement?.closest('.popup') ? 'lecture-position' : document.activeElement?.id;
+    addEventListener('pagehide', () => {
+      const carried = { deck: query.get('deck'), focus, queue: queue.filter(input => input.direction) };
+      try {
+        sessionStorage.setItem(STORAGE_KEY, JSON.stringify(carried));
+      } catch {
+        // A sandboxed frame has no storage, and the slide opens without them.
+      }
+    }, { once: true });
+    // The Back button may revive this page, which has given its input away.
+    addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
+  }
+
+  return {
+    query, element, isQuestion, hasPresses, takesClicker, listen, offer, answerQueue, announce, takeOver, passOn,
+    isWaiting: () => queue.length > 0,
+  };
 })();

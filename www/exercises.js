@@ -1,6 +1,6 @@
 // The page "Could these logs occur?". It keeps the input in the URL, sends it to the solver's worker
 // (`crates/worker/src/solving.rs`), and shows the response.
-/* global site */
+/* global loader, site */
 (() => {
   'use strict';
 
@@ -51,7 +51,7 @@
   addEventListener('DOMContentLoaded', async () => {
     // The single file unpacks its page after this event.
     await /** @type {any} */ (window).playground?.parsed;
-    if (document.getElementById('exercises') && 'solve' in window) start();
+    if (document.getElementById('exercises') && 'loader' in window) start();
   });
 
   function start() {
@@ -78,9 +78,10 @@
     onClick('check-answer', checkAnswer);
     onClick('copy-link', () => copy(withQuery(site.link(), {}), site.hasPublicAddress() ? '' : byId('copied').dataset.local));
     onClick('copy-code', copyCode);
-    onClick('deck-files', async () => (await Reflect.get(window, 'slideTools')()).saveDeckFiles(embedding().files));
+    onClick('deck-files', async () => (await loader.slideTools()).saveDeckFiles(embedding().files));
     if (!('popover' in document.body)) addEventListener('click', togglePanel);
     onClick('save-picture', savePicture);
+    addEventListener('online', update);
     let width = innerWidth;
     addEventListener('resize', () => {
       // A phone's keyboard changes only the height.
@@ -210,7 +211,7 @@
    */
   function solve(size) {
     const input = query.has('seed') ? { seed: Number(query.get('seed')) } : { logs: field().value };
-    return Reflect.get(window, 'solve')({ ...input, question: isAsking() ? query.get('question') : null, given, round, ...size });
+    return loader.solve({ ...input, question: isAsking() ? query.get('question') : null, given, round, ...size });
   }
 
   async function savePicture() {
@@ -232,7 +233,7 @@
   function show(screen) {
     const main = byId('exercises');
     setText('mistake', screen.mistake ?? '');
-    field().ariaInvalid = String(Boolean(screen.mistake));
+    field().ariaInvalid = String(Boolean(screen.mistake) && !('is_unreachable' in screen));
     main.toggleAttribute('data-outdated', Boolean(screen.mistake));
     showLinks(screen);
     if (screen.mistake) return;

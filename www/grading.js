@@ -1,5 +1,6 @@
 // Grades homework on the homework page. It passes the chosen files to web workers that run
 // `crates/worker/src/grader.rs`, and shows their results. The wasm module loads when files are chosen.
+/* global loader */
 (() => {
   'use strict';
 
@@ -142,7 +143,7 @@
       if (!response.ok) throw new Error(`${name}: ${response.status}`);
       return response.arrayBuffer();
     });
-    const [module, ...scripts] = await Promise.all([Reflect.get(window, 'compilePart')('grader_bg'), ...downloads]);
+    const [module, ...scripts] = await Promise.all([loader.compilePart('grader_bg'), ...downloads]);
     return { module, script: new Blob(scripts, { type: 'text/javascript' }) };
   }
 

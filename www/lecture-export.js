@@ -1,9 +1,8 @@
 // Saves the lecture, or one card of it, for PowerPoint, on paper or as one file. The app draws the pictures of a
 // slide (`src/slides/export.rs`), and a question's card has its own.
-/* global site */
+/* global loader, site */
 (() => {
   'use strict';
-  const html = document.documentElement;
 
   /**
    * @typedef {{ svg: string, text: string, heading: object }} Picture
@@ -14,7 +13,7 @@
    */
 
   /** @returns {Promise<Tools>} */
-  const tools = () => Reflect.get(window, 'slideTools')();
+  const tools = () => loader.slideTools();
   const bar = () => /** @type {HTMLProgressElement} */ (document.querySelector('.lecture progress'));
 
   /** @type {Record<string, (cards: HTMLElement[], button: HTMLElement) => Promise<void>>} */
@@ -130,7 +129,7 @@
    * @param {HTMLElement[]} cards
    */
   async function saveFile(cards) {
-    const wanted = cards.map(card => `${html.lang}/${isSlide(card) ? 'sandbox' : card.id}/`);
+    const wanted = cards.map(card => `${site.language()}/${isSlide(card) ? 'sandbox' : card.id}/`);
     const { search } = /** @type {HTMLAnchorElement} */ (document.getElementById('play-lecture'));
     const start = `?page=${wanted[0]}&${search.slice(1)}`.replaceAll('&', '&amp;');
     const pages = (await handouts(cards)).outerHTML;
@@ -138,6 +137,8 @@
       .replace(/<template data-path="([\w/-]+)"[^]*?<\/template>\n/g, (page, path) => wanted.includes(path) ? page : '')
       .replace('<html ', () => `<html data-start="${start}" `)
       .replace(/<\/body>\s*<\/html>\s*$/, end => pages + end);
+    const missing = wanted.find(path => !file.includes(`<template data-path="${path}"`));
+    if (missing) throw new Error(`playground.html: ${missing}`);
     const href = URL.createObjectURL(new Blob([file], { type: 'text/html' }));
     Object.assign(document.createElement('a'), { href, download: 'lecture.html' }).click();
     setTimeout(() => URL.revokeObjectURL(href), 10_000);

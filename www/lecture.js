@@ -1,5 +1,6 @@
 // The lecture on the lecturers' page: an ordered list of cards, which the browser remembers. Each row of the list
 // has its card's id in `data-card`, and `lecture-export.js` reads the lecture from there.
+/* global site */
 (() => {
   'use strict';
 
@@ -119,14 +120,11 @@
    * @param {OwnSlide} slide
    */
   function ownCard({ item, title: name, poster }) {
-    const [presses, s, stride, topic, panels, stops, title, point] =
-      item.split('.').map(part => part.replace(/~([012])/g, (_, nth) => '~.,'[nth]));
-    const values = Object.entries({ panels, [stride ? 'presses' : 'steps']: presses, stride, topic, stops, title, point, s })
-      .filter(([, value]) => value);
+    const [presses] = item.split('.');
     const card = Object.assign(copyOf('#own-slide'), { id: item });
     Object.assign(card.dataset, { presses, poster: poster ? `#poster=${poster}` : '' });
     find('.about', card).textContent = find('.about', card).dataset.says?.replace('{count}', presses) ?? '';
-    Object.assign(find('a', card), { textContent: name, href: `../sandbox/?embed=1&present=1&view=raft&${new URLSearchParams(values)}` });
+    Object.assign(find('a', card), { textContent: name, href: `../sandbox/?${site.slideParameters(item)}` });
     Object.assign(find('input', card), { value: item });
     return card;
   }

@@ -45,6 +45,21 @@ var site = (() => {
     return page === undefined ? current : `${current.split('/')[0]}/${page}`;
   }
 
+  /** The page's language. A browser that translates the page changes its `lang`. */
+  const language = () => pathOf().split('/')[0];
+
+  /**
+   * The query of the sandbox that shows a slide.
+   * @param {string} item as `crates/scene/src/slide/mod.rs` writes it
+   */
+  function slideParameters(item) {
+    const [presses, s, stride = 'line', topic, panels, stops, title, point] =
+      item.split('.').map(part => part.replace(/~([012])/g, (_, nth) => '~.,'[nth]));
+    const moves = stride === 'line' ? { steps: presses } : { presses, stride, topic, stops, title, point };
+    const values = Object.entries({ embed: '1', present: '1', view: 'raft', panels, ...moves, s });
+    return new URLSearchParams(values.flatMap(([name, value]) => value ? [[name, value]] : []));
+  }
+
   /**
    * The URL of a page in the copy of the site that is open.
    * @param {string} [page]
@@ -123,5 +138,5 @@ var site = (() => {
     return URL.createObjectURL(new Blob([embeddedText(name)], { type: 'text/plain; charset=utf-8' }));
   }
 
-  return Object.freeze({ ownUrl, link, hasPublicAddress, isLocalCopy, embedding, readFile, embeddedUrl });
+  return Object.freeze({ language, slideParameters, ownUrl, link, hasPublicAddress, isLocalCopy, embedding, readFile, embeddedUrl });
 })();

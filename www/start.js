@@ -20,7 +20,10 @@
     const [page, anchor] = html.dataset.moved.split('#');
     return location.replace(`${page}${location.search}${location.hash || `#${anchor}`}`);
   }
-  if (keepsSlideInFragment) addEventListener('hashchange', () => location.reload());
+  // Browsers do not reload for a new fragment, so the old run would stay open.
+  addEventListener('hashchange', ({ oldURL, newURL }) => {
+    if (keepsSlideInFragment || html.dataset.page && [oldURL, newURL].some(hasSharedRun)) location.reload();
+  });
   // `slide-element.js` says what is missing unless its frame gives a sign of life.
   if (window.name === 'consensus-slide') window.parent.postMessage('consensus-slide:found', '*');
 
@@ -34,10 +37,9 @@
   if (asks) askFirst();
   if (query.get('links') === '0') switchLinksOff();
   if (query.get('autosize') === '1') reportHeight();
-  markEarlyPresses();
   const { fail, failLater, atEnd } = watchForErrors();
   const listen = keepHostMessages();
-  window.playground = Object.freeze({ search, openPage, parsed, listen, fail, failLater, atEnd });
+  window.playground = Object.freeze({ search, openPage, hasSharedRun, reducesMotion, parsed, listen, fail, failLater, atEnd });
   // Each slide loads the file again, which a file viewer's temporary URL does not allow.
   if (keepsSlideInFragment && /^(blob|about|data):$/.test(location.protocol)) fail('viewer', location.protocol);
 
@@ -49,6 +51,15 @@
   function addressOfLostRun() {
     const lost = /^([^#]*?)(?:%(?:25)*(?:23|3f|26)|%20-%20)s(?:=|%(?:25)*3d)(v\d.*)$/i.exec(location.href);
     return lost ? `${lost[1].split(/%(?:25)*3f/i)[0]}#s=${lost[2]}` : undefined;
+  }
+
+  /** @param {string} url */
+  function hasSharedRun(url) {
+    return /[?&#]s(=|%3d)/i.test(url);
+  }
+
+  function reducesMotion() {
+    return html.dataset.motion ? html.dataset.motion === 'reduce' : matchMedia('(prefers-reduced-motion: reduce)').matches;
   }
 
   /**
@@ -229,17 +240,6 @@
     }, true);
   }
 
-  /** A button may be pressed before the program listens. The program looks for this mark when it does. */
-  function markEarlyPresses() {
-    addEventListener('click', event => {
-      const button = event.target.closest?.('button.live');
-      // A film answers the first press at once, but the second click of a double click is still no further press.
-      if (!button?.id || 'ready' in html.dataset || 'early' in button.dataset || event.detail > 1) return;
-      button.dataset.early = '';
-      html.dataset.early = `${html.dataset.early ?? ''} ${button.id}`;
-    }, true);
-  }
-
   function reportHeight() {
     const tell = () => {
       // Without `embed`, the frame may be higher than its content.
@@ -343,7 +343,8 @@
       element('p', { textContent: say(isServedFile ? 'download' : 'readable') }),
       reload, copy, details);
     document.getElementById('panels')?.replaceChildren();
-    document.getElementById('stage')?.replaceChildren(...still);
+    // A slide that has not started keeps its own picture, because the still is that of another run.
+    if (!still[0]?.isConnected) document.getElementById('stage')?.replaceChildren(...still);
     html.dataset.failed = kind;
     html.classList.remove('scripted');
     delete html.dataset.raft;

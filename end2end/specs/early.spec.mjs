@@ -1,18 +1,9 @@
 // Presses that come before the app has loaded, and its taking over.
+import { Host } from '../support/host.mjs';
+import { holdWasm } from '../support/network.mjs';
 import { Playground } from '../support/page.mjs';
-import { copyCode, deckWith } from '../support/slides.mjs';
+import { copyCode, deckWith, shownInDeck, slideUrl } from '../support/slides.mjs';
 import { test, expect } from '../support/test.mjs';
-
-/** Holds back every wasm file. Returns the function that lets them through. */
-async function holdWasm(page) {
-  let release;
-  const released = new Promise(resolve => { release = resolve; });
-  await page.route(/\.wasm/, async route => {
-    await released;
-    await route.continue();
-  });
-  return release;
-}
 
 const lines = page => page.locator('.episode .story-lines li');
 
@@ -58,16 +49,53 @@ test('a further press shows that it was heard, and is carried out once', async (
   await playground.button('crashLeader').click();
   await expect(page.locator('#stage .server.down:visible')).toHaveCount(1);
   await playground.button('retry').dblclick();
-  await expect(playground.button('retry')).toHaveAttribute('data-early');
+  await expect(page.locator('.dock')).toHaveCSS('cursor', 'progress');
   release();
   await expect(page.locator('.takeaway')).toHaveText('No. He gets the saved reply.');
   await expect(playground.servers('down')).toHaveCount(1);
 });
 
-async function slideUrl(page) {
-  await page.goto('en/lecturers/');
-  return new URL(await page.locator('#election a.key-step').evaluate(link => link.href));
-}
+test('the film plays with a foreign parameter, survives a rotation, and nothing of it is spoken twice', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.setViewportSize({ width: 820, height: 1100 });
+  const release = await holdWasm(page);
+  await page.goto('en/?ref=somewhere');
+  await expect(page.locator('.takeaway')).not.toBeEmpty();
+  await page.setViewportSize({ width: 1180, height: 740 });
+  await page.keyboard.press('c');
+  await expect(page.locator('#stage .server.down:visible')).toHaveCount(1);
+  await expect(page.locator('.takeaway')).toContainText('survived');
+  release();
+  await new Playground(page).ready();
+  // The announcer speaks after 400 ms.
+  await page.evaluate(() => new Promise(resolve => setTimeout(resolve, 800)));
+  expect(await page.locator('.announcer').textContent()).toBe('');
+});
+
+test('a click that spans the handover counts once', async ({ page }) => {
+  const release = await holdWasm(page);
+  await page.goto('en/');
+  const playground = new Playground(page);
+  await playground.button('crashLeader').hover();
+  await page.mouse.down();
+  release();
+  await playground.ready();
+  await page.mouse.up();
+  await expect(page.locator('.takeaway')).toContainText('survived');
+  await expect(playground.servers('down')).toHaveCount(1);
+});
+
+test('the embed waits for Play, recalls the purchase at an early crash, and tells its host', async ({ page }) => {
+  const release = await holdWasm(page);
+  await Host.open(page, 'en/');
+  const frame = page.frameLocator('iframe');
+  await expect(frame.getByRole('button', { name: 'Play' }).getByText('Play')).toBeVisible();
+  await frame.getByRole('button', { name: 'Crash leader' }).click();
+  await expect(frame.getByText('The order was committed, but its reply was lost.', { exact: true })).toBeVisible();
+  release();
+  await page.waitForFunction(() => heard.some(message => message.kind === 'crash'));
+  await expect(frame.locator('.takeaway')).toContainText('survived');
+});
 
 test('a prepared slide takes keys and taps while it loads, and the app opens at that press', { tag: '@core' }, async ({ page }) => {
   const url = await slideUrl(page);
@@ -107,4 +135,17 @@ test('a reveal.js deck steps through a slide that is still loading', async ({ pa
   release();
   await expect(slide.locator('html[data-ready]')).toHaveCount(1);
   await expect(slide.getByRole('status').first()).toContainText('B leads term 2.');
+});
+
+test('a plain iframe that is still loading takes the clicker, and gives it back at its end', async ({ page }) => {
+  const url = `${await slideUrl(page)}&host=slides`;
+  await holdWasm(page);
+  await page.goto(deckWith(`<section data-background-iframe="${url}" data-background-interactive data-preload></section>`));
+  await page.waitForFunction(() => window.Reveal?.isReady());
+  await page.keyboard.press('PageDown');
+  await page.waitForFunction(() => document.activeElement.matches('iframe'));
+  for (let press = 0; press < 6; press++) await page.keyboard.press('PageDown');
+  await expect(page.frameLocator('iframe').getByRole('img', { name: 'A majority elects the leader.' })).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await expect.poll(() => page.evaluate(shownInDeck)).toBe('After');
 });

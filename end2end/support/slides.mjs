@@ -60,3 +60,23 @@ export async function download(page, control, name) {
   await (await saving).saveAs(file);
   return file;
 }
+
+/**
+ * The link of the prepared slide "An election".
+ * @param {import('@playwright/test').Page} page
+ */
+export async function slideUrl(page) {
+  await page.goto('en/lecturers/');
+  return new URL(await page.locator('#election a.key-step').getAttribute('href') ?? '', page.url());
+}
+
+/**
+ * The link that starts a lecture of these cards.
+ * @param {import('@playwright/test').Page} page
+ * @param {string[]} ids
+ */
+export async function lectureUrl(page, ids) {
+  await page.goto('en/lecturers/');
+  for (const id of ids) await page.locator(`#${id}`).getByLabel('Add to my lecture').check();
+  return new URL(await page.locator('#play-lecture').getAttribute('href') ?? '', page.url()).href;
+}

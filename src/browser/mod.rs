@@ -2,6 +2,7 @@
 //! views.
 
 pub mod files;
+pub mod handover;
 pub mod history;
 pub mod image_export;
 pub mod page_config;
@@ -13,7 +14,6 @@ pub mod visibility;
 pub mod worker;
 
 use leptos::prelude::*;
-use player::host::url_params::contains_shared_run;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, Storage};
 
@@ -35,16 +35,6 @@ pub fn mount<V: IntoView + 'static>(id: &str, view: impl FnOnce() -> V + 'static
     let element = document().get_element_by_id(id).expect("the static page has this section");
     element.set_text_content(None);
     leptos::mount::mount_to(element.unchecked_into::<HtmlElement>(), view).forget();
-}
-
-/// Reloads the page when the URL fragment changes to or from a shared run. Browsers do not reload for a
-/// fragment change, so the old run would otherwise stay open.
-pub fn reload_on_run_fragment() {
-    window_event_listener(leptos::ev::hashchange, |event| {
-        if [event.old_url(), event.new_url()].iter().any(|url| contains_shared_run(url)) {
-            let _ = window().location().reload();
-        }
-    });
 }
 
 /// Enters or leaves full screen. Does nothing if the browser refuses.

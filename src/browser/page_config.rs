@@ -6,19 +6,18 @@ use serde::de::DeserializeOwned;
 use web_sys::UrlSearchParams;
 
 use super::{fresh_seed, session_state, start_script};
-use model::time::Time;
 use model::wire::unpack;
 use player::host::url_params::{PageContext, read, shared_run};
-use player::{Early, EarlyButton, PageData, Visit};
+use player::{Early, PageData, Visit};
 
 /// Invalid values in the URL are reported in the console.
-pub fn read_visit() -> Visit {
+pub fn read_visit(lang: &str, early: Early) -> Visit {
     let (data, location) = (page_data().expect("the page comes from the same build"), window().location());
     let search = start_script::search();
     // Links from the first releases have the run in the fragment.
     let link = shared_run(&location.hash().unwrap_or_default()).or_else(|| shared_run(&search));
     let context = PageContext {
-        lang: attribute("lang").unwrap_or_else(|| "en".to_string()),
+        lang: lang.to_string(),
         page: data.page,
         framed: is_framed(),
         shared: link.is_some(),
@@ -29,15 +28,6 @@ pub fn read_visit() -> Visit {
     // Include the URL in the session key, so that editing the URL opens the new run rather than the
     // saved one.
     settings.id = settings.id.map(|id| format!("{id} {}", location.href().unwrap_or_default()));
-    // Without this attribute, `early.js` stops playing.
-    set_attribute("data-plays", None);
-    let early = Early {
-        answered: EarlyButton::ALL
-            .into_iter()
-            .find(|button| attribute("data-answered").is_some_and(|id| id == button.id())),
-        at: attribute("data-played-us").and_then(|us| us.parse().ok()).map(Time::from_us),
-        press: attribute("data-played-press").and_then(|press| press.parse().ok()),
-    };
     Visit {
         session: session_state::read(&settings),
         data,

@@ -1,6 +1,6 @@
 //! Saves and restores the run of an embedded page that has an `id` parameter. Slide decks unload the
 //! iframes of distant slides, so the player saves the run in `sessionStorage`, which lasts as long as
-//! the tab. It is restored at startup.
+//! the tab. It is restored at startup. A change of language takes the same way.
 
 use js_sys::{JSON, Reflect};
 use leptos::prelude::*;
@@ -28,7 +28,7 @@ fn bookmark_key() -> JsValue {
 }
 
 pub fn read(settings: &Settings) -> Option<Session> {
-    let text = storage()?.get_item(&storage_key(settings)?).ok()??;
+    let text = take_passed_on().or_else(|| storage()?.get_item(&storage_key(settings)?).ok()?)?;
     let value = JSON::parse(&text).ok()?;
     let bookmark = Reflect::get(&value, &bookmark_key()).ok().and_then(|it| unpack_base64(&it.as_string()?));
     Some(Session { bookmark, ..serde_wasm_bindgen::from_value(value).ok()? })
@@ -39,6 +39,24 @@ pub fn write(settings: &Settings, session: &Session) {
         // If the storage is full, the older run stays.
         let _ = storage.set_item(&key, &text);
     }
+}
+
+/// Leaves a session for the next visit of this URL, which is the same page in another language.
+pub fn pass_on(url: &str, session: &Session) {
+    if let (Some(storage), Some(text)) = (storage(), to_json(session)) {
+        let _ = storage.set_item(&passed_on_key(url), &text);
+    }
+}
+
+fn take_passed_on() -> Option<String> {
+    let key = passed_on_key(&window().location().href().ok()?);
+    let text = storage()?.get_item(&key).ok()??;
+    storage()?.remove_item(&key).ok()?;
+    Some(text)
+}
+
+fn passed_on_key(url: &str) -> String {
+    format!("playground.next {url}")
 }
 
 fn to_json(session: &Session) -> Option<String> {

@@ -1,8 +1,7 @@
-//! Bindings to the start script, `www/start.js`. It runs before the wasm module loads and keeps working
-//! after a panic, so it is the one that buffers early host messages and shows fatal errors.
+//! Bindings to `www/start.js` and `www/launch.js`. They run before the wasm module loads and keep working
+//! after a panic, so they buffer early host messages and show fatal errors.
 
 use wasm_bindgen::prelude::*;
-use web_sys::UrlSearchParams;
 
 /// Stops everything and shows the error card. Only the first call has an effect.
 pub fn fail(text: &str) {
@@ -22,9 +21,13 @@ extern "C" {
     #[wasm_bindgen(thread_local_v2, js_namespace = playground, js_name = search)]
     static SEARCH: String;
 
-    /// Goes to another page of the same language.
-    #[wasm_bindgen(js_namespace = playground, js_name = openPage)]
-    pub fn open_page(name: &str, parameters: &UrlSearchParams);
+    /// Opens a slide of the lecture, given as an item of the parameter `deck`.
+    #[wasm_bindgen(js_namespace = loader, js_name = openSlide)]
+    pub fn open_slide(item: &str, position: usize, is_at_end: bool);
+
+    /// Whether the last wasm file that failed to load is missing from the server.
+    #[wasm_bindgen(js_namespace = loader, js_name = isPartGone)]
+    pub fn is_part_gone() -> bool;
 
     /// Passes the host's messages to `on_message`, beginning with those that have already arrived.
     #[wasm_bindgen(js_namespace = playground)]

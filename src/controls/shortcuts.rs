@@ -1,6 +1,6 @@
 //! Keyboard shortcuts for the stage and its controls. Each stage passes its `keydown` events to
 //! `on_key`, so the shortcuts work while the focus is inside it. `listen_without_focus` adds the case that
-//! nothing has the focus.
+//! nothing has the focus. `www/early.js` lists the keys, to keep them while the app loads.
 
 use leptos::html::Div;
 use leptos::prelude::*;

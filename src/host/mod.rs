@@ -39,11 +39,13 @@ struct Pictures {
 /// Starts listening to the host and sends it the `ready` message. Call this once the page is ready.
 pub fn connect(store: Store) {
     store.is_in_deck.set_value(store.settings.read_value().slides == Some(true));
-    store.runtime.get_value().expect("the page has started").to_host.set(report);
+    let runtime = store.runtime.get_value().expect("the page has started");
+    runtime.to_host.set(report);
     report_goal(store);
     focus::return_focus_after_input(store);
     leptos::mount::mount_to_body(move || view! { <FocusHint store/> });
     post(&Ready::new(VERSION));
+    runtime.unreported.take().into_iter().for_each(|effect| report(store, effect));
     let on_message = Closure::new(move |message: JsValue| match message.as_string() {
         Some(text) => on_slide_signal(store, &text),
         None if message.is_object() => on_object(store, &message),
@@ -51,7 +53,9 @@ pub fn connect(store: Store) {
     });
     start_script::listen(&on_message);
     on_message.forget();
-    if store.settings.read_value().is_in_silent_deck() {
+    if store.settings.read_value().is_in_silent_deck()
+        && store.player.read_value().visit().early.plays.is_none()
+    {
         set_timeout(move || store.dispatch(Action::Autoplay), DECK_SIGNAL_TIMEOUT);
     }
 }

@@ -5,9 +5,10 @@ use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlAnchorElement, MouseEvent, Url};
 
-use crate::browser::page_config;
+use crate::browser::{page_config, session_state};
 use crate::store::Store;
 use crate::store::types::SharedRun;
+use model::wire::{FromWorker, ToWorker};
 use player::{Action, Player};
 
 pub fn listen(store: Store) {
@@ -29,7 +30,6 @@ fn language_link(event: &MouseEvent) -> Option<HtmlAnchorElement> {
 }
 
 fn switch(store: Store, link: &HtmlAnchorElement) {
-    let go = |url: &Url| window().location().assign(&url.href()).expect("the link leads somewhere");
     let url = Url::new(&link.href()).expect("the link leads somewhere");
     // In the single-file build, the link already has its parameters.
     if url.search().is_empty() {
@@ -49,7 +49,7 @@ fn switch(store: Store, link: &HtmlAnchorElement) {
     }
     let Some(request) = store.player.with_value(Player::share_for_other_language) else {
         url.set_hash(&window().location().hash().unwrap_or_default());
-        return go(&url);
+        return if store.presses().is_some() { go_with_session(store, url) } else { go(&url) };
     };
     let is_playing = store.playing.get_untracked();
     store.dispatch(Action::Pause);
@@ -61,6 +61,20 @@ fn switch(store: Store, link: &HtmlAnchorElement) {
                 parameters.append("autoplay", "1");
             }
         }
+        go_with_session(store, url);
+    });
+}
+
+/// The URL has only the run so far. The session adds the later actions, the view, the speed and the press.
+fn go_with_session(store: Store, url: Url) {
+    store.ask(ToWorker::Save, move |reply| {
+        if let FromWorker::Saved { run, file } = reply {
+            session_state::pass_on(&url.href(), &store.player.read_value().session(run, file));
+        }
         go(&url);
     });
+}
+
+fn go(url: &Url) {
+    window().location().assign(&url.href()).expect("the link leads somewhere");
 }

@@ -6,9 +6,10 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlElement;
 
 use super::{home_rule, language_switch, lesson};
-use crate::browser::page_config::{attribute, is_framed, set_attribute};
-use crate::browser::{files, mount, reload_on_run_fragment, visibility};
+use crate::browser::page_config::{is_framed, set_attribute};
+use crate::browser::{files, handover, mount, visibility};
 use crate::later::{self, Own, Part, later, own};
+use crate::slides::lecture_bar::LectureBar;
 use crate::slides::{clicker, deck, export, question};
 use crate::stage::announcer::Announcer;
 use crate::stage::episode::Question;
@@ -16,6 +17,7 @@ use crate::stage::headline::Headline;
 use crate::stage::{PageViews, Stage};
 use crate::store::Store;
 use crate::store::types::ShareTab;
+use crate::widgets::focus::focus_without_scroll;
 use crate::widgets::{presenter_pointer, tap_guard};
 use crate::{runtime, share};
 use player::host::url_params::Page;
@@ -32,11 +34,14 @@ const PAGE_VIEWS: PageViews = PageViews {
 pub fn mount_page(store: Store) {
     tap_guard::track_presses();
     visibility::watch(store);
-    reload_on_run_fragment();
     language_switch::listen(store);
     leptos::mount::mount_to(main_element(), move || view! { <Announcer store/> }).forget();
     // The live buttons replace those of the static page, and one of these may have the focus.
-    let focused = document().active_element().map(|element| element.id());
+    let focused = focused_selector();
+    document().get_element_by_id("early-presses").inspect(|bar| bar.remove());
+    if let Some(presses) = store.presses() {
+        presses.name(&store.words.read_value()).inspect(|name| document().set_title(name));
+    }
     match store.page() {
         Page::Write => {
             return spawn_local(
@@ -69,14 +74,13 @@ pub fn mount_page(store: Store) {
     question::install_listeners(store);
     clicker::listen(store);
     if let Some(position) = deck::position(store) {
-        let bar = move || later::raft_view(store, later::Raft::LectureBar(position));
-        leptos::mount::mount_to_body(bar);
+        leptos::mount::mount_to_body(move || view! { <LectureBar store position/> });
     }
     presenter_pointer::install();
     leptos::task::spawn_local(async move {
         leptos::task::tick().await;
-        if let Some(element) = focused.and_then(|id| document().get_element_by_id(&id)) {
-            let _ = element.unchecked_into::<HtmlElement>().focus();
+        if let Some(element) = focused.and_then(|selector| document().query_selector(&selector).ok()?) {
+            focus_without_scroll(&element);
         }
         announce_ready(store);
         if !store.is_embedded() {
@@ -84,6 +88,19 @@ pub fn mount_page(store: Store) {
         }
         follow_url(store).await;
     });
+}
+
+/// Finds the live counterpart of the element that has the focus.
+fn focused_selector() -> Option<String> {
+    // A frame must not take the focus back from its deck.
+    if is_framed() && !document().has_focus().unwrap_or_default() {
+        return None;
+    }
+    let element = document().active_element()?;
+    match element.id().as_str() {
+        "" => element.closest("#stage").ok()?.map(|_| "#stage .stage".to_string()),
+        id => Some(format!("#{id}")),
+    }
 }
 
 fn main_element() -> HtmlElement {
@@ -145,16 +162,16 @@ pub fn announce_ready(store: Store) {
     }
     // A recording opens at its most important event, and a deck may still signal when the slide is shown.
     let waits = !store.abilities().act || is_framed() && store.settings.read_value().is_in_silent_deck();
-    if store.settings.read_value().autoplay && !waits || attribute("data-pressed").is_some() {
+    let early_choice = store.player.read_value().visit().early.plays;
+    if early_choice.unwrap_or(store.settings.read_value().autoplay && !waits) {
         store.dispatch(Action::Autoplay);
     }
-    if is_framed() {
-        spawn_local(async move { later::connect_to_host(store).await.expect("`launch.js` has loaded it") });
-    }
-    // Replay the presses that the start script recorded before the app was ready.
-    for id in attribute("data-early").unwrap_or_default().split(' ') {
-        if let Some(button) = document().get_element_by_id(id) {
-            button.unchecked_into::<HtmlElement>().click();
+    spawn_local(async move {
+        if is_framed() {
+            later::connect_to_host(store).await.expect("`launch.js` has loaded it");
         }
-    }
+        // "Play" must have become "Pause" before it is pressed.
+        leptos::task::tick().await;
+        handover::replay(store);
+    });
 }

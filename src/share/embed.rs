@@ -39,6 +39,7 @@ pub fn Embed(store: Store, shared: SharedRun) -> impl IntoView {
             share,
             theme: Some(theme.get()).filter(|theme| *theme != Theme::Auto).map(Theme::name),
             size: size.get(),
+            autoplays: store.page() == Page::Home,
             ..EmbedCode::new(embedding.get().page, document().title())
         }
     };
@@ -68,7 +69,7 @@ pub fn Embed(store: Store, shared: SharedRun) -> impl IntoView {
             };
             // Always preview the plain HTML variant. The slide deck variants might autoplay and take the
             // keyboard focus.
-            let url = move || EmbedCode { page: site::own_url(None), ..embed_code() }.url(EmbedTarget::Html);
+            let url = move || EmbedCode { page: site::own_url(None), autoplays: false, ..embed_code() }.url(EmbedTarget::Html);
             view! { <For each=move || [url()] key=Clone::clone children=frame/> }
         })
     };

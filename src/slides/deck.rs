@@ -5,7 +5,6 @@ use web_sys::UrlSearchParams;
 
 use crate::browser::start_script;
 use crate::store::Store;
-use scene::slide::presses::Presses;
 use scene::slide::{DeckSlide, Slide};
 
 /// The position of the current slide, from 0. `None` outside a lecture.
@@ -38,31 +37,11 @@ pub fn turn(store: Store, is_forward: bool) -> bool {
 
 /// Opens a slide with the settings that apply to the whole lecture.
 pub fn open(store: Store, position: usize, is_at_end: bool) {
-    let parameters = parameters();
-    parameters.set("position", &position.to_string());
-    if store.presses().is_some() {
-        let own = ["view", "step", "pictures", "panels", "s"];
-        own.into_iter().chain(Presses::PARAMETERS).for_each(|name| parameters.delete(name));
-        parameters.set("ask", "1");
-    }
-    let page = match &store.settings.read_value().deck[position] {
-        DeckSlide::Question(lesson) => {
-            // A page without a fix opens at its answer instead.
-            parameters.set("step", if is_at_end { "fix" } else { "question" });
-            lesson.name()
-        }
-        DeckSlide::Run(slide) => {
-            ["ask", "step"].into_iter().for_each(|name| parameters.delete(name));
-            slide.parameters().iter().for_each(|(name, value)| parameters.set(name, value));
-            parameters.set("embed", "1");
-            parameters.set("s", &slide.share);
-            if is_at_end {
-                parameters.set("step", "last");
-            }
-            "sandbox"
-        }
+    let item = match &store.settings.read_value().deck[position] {
+        DeckSlide::Question(lesson) => lesson.to_string(),
+        DeckSlide::Run(slide) => slide.to_string(),
     };
-    start_script::open_page(page, &parameters);
+    start_script::open_slide(&item, position, is_at_end);
 }
 
 fn parameters() -> UrlSearchParams {

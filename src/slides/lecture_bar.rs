@@ -26,6 +26,7 @@ pub fn LectureBar(store: Store, position: usize) -> impl IntoView {
             <Step store is_forward=false/>
             <button
                 type="button"
+                id="lecture-position"
                 class="position"
                 node_ref=toggle
                 aria-label=name
@@ -51,6 +52,7 @@ fn Step(store: Store, is_forward: bool) -> impl IntoView {
     view! {
         <button
             type="button"
+            id=if is_forward { "step-forward" } else { "step-back" }
             class="press"
             aria-label=store.text(key)
             aria-disabled=move || is_at_end().then_some("true")
@@ -78,11 +80,10 @@ fn SlideList(store: Store, position: usize, is_open: RwSignal<bool>) -> impl Int
 
 /// A question is listed by its words, because the lesson's name could give the answer away.
 fn title(store: Store, slide: &DeckSlide) -> String {
-    let key = match slide {
-        DeckSlide::Question(lesson) => Some(format!("{lesson}.aloud")),
-        DeckSlide::Run(slide) if !slide.presses.title.is_empty() => return slide.presses.title.clone(),
-        DeckSlide::Run(slide) => slide.presses.topic.as_ref().map(|topic| format!("topic.{topic}.title")),
-    };
     let words = store.words.read_value();
-    key.and_then(|key| words.get(&key)).unwrap_or_else(|| words.text("slide.untitled")).to_string()
+    let title = match slide {
+        DeckSlide::Question(lesson) => words.get(&format!("{lesson}.aloud")),
+        DeckSlide::Run(slide) => slide.presses.name(&words),
+    };
+    title.unwrap_or_else(|| words.text("slide.untitled")).to_string()
 }

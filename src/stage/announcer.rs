@@ -38,10 +38,18 @@ pub fn speak(store: Store, speaker: Speaker, sentences: impl Fn() -> Vec<Sentenc
 pub fn Announcer(store: Store) -> impl IntoView {
     // Each announcement gets a new element, so that the same words can be announced twice.
     let newest = RwSignal::new((0_u32, String::new()));
+    // A recording may have spoken the words of the first frame.
+    let said_early = store.player.read_value().visit().early.said.clone();
+    let event_count = move || store.frame.read_untracked().as_ref().map(|frame| frame.event_count);
+    let first_event_count = event_count();
     Effect::new(move |before: Option<Vec<Sentence>>| {
         let now: Vec<Sentence> = store.spoken.read().values().flatten().cloned().collect();
         // The first sentences are read with the page.
-        let text = before.map(|before| news(&before, &now)).unwrap_or_default();
+        let Some(mut before) = before else { return now };
+        if event_count() == first_event_count {
+            before.extend(now.iter().filter(|sentence| said_early.contains(sentence.text())).cloned());
+        }
+        let text = news(&before, &now);
         if !text.is_empty() {
             set_timeout(move || _ = newest.try_update(|newest| *newest = (newest.0 + 1, text)), DELAY);
         }

@@ -25,15 +25,14 @@ pub fn Clock(store: Store) -> impl IntoView {
 pub fn IconButton(
     store: Store,
     /// The text key of the button's name.
-    #[prop(into)]
-    key: Signal<&'static str>,
-    #[prop(into)] icon: Signal<&'static str>,
+    key: &'static str,
+    icon: &'static str,
     action: fn(Store) -> Action,
     /// Decides whether the button is enabled. If omitted, it always is.
     #[prop(optional)]
     possible: Option<fn(&Frame) -> bool>,
 ) -> impl IntoView {
-    let name = move || store.text(key.get());
+    let name = move || store.text(key);
     let possible = possible.map(|select| clock_memo(store, select));
     let is_possible = move || possible.is_none_or(|possible| possible.get() == Some(true));
     view! {

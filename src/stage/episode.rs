@@ -44,10 +44,11 @@ pub fn Question(store: Store) -> impl IntoView {
     let episode = shown(store);
     let question =
         Memo::new(move |_| episode.with(|it| it.question.clone()).filter(|_| store.shows_episode()));
+    let recall = Memo::new(move |_| episode.with(|it| it.recall.clone()));
     let own =
         move || store.text(if store.is_full(Page::Sandbox) { "what-if.heading" } else { "home.heading" });
     view! {
-        <p class="slogan" prop:textContent=move || question.get().map(|_| own()).unwrap_or_default()></p>
+        <p class="slogan" prop:textContent=move || question.get().map(|_| recall.get().unwrap_or_else(own)).unwrap_or_default()></p>
         <h1 id="heading" prop:textContent=move || question.get().unwrap_or_else(own)></h1>
     }
 }

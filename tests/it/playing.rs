@@ -6,12 +6,12 @@ use model::rules::Rule;
 use model::time::Time;
 use model::wire::{FromWorker, Start, ToWorker, pack, unpack};
 use player::host::incoming::{Request, SlideSignal};
-use player::host::url_params::Page;
+use player::host::url_params::{HOME_PARAMETERS, Page};
 use player::{Action, Hold, Input, Mode, NoticeKind, QuestionStep, Session, Source, TextFile, Visit};
 use scene::rulebook::home_rule::WRONG_CHOICES;
 use scene::rulebook::note::PAPER;
 
-use crate::screen::{ONE_OF_FIVE, Screen, majority, visit};
+use crate::screen::{ONE_OF_FIVE, Screen, majority, visit, visit_with_warnings};
 
 /// The slide "An election", as release 1.2.0 hands it out.
 pub const ELECTION: &str = "sandbox?embed=1&id=one&view=raft&presses=6&topic=election&stops=1-2-3-4-5&s=v4EQAABAACCHByZS12b3RlA29mZgxjaGVjay1xdW9ydW0Db2ZmAwljdXN0b21lcnMBB3N5bmMtbXMoC3BhdGllbmNlLW1z4NQDBgAFANwFEHsAAAD7DQoCAgAEAwECAwAAEHsBAADKBAsAAACwytYDIYY";
@@ -226,4 +226,44 @@ fn a_quick_clicker_loses_no_press() {
     }
     screen.settle();
     assert_eq!((clicks, caption(&screen)), (6, "A majority elects the leader."));
+}
+
+#[test]
+fn only_the_first_crash_or_retry_recalls_the_lost_reply() {
+    let recalls =
+        |url, actions: &[Action]| after(url, actions.to_vec()).frame.episode.unwrap().follows_lost_reply;
+    let retry = Action::Command(Command::Retry { client: tests::CHEOLSU });
+    for url in ["home", "home?embed=1"] {
+        assert!(recalls(url, &[Action::Crash]) && recalls(url, std::slice::from_ref(&retry)));
+        assert!(!recalls(url, &[]) && !recalls(url, &[Action::Crash, retry.clone()]));
+    }
+    assert!(
+        !recalls("home?seed=7", &[Action::Seek(Time::from_ms(4_000)), Action::Crash]),
+        "this reply arrives"
+    );
+}
+
+/// The parameters and their values come from the contract, so a new one is covered.
+#[test]
+fn the_film_of_the_home_page_knows_every_parameter_that_changes_its_run() {
+    let shown = |mut screen: Screen| (screen.hash(), screen.player.opening().clone(), screen.player.view());
+    let own = shown(Screen::at("home"));
+    let (_, tables) = include_str!("../../docs/contract/urls.md").split_once("## Parameters").unwrap();
+    let mut changing = 0;
+    for row in tables.lines().filter(|line| line.starts_with("| `")) {
+        let cells: Vec<&str> = row.split('|').collect();
+        let name = cells[1].split('`').nth(1).unwrap();
+        for value in cells[2].split('`').skip(1).step_by(2).chain(["3", "dedupe:off", "sync-ms:9"]) {
+            let pair = format!("{name}={value}");
+            let (visit, _) = visit_with_warnings(&format!("home?{pair}"));
+            if shown(Screen::new(visit)) != own {
+                assert!(
+                    HOME_PARAMETERS.contains(&name) || HOME_PARAMETERS.contains(&pair.as_str()),
+                    "{pair}"
+                );
+                changing += 1;
+            }
+        }
+    }
+    assert!(changing >= HOME_PARAMETERS.len());
 }

@@ -32,6 +32,8 @@ pub enum Action {
         is_paper: Option<bool>,
     },
     Command(Command),
+    /// Crashes the leader or, if there is none when its turn comes, the first running server.
+    Crash,
     /// Runs several commands as a single undo step.
     Commands(Vec<Command>),
 
@@ -115,12 +117,10 @@ impl Player {
             Action::Pause => self.pause(),
             // A dragged slider moves faster than a long run can be replayed.
             Action::Seek(_) => drop(self.actions.pop_back_if(|last| matches!(last, Action::Seek(_)))),
-            // Somebody who sees no effect yet presses again.
-            Action::Command(_) | Action::MakeMove(_) | Action::SkipToCommand(_) if !self.worker.is_loaded => {
-                if self.worker.early.contains(&action) {
-                    return;
-                }
-                self.worker.early.push(action.clone());
+            // A lesson's button stays until the worker has loaded, but its move can be made only once.
+            Action::MakeMove(_) | Action::SkipToCommand(_) if self.waits_for_worker() => return,
+            Action::MakeMove(_) | Action::SkipToCommand(_) | Action::Command(_) | Action::Crash => {
+                self.worker.has_early_press |= !self.worker.is_loaded;
             }
             _ => {}
         }
@@ -138,6 +138,12 @@ impl Player {
             Action::SetUp { servers, is_paper } => self.set_up(servers, is_paper),
             Action::Command(command) => self.press_button(vec![command]),
             Action::Commands(commands) => self.press_button(commands),
+            Action::Crash => {
+                let instead = self.frame.crashed_instead_of_leader();
+                self.press_button(vec![
+                    instead.map_or(Command::CrashLeader, |server| Command::Crash { server }),
+                ]);
+            }
 
             Action::Play => self.play(),
             Action::Autoplay if self.host.controls_playback => {}

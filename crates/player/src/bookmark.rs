@@ -84,8 +84,9 @@ impl Player {
         }
     }
 
-    pub(crate) fn save_session(&mut self, run: SavedRun, file: String) {
-        self.emit(Effect::Save(Session {
+    /// `run` and `file` are the worker's answer to `Save`.
+    pub fn session(&self, run: SavedRun, file: String) -> Session {
+        Session {
             bookmark: Some(Box::new(self.bookmark(run))),
             speed: self.clock.speed,
             seed: Some(self.visit.random_seed),
@@ -93,6 +94,6 @@ impl Player {
             link: if let Source::Link(link) = &self.source { Some(link.clone()) } else { None },
             press: self.press().unwrap_or(0),
             is_at_press: matches!(self.hold, Some(Hold::Press(_))),
-        }));
+        }
     }
 }

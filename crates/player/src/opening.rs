@@ -11,7 +11,7 @@ use crate::host::incoming::bad;
 use crate::host::url_params::Page;
 use crate::task::Task;
 use crate::worker::Purpose;
-use crate::{Action, Early, Effect, Mode, Notice, NoticeKind, Player, Session};
+use crate::{Action, EarlyButton, Effect, Mode, Notice, NoticeKind, Player, Session};
 
 /// Where a run comes from.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -223,7 +223,9 @@ impl Player {
     }
 
     fn go_to_first_picture(&mut self) {
-        let Early { answered, at, .. } = std::mem::take(&mut self.visit.early);
+        let id = self.visit.early.answered.take();
+        let answered = EarlyButton::ALL.into_iter().find(|button| id.as_deref() == Some(button.id()));
+        let at = self.visit.early.at_us.take().map(|us| Time::from_us(us.into()));
         let settings = &self.visit.settings;
         if matches!(self.mode, Mode::Slide { .. }) {
             // The clicker steps through a history from its beginning.

@@ -4,7 +4,6 @@ use model::command::Command;
 use model::ids::ClientId;
 use model::lesson::LessonId;
 use model::rules::Rule;
-use model::time::Time;
 use model::wire::{Counterexample, PrecomputedReplies, Start};
 use model::words::Words;
 use scene::rulebook::home_rule::WRONG_CHOICES;
@@ -57,14 +56,19 @@ pub struct Session {
     pub is_at_press: bool,
 }
 
-/// The position that `www/early.js` has reached while the app was loading. The app goes on from there.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+/// The position that a recording has reached while the app was loading (`www/early.js`). The app goes on from there.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(default)]
 pub struct Early {
-    /// The button that the home page's film has answered, and the simulated time at which the film stands.
-    pub answered: Option<EarlyButton>,
-    pub at: Option<Time>,
+    /// The id of the button that the home page's film has answered, and the simulated time at which the film stands.
+    pub answered: Option<String>,
+    pub at_us: Option<u32>,
     /// The press of a slide, if there has been one.
     pub press: Option<u16>,
+    /// Takes the place of `autoplay`.
+    pub plays: Option<bool>,
+    /// The sentences that a screen reader has been told already.
+    pub said: String,
 }
 
 /// The buttons of the home page whose first answer the build has recorded.

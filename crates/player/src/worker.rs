@@ -8,7 +8,7 @@ use model::time::Time;
 use model::wire::{Abilities, FrameReply, FromWorker, Start, ToWorker};
 
 use crate::host::url_params::{Page, StageView};
-use crate::{Action, Bookmark, Effect, Notice, Player, Source};
+use crate::{Bookmark, Effect, Notice, Player, Source};
 
 /// Why a request was sent.
 pub enum Purpose {
@@ -50,8 +50,8 @@ pub struct WorkerState {
     pub engine: u32,
     pub abilities: Abilities,
     pub is_loaded: bool,
-    /// The commands and moves that wait for the worker to load.
-    pub early: Vec<Action>,
+    /// Whether a command or a move has come before that.
+    pub has_early_press: bool,
     /// Whether the run has changed since the marks were requested.
     pub has_news: bool,
     pub has_timeline: bool,
@@ -77,7 +77,7 @@ impl Player {
 
     /// Whether a press has had no effect yet, because the worker is still loading.
     pub fn waits_for_worker(&self) -> bool {
-        !self.worker.is_loaded && !self.worker.early.is_empty()
+        !self.worker.is_loaded && self.worker.has_early_press
     }
 
     pub(crate) fn send(&mut self, request: ToWorker, purpose: Purpose) {
@@ -110,7 +110,9 @@ impl Player {
             (Purpose::Glide, FromWorker::StepTime(at)) => self.glide_towards(at),
             (Purpose::Chain(nth), FromWorker::Chain(chain)) => self.show_chain(chain, nth),
             (Purpose::Restore(bookmark), FromWorker::Done(done)) => self.finish_restoring(*bookmark, done),
-            (Purpose::Session, FromWorker::Saved { run, file }) => self.save_session(run, file),
+            (Purpose::Session, FromWorker::Saved { run, file }) => {
+                self.emit(Effect::Save(self.session(run, file)))
+            }
             (Purpose::SetUp(start), FromWorker::Saved { run, .. }) => self.replace_with_undo(start, run),
             (Purpose::KeepOwnRun, FromWorker::Saved { run, .. }) => self.keep_own_run(run),
             (Purpose::Answer, FromWorker::Done(done)) => self.answer(Ok(done)),

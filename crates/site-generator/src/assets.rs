@@ -7,7 +7,10 @@ use std::sync::LazyLock;
 use anyhow::{Result, anyhow};
 use flate2::Compression;
 use flate2::write::GzEncoder;
+use model::lesson::LessonId;
 use model::words::toml_loader::Language;
+use player::host::url_params::HOME_PARAMETERS;
+use scene::slide::Slide;
 
 use crate::pages::{article, prepared_slides};
 use crate::routes::PageKind::{self, Article, Exercises, Homework, Lecturers, YourRaft};
@@ -35,7 +38,11 @@ pub enum LoadedBy {
 /// In the order in which they run.
 pub const SCRIPTS: [Script; 10] = [
     Script { name: "start.js", uses: &["site.js"], loaded_by: LoadedBy::EveryPage },
-    Script { name: "launch.js", uses: &["film.js", "early.js"], loaded_by: LoadedBy::EveryPage },
+    Script {
+        name: "launch.js",
+        uses: &["film.js", "early.js", "early-deck.js", "early-home.js", "early-slide.js", "lecture-turn.js"],
+        loaded_by: LoadedBy::EveryPage,
+    },
     Script { name: "boot.js", uses: &[], loaded_by: LoadedBy::Workers },
     Script::of("article.js", &[Article]),
     Script::of("exercises.js", &[Exercises]),
@@ -52,8 +59,24 @@ impl Script {
     }
 
     fn bundle(&self) -> Result<String> {
-        Ok(without_comment_lines(&joined(&[self.uses, &[self.name]].concat())?))
+        let code = without_comment_lines(&joined(&[self.uses, &[self.name]].concat())?);
+        if self.name != "launch.js" {
+            return Ok(code);
+        }
+        // Within the block, the files see each other's constants, which do not become globals. There is no
+        // `playground` if `start.js` has left for another page.
+        Ok(format!("'use strict';\nif (window.playground) {{\nconst BUILD = {};\n{code}}}\n", build_facts()))
     }
+}
+
+/// The lists that the scripts must share with the Rust code.
+fn build_facts() -> serde_json::Value {
+    serde_json::json!({
+        "homeParameters": HOME_PARAMETERS,
+        "slideParameters": Slide::parameter_names(),
+        "topics": prepared_slides::topics(),
+        "lessons": Vec::from_iter(PageKind::all().filter_map(PageKind::lesson).map(LessonId::name)),
+    })
 }
 
 /// The names of the scripts that a page loads in addition to those of every page.

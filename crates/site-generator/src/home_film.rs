@@ -1,5 +1,5 @@
 //! Records what the home page shows before the app has loaded: the arrival, and the answer to each of the two buttons.
-//! `www/early.js` plays them.
+//! `www/early-home.js` plays them.
 
 use std::sync::LazyLock;
 
@@ -49,8 +49,17 @@ struct Film {
     take: Take,
     /// Pairs of a time of the film in milliseconds, and the simulated time then in microseconds.
     clock: Vec<(u32, i64)>,
-    /// The heading and the markup of the episode, each from this time of the film on.
-    words: Vec<(u32, Option<String>, String)>,
+    words: Vec<Told>,
+}
+
+/// The words from this time of the film on.
+#[derive(Serialize)]
+struct Told {
+    from: u32,
+    /// The sentence above the question, and the question.
+    heading: Option<(String, String)>,
+    /// As markup.
+    episode: String,
 }
 
 /// One file for each size of the picture.
@@ -120,13 +129,13 @@ fn play(button: Option<EarlyButton>) -> Result<Vec<Shown>> {
 fn record(played: &Played, layout: &Layout, reel: &mut Reel, words: &Words) -> Film {
     let mut shots = Vec::new();
     let mut clock = Vec::new();
-    let mut told = Vec::<(u32, _, _)>::new();
+    let mut told = Vec::<Told>::new();
     let mut ms = 0;
     for Shown { frame, times } in &played.shown {
-        let question = EpisodeView::of(frame, words).and_then(|it| it.question);
-        let markup = stills::episode(frame, words).0;
-        if told.last().is_none_or(|(_, _, previous)| *previous != markup) {
-            told.push((ms, question, markup));
+        let heading = EpisodeView::of(frame, words).and_then(|it| it.recall.zip(it.question));
+        let episode = stills::episode(frame, words).0;
+        if told.last().is_none_or(|previous| previous.episode != episode) {
+            told.push(Told { from: ms, heading, episode });
         }
         let ticks = times.len() - 1;
         let steps = ticks.div_ceil(POSE_TICKS);

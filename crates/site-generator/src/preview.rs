@@ -52,7 +52,9 @@ impl Preview<'_> {
     /// The oEmbed response. It contains the same iframe as the page's share dialog.
     pub fn oembed(&self) -> String {
         let (width, height) = SIZE;
-        let html = EmbedCode::new(self.url_of(""), self.title()).snippet(EmbedTarget::Html);
+        let autoplays = self.kind == PageKind::Home;
+        let html = EmbedCode { autoplays, ..EmbedCode::new(self.url_of(""), self.title()) }
+            .snippet(EmbedTarget::Html);
         let answer = json!({
             "version": "1.0",
             "type": "rich",

@@ -73,7 +73,7 @@ pub fn file(site: &Site, pages: &[(Route, Page)], texts: &[(&str, String)]) -> R
         let (path, title) = (route.path(), Escaped(&page.title));
         let _ = write!(html, "<template data-path=\"{path}\" data-title=\"{title}\"");
         for (name, value) in &page.attributes {
-            if !["data-root", "data-build", "data-topics"].contains(name) {
+            if !["data-root", "data-build"].contains(name) {
                 let _ = write!(html, " {name}=\"{}\"", Escaped(value));
             }
         }

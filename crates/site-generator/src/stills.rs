@@ -12,6 +12,7 @@ use model::wire::{FromWorker, PrecomputedReplies, Start, ToWorker};
 use model::words::Words;
 use scene::cluster::layout::{Form, Layout};
 use scene::export::svg;
+use scene::graphics::icons;
 use scene::rulebook::note::{RuleNote, unnamed_note};
 use scene::story_view::{draw, draw_at_rest};
 use scene::text::episode::EpisodeView;
@@ -61,7 +62,7 @@ pub fn still(kind: PageKind, words: &Words) -> Result<Markup> {
         return arrival(words);
     }
     let frame = first_frame(start(kind))?;
-    Ok(html! { div.stage { (banner(unnamed_note(&frame, words))) (pictures(&frame, words)) } })
+    Ok(html! { div.stage tabindex="-1" { (banner(unnamed_note(&frame, words))) (pictures(&frame, words)) } })
 }
 
 fn pictures(frame: &Frame, words: &Words) -> Markup {
@@ -75,7 +76,9 @@ fn pictures(frame: &Frame, words: &Words) -> Markup {
 fn arrival(words: &Words) -> Result<Markup> {
     let first = first_frame(start(PageKind::Home))?;
     Ok(html! {
-        div.stage.streamed { (early_buttons(words)) (pictures(&first, words)) (episode(&first, words)) }
+        div.stage.streamed tabindex="-1" {
+            (early_buttons(words)) (pictures(&first, words)) (episode(&first, words)) (early_play_button(words))
+        }
         // The style sheet shows the stage once an element follows it.
         template {}
     })
@@ -97,14 +100,28 @@ pub fn episode(frame: &Frame, words: &Words) -> Markup {
     }
 }
 
-/// The home page's buttons until the app has loaded. `start.js` records their presses by ID, and the app
-/// repeats them on its own buttons. The first purchase is still under way, so the last button is disabled.
+/// The home page's buttons until the app has loaded. They have the ids of the app's own buttons, to which
+/// `early.js` passes their presses. The first purchase is still under way, so the last button is disabled.
 fn early_buttons(words: &Words) -> Markup {
     html! {
         div.dock.live {
             button #button-crash-leader .big.live type="button" { (words.text("button.crash-leader")) }
             button #button-retry .big.live type="button" { (words.text("button.retry")) }
             button #button-buy .big type="button" aria-disabled="true" { (words.text("button.buy-another")) }
+        }
+    }
+}
+
+/// `early-home.js` names it once the film can play, and the style sheet shows one of its icons.
+fn early_play_button(words: &Words) -> Markup {
+    html! {
+        div.playback.live {
+            button #button-play .press type="button" {
+                svg.sign viewBox="0 0 24 24" aria-hidden="true" {
+                    @for name in ["play", "pause"] { path class=(name) d=(icons::button(name)) {} }
+                }
+                span { (words.text("button.play")) }
+            }
         }
     }
 }

@@ -172,7 +172,7 @@ fn merge_scripts(page: &[u8], link: &[u8], parts: &SplitWasm) -> Result<String> 
     let mut link = replaced(link.into_owned(), "import { initSync } from \"./page.js\";", "")?;
     for file in parts.split_modules.iter().map(|path| file_name(path)) {
         let old = format!("fetch(new URL(\"./{file}\", import.meta.url))");
-        link = replaced(link, &old, &format!("compilePart(\"{}\")", file.trim_end_matches(".wasm")))?;
+        link = replaced(link, &old, &format!("loader.compilePart(\"{}\")", file.trim_end_matches(".wasm")))?;
     }
     let link = replaced(link, "instantiateStreaming(src, imports)", "instantiate(await src, imports)")?;
     // The page reports a failed load to the user, so it need not be a console error.

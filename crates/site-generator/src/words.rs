@@ -21,7 +21,7 @@ pub fn own(language: &Language, kind: PageKind) -> Result<Markup> {
         _ => "card.".to_string(),
     };
     let is_own = |key: &str| {
-        [CODE, "button.play", "button.back", "button.step"].contains(&key)
+        [CODE, "button.play", "button.pause", "slide.click", "button.back", "button.step"].contains(&key)
             || key.starts_with("card.")
             || key.starts_with(&own)
     };

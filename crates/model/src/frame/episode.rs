@@ -11,6 +11,8 @@ use crate::time::Time;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Episode {
     pub question: Question,
+    /// Whether this is the crash or the retry right after an arrival whose order was committed and whose reply was lost.
+    pub follows_lost_reply: bool,
     /// Oldest first.
     pub lines: Vec<EpisodeLine>,
     /// Absent until the question is settled. A lesson has its ending instead.

@@ -149,6 +149,12 @@ pub struct Frame {
 }
 
 impl Frame {
+    /// The server that the large button crashes while there is no leader.
+    pub fn crashed_instead_of_leader(&self) -> Option<ServerId> {
+        self.crash_leader_refusal?;
+        self.servers.iter().find(|server| server.role != Role::Down).map(|server| server.id)
+    }
+
     /// The number of voting members.
     pub fn voters(&self) -> u8 {
         self.servers.iter().filter(|server| server.has_vote).count() as u8

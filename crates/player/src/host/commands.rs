@@ -91,7 +91,9 @@ impl Player {
             return self.pause();
         }
         // The deck has spoken after autoplay began, and the audience must not miss the beginning.
-        if is_first && self.is_playing() && self.visit.settings.is_in_silent_deck() {
+        let settings = &self.visit.settings;
+        let is_arrival = settings.autoplay && settings.loses_receipt && !self.frame.can_undo;
+        if is_first && self.is_playing() && (settings.is_in_silent_deck() || is_arrival) {
             self.then_move(ToWorker::Seek { at: self.clock.opened_at });
         }
         self.then(Task::PlayUnlessWaiting);

@@ -84,6 +84,8 @@ pub struct EmbedCode {
     pub theme: Option<&'static str>,
     /// Additional URL parameters, such as `servers`.
     pub parameters: Vec<(String, String)>,
+    /// Plays as soon as it is seen. The home page does, because its buttons need the purchase before them.
+    pub autoplays: bool,
     /// Width and height in pixels.
     pub size: (u32, u32),
     /// The encoded picture that a slide shows while it loads.
@@ -99,7 +101,16 @@ pub const SIZE_BELOW_HEADING: (u32, u32) = (720, 405);
 impl EmbedCode {
     /// An iframe that opens the page at the beginning, with default settings.
     pub fn new(page: String, title: String) -> EmbedCode {
-        EmbedCode { page, title, share: None, theme: None, parameters: Vec::new(), size: SIZE, poster: None }
+        EmbedCode {
+            page,
+            title,
+            share: None,
+            theme: None,
+            parameters: Vec::new(),
+            autoplays: false,
+            size: SIZE,
+            poster: None,
+        }
     }
 
     /// A slide in the Raft view that a clicker steps through. `page` is the sandbox.
@@ -120,7 +131,7 @@ impl EmbedCode {
         if target.is_deck() {
             parameters.push("host=slides".to_string());
         }
-        if target.is_silent_deck() {
+        if self.autoplays || target.is_silent_deck() {
             parameters.push("autoplay=1".to_string());
         }
         parameters.extend(self.share.as_ref().map(|share| format!("s={share}")));
@@ -233,6 +244,7 @@ mod tests {
             share: share.map(str::to_string),
             theme: Some("projector"),
             parameters: vec![("servers".to_string(), "3".to_string())],
+            autoplays: false,
             size: SIZE,
             poster: None,
         }

@@ -19,6 +19,11 @@ use strum::IntoStaticStr;
 /// The available playback speeds, in simulated seconds per second.
 pub const SPEEDS: [f64; 7] = [0.1, 0.25, 0.5, 1.0, 2.0, 4.0, 10.0];
 
+/// The parameters, apart from a shared run, that change the home page's run, its words, its picture or its pace.
+/// With any other, the page plays its film while the app loads.
+pub const HOME_PARAMETERS: [&str; 11] =
+    ["seed", "servers", "rule", "option", "at", "view", "presses", "steps", "ask", "speed", "controls=none"];
+
 /// The maximum number of answers to a lecturer's custom question.
 const ANSWERS_MAX: usize = 5;
 

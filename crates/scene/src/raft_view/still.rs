@@ -45,8 +45,7 @@ pub fn still(frame: &Frame, caption: &Caption, panels: Panels, words: &Words) ->
         .with("xmlns", "http://www.w3.org/2000/svg")
         .with("viewBox", "0 0 1280 720")
         .with("role", "img")
-        .with("aria-label", format!("{said} {}", description(frame, words)))
-        .with("data-says", said);
+        .with("aria-label", format!("{said} {}", description(frame, words)));
     svg::text(&picture.with_children([shapes, footer].concat()))
 }
 

@@ -38,6 +38,11 @@ impl Slide {
         })
     }
 
+    /// The URL parameters that determine a slide's run, words and picture.
+    pub fn parameter_names() -> Vec<&'static str> {
+        [&["s", "view", "panels"][..], &Presses::PARAMETERS].concat()
+    }
+
     /// The parameters of an embedded sandbox that shows the slide, apart from the run.
     pub fn parameters(&self) -> Vec<(&'static str, String)> {
         let view = [("present", "1"), ("view", "raft"), ("panels", &self.panels.to_string())];
@@ -97,7 +102,7 @@ mod tests {
         assert_eq!(Vec::from_iter(names.iter().map(|(name, _)| *name)), Presses::PARAMETERS);
         let lists = [
             (include_str!("../../../../www/embed.js"), "const PARAMETERS =", "...PARAMETERS"),
-            (include_str!("../../../../www/lecture.js"), "const values = Object.entries(", ")"),
+            (include_str!("../../../../www/site.js"), "const moves =", ")"),
         ];
         for (script, start, end) in lists {
             let list = script.split_once(start).and_then(|(_, rest)| rest.split(end).next()).expect(start);

@@ -2,6 +2,7 @@
 
 use model::frame::Stride;
 use model::wire::PRESSES_MAX;
+use model::words::Words;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Presses {
@@ -33,6 +34,14 @@ impl Presses {
     pub fn parse_stops(value: &str) -> Option<Vec<u16>> {
         let stops: Vec<u16> = value.split_terminator('-').map(Presses::parse_count).collect::<Option<_>>()?;
         stops.is_sorted_by(|one, next| one < next).then_some(stops)
+    }
+
+    /// The lecturer's title, or else that of the topic.
+    pub fn name<'a>(&'a self, words: &'a Words) -> Option<&'a str> {
+        if !self.title.is_empty() {
+            return Some(&self.title);
+        }
+        words.get(&format!("topic.{}.title", self.topic.as_ref()?))
     }
 
     pub fn stops_text(&self) -> String {

@@ -19,7 +19,7 @@ impl Sentence {
         Sentence::Other(0, text)
     }
 
-    fn text(&self) -> &str {
+    pub fn text(&self) -> &str {
         let (Sentence::Line(_, text) | Sentence::Decision(_, text) | Sentence::Other(_, text)) = self;
         text
     }
@@ -55,7 +55,8 @@ pub fn of_episode(episode: &EpisodeView) -> Vec<Sentence> {
     let [first, last] =
         [episode.lines.first(), episode.lines.last()].map(|line| line.map_or(0, |line| line.event_number));
     let has_decision = !episode.reasons.is_empty() || episode.source.is_some();
-    let mut sentences = Vec::from_iter(episode.question.clone().map(|text| Sentence::Other(first, text)));
+    let heading = episode.recall.iter().chain(&episode.question);
+    let mut sentences = Vec::from_iter(heading.map(|text| Sentence::Other(first, text.clone())));
     for line in &episode.lines {
         let is_decision = has_decision && line.event_number == last;
         let kind = if is_decision { Sentence::Decision } else { Sentence::Line };

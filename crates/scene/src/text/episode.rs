@@ -18,6 +18,8 @@ const CHIP_MARK: char = '\u{1}';
 pub struct EpisodeView {
     /// `None` at the arrival, which has the page's own heading.
     pub question: Option<String>,
+    /// What led to the question, for somebody who has pressed before they saw it.
+    pub recall: Option<String>,
     pub lines: Vec<LineView>,
     /// Why the server of the current step has decided so. Only the Raft view has these two.
     pub reasons: Vec<Reason>,
@@ -55,6 +57,7 @@ impl EpisodeView {
         let hint = episode.suggestion.map(|suggestion| hint(episode, suggestion, answer));
         Some(EpisodeView {
             question: question(episode.question, words),
+            recall: episode.follows_lost_reply.then(|| words.text("episode.recall").to_string()),
             lines: episode.lines.iter().map(|line| line_view(line, words)).collect(),
             takeaway: episode
                 .takeaway

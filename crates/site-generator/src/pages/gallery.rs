@@ -75,6 +75,7 @@ fn embed_code(root: &str, route: Route, title: &str, parameters: Parameters) -> 
     EmbedCode {
         parameters,
         size: SIZE,
+        autoplays: route.kind == PageKind::Home,
         ..EmbedCode::new(format!("{root}{}", route.path()), title.to_string())
     }
 }

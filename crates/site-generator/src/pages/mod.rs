@@ -160,8 +160,6 @@ impl Site<'_> {
         attributes.extend(route.kind.lesson().map(|lesson| ("data-lesson", lesson.name().to_string())));
         attributes.extend(data.first.is_some().then(|| ("data-first", String::new())));
         attributes.extend(data.wrong_word.is_some().then(|| ("data-view", "run".to_string())));
-        attributes
-            .extend((route.kind == PageKind::Sandbox).then(|| ("data-topics", prepared_slides::topics())));
         attributes.push((PageData::ATTRIBUTE, STANDARD.encode(pack(&data))));
         attributes
     }

@@ -115,11 +115,17 @@ impl Prepared {
         Ok(Prepared { name, key_press, slide, frames })
     }
 
+    /// The point keeps the frame of the last step.
+    fn frame(&self, press: usize) -> &Frame {
+        &self.frames[press.min(self.frames.len() - 1)]
+    }
+
+    fn caption(&self, press: usize, words: &Words) -> Caption {
+        Caption::of_press(&self.slide.presses, press as u16, self.frame(press), words)
+    }
+
     fn picture(&self, press: usize, words: &Words) -> String {
-        // The point keeps the picture of the last step.
-        let frame = &self.frames[press.min(self.frames.len() - 1)];
-        let caption = Caption::of_press(&self.slide.presses, press as u16, frame, words);
-        raft_view::still(frame, &caption, self.slide.panels, words)
+        raft_view::still(self.frame(press), &self.caption(press, words), self.slide.panels, words)
     }
 
     fn card(&self, words: &Words) -> Result<Markup> {
@@ -175,19 +181,23 @@ pub fn slide_list(words: &Words) -> Result<Markup> {
     })
 }
 
-/// The names of the prepared slides, separated by spaces.
-pub fn topics() -> String {
-    SCRIPTS.map(|(name, ..)| name).join(" ")
+pub fn topics() -> Vec<&'static str> {
+    SCRIPTS.map(|(name, ..)| name).into()
 }
 
-/// A file for each slide, from which `early.js` shows its presses until the app has loaded.
+/// A file for each slide, from which `early-slide.js` shows its presses until the app has loaded.
 pub fn early_files(language: &Language) -> Result<Files> {
     let file = |prepared: &Prepared| {
         let Prepared { name, slide, .. } = prepared;
-        let parameters: BTreeMap<_, _> =
+        let values: BTreeMap<_, _> =
             slide.parameters().into_iter().chain([("s", slide.share.clone())]).collect();
-        let pictures = (0..=slide.presses.count).map(|press| prepared.picture(press.into(), &language.words));
-        let content = json!({ "parameters": parameters, "pictures": pictures.collect::<Vec<_>>() });
+        let parameters: BTreeMap<_, _> =
+            Slide::parameter_names().into_iter().map(|name| (name, values.get(name))).collect();
+        let presses = (0..=usize::from(slide.presses.count)).map(|press| {
+            let lines = prepared.caption(press, &language.words).line.plain_lines();
+            json!({ "svg": prepared.picture(press, &language.words), "lines": lines })
+        });
+        let content = json!({ "parameters": parameters, "presses": presses.collect::<Vec<_>>() });
         (format!("early-slide-{name}-{}.json", language.lang), content.to_string().into_bytes())
     };
     Ok(Prepared::all()?.iter().map(file).collect())

@@ -192,11 +192,16 @@ impl Episodes {
             timed_out = std::mem::take(&mut self.timed_out);
         }
         let Episode { mut lines, question: before, .. } = std::mem::take(&mut self.episode);
+        let follows_lost_reply = before == Question::Arrival
+            && matches!(question, Question::Takeover | Question::FollowerCrash | Question::Retry)
+            && !self.has_reply
+            && lines.iter().any(|line| matches!(line.fact, Fact::Commits { .. }))
+            && lines.iter().any(|line| matches!(line.fact, Fact::LosesReply { .. }));
         // A new condition of the sandbox comes with a purchase that shows its effect.
         lines.retain(|_| {
             is_same_instant && matches!((before, question), (Question::LeaderStays(_), Question::Order))
         });
-        let episode = Episode { question, lines, ..Episode::default() };
+        let episode = Episode { question, follows_lost_reply, lines, ..Episode::default() };
         *self = Episodes {
             episode,
             is_crowd,

@@ -1,0 +1,84 @@
+// A failed download costs only what needs it, and is tried again on the next need.
+import { Playground } from '../support/page.mjs';
+import { lectureUrl } from '../support/slides.mjs';
+import { test, expect } from '../support/test.mjs';
+
+test.beforeEach(({ allowed }) => { allowed.push(/^console: .*(Failed to load resource|Loading failed|Cross-Origin Request)/); });
+
+const cut = (page, files) => page.route(files, route => route.abort());
+
+test('a lecture goes on from its recordings without the app, which takes over once it loads', async ({ page }) => {
+  const url = await lectureUrl(page, ['election', 'heartbeats']);
+  await cut(page, /\.wasm|page\.js/);
+  await page.goto(url);
+  await expect(page.getByText('the simulation did not load')).toBeVisible();
+  await page.getByRole('button', { name: 'Step forward' }).focus();
+  for (let press = 0; press < 7; press++) await page.keyboard.press('Enter');
+  await expect(page).toHaveTitle(/^Heartbeats/);
+  await expect(page.locator('.first-picture svg')).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Step forward' })).toBeFocused();
+  await page.keyboard.press('PageUp');
+  await expect(page.getByRole('img', { name: 'A majority elects the leader.' })).toBeVisible();
+  await expect(page.getByText('the simulation did not load')).toBeVisible();
+
+  await page.unrouteAll();
+  await page.keyboard.press('PageUp');
+  await new Playground(page).ready();
+  await expect(page.getByRole('status').first()).toContainText('B leads term 2.');
+  await expect(page.getByRole('button', { name: 'Step forward' })).toBeFocused();
+});
+
+const NEEDS = {
+  'the export of slides': {
+    path: 'en/lecturers/',
+    ask: page => page.locator('#election [data-export=powerpoint]').click(),
+    failure: '.lecture [role=alert]:not(:empty)',
+    success: page => page.waitForEvent('download'),
+  },
+  'the solver': {
+    path: 'en/exercises/',
+    ask: page => page.locator('textarea').pressSequentially(' '),
+    failure: '#mistake:has-text("could not be loaded")',
+  },
+  'the reader of logs': {
+    path: 'en/your-raft/',
+    ask: page => page.locator('#example').click(),
+    failure: '#refused:has-text("could not be loaded")',
+  },
+  'the films of the article': {
+    path: 'en/how-raft-works/',
+    ask: page => page.locator('figure').first().dispatchEvent('click'),
+    failure: '.without-films',
+    success: page => page.locator('figure li.current').first().waitFor(),
+  },
+};
+
+for (const [name, { path, ask, failure, success = page => new Playground(page).ready() }] of Object.entries(NEEDS)) {
+  test(`a second attempt loads ${name}`, async ({ page, browserName }) => {
+    test.skip(browserName === 'firefox' && path.includes('lecturers'), 'Playwright does not see downloads in Firefox');
+    await cut(page, /\.wasm|\.json|page\.js/);
+    await page.goto(path);
+    await ask(page);
+    await expect(page.locator(failure)).toBeAttached();
+    await page.waitForLoadState('networkidle');
+    await page.unrouteAll();
+    await Promise.all([success(page), ask(page)]);
+    await expect(page.locator(failure)).toHaveCount(0);
+  });
+}
+
+for (const saveData of [false, true]) {
+  test(`a used figure ${saveData ? 'does not prefetch the app if the browser saves data' : 'prefetches the app'}`, async ({ page }) => {
+    await page.addInitScript(saveData => {
+      Object.defineProperty(navigator, 'connection', { value: { saveData } });
+      const { fetch } = window;
+      window.sent = [];
+      window.fetch = (url, options) => sent.push(url) && fetch(url, options);
+    }, saveData);
+    const modules = () => page.evaluate(() => sent.filter(url => url.includes('.wasm')).length);
+    await page.goto('en/how-raft-works/');
+    expect(await modules()).toBe(0);
+    await page.locator('figure .forward').first().click();
+    expect(await modules()).toBe(saveData ? 0 : 2);
+  });
+}

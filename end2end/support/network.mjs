@@ -1,0 +1,54 @@
+// Networks and servers that are worse than the test server.
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { extname, join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+
+/** @type {Record<string, string>} */
+const TYPES = {
+  '.html': 'text/html', '.js': 'text/javascript', '.json': 'application/json', '.css': 'text/css',
+  '.wasm': 'application/wasm', '.svg': 'image/svg+xml',
+};
+
+/**
+ * Holds back every wasm file. Returns the function that lets them through.
+ * @param {import('@playwright/test').Page} page
+ */
+export async function holdWasm(page) {
+  let release = () => {};
+  const released = new Promise(resolve => { release = () => resolve(null); });
+  await page.route(/\.wasm/, async route => {
+    await released;
+    await route.continue();
+  });
+  return release;
+}
+
+/**
+ * Serves a folder. Like GitHub Pages, it compresses only the types that it knows, and lets files be cached for ten
+ * minutes.
+ * @param {string} folder
+ * @param {boolean} compresses
+ */
+export async function serveFolder(folder, compresses) {
+  /** @type {Map<string, Buffer>} */
+  const bodies = new Map();
+  const server = createServer((request, response) => {
+    const path = new URL(request.url ?? '', 'http://site').pathname.replace(/\/$/, '/index.html');
+    const type = TYPES[extname(path)];
+    const isCompressed = compresses && type;
+    try {
+      const content = readFileSync(join(folder, path));
+      if (!bodies.has(path)) bodies.set(path, isCompressed ? gzipSync(content) : content);
+      if (isCompressed) response.setHeader('content-encoding', 'gzip');
+      response.writeHead(200, { 'content-type': type ?? 'application/octet-stream', 'cache-control': 'max-age=600' });
+      response.end(bodies.get(path));
+    } catch {
+      response.writeHead(404).end();
+    }
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
+  return { url: `http://127.0.0.1:${port}/`, close: () => server.close().closeAllConnections() };
+}

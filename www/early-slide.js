@@ -1,0 +1,156 @@
+// Steps through a slide until the app has loaded, and for good if it cannot load. A prepared slide shows the recorded
+// picture of each press. Any other shows its poster or its title, and the number of the press.
+/* global BUILD, early, earlyDeck, lectureTurn, loader, playground, site */
+/* exported earlySlide */
+const earlySlide = (() => {
+  const html = document.documentElement;
+  const { query, element } = early;
+  const count = Number(query.get('presses') ?? query.get('steps'));
+  const opening = query.get('step') === 'last' ? count : 0;
+
+  const picture = element('div', { className: 'first-picture', tabIndex: -1 });
+  const counter = element('output', {});
+  const bar = element('div', { className: 'early-presses', id: 'early-presses' });
+
+  /** @type {{svg: string, lines: string[]}[]} */
+  let recorded = [];
+  /** @type {Promise<void> | undefined} Absent again after a failure. */
+  let loading;
+  /** @type {number | undefined} Absent until it has changed. */
+  let press;
+  let said = '';
+  let isStopped = false;
+  /** @type {(() => void) | undefined} Present once the app has failed to load. */
+  let retryApp;
+
+  /**
+   * @param {Promise<void>} mayDownload
+   * @param {string} focus the id of the button that gets the focus
+   */
+  async function start(mayDownload, focus) {
+    if (early.hasPresses()) {
+      addEventListener('message', ({ source, data }) => {
+        const isPress = data?.playground === 1 && data.cmd === 'press' && typeof data.press === 'number';
+        if (source === window.parent && isPress && data.press >= 0) go(Math.min(Math.floor(data.press), count));
+      });
+      // `slide-element.js` then repeats its press, which may have come before anybody listened.
+      if (window.name === 'consensus-slide') window.parent.postMessage('consensus-slide:found', '*');
+      loading = mayDownload.then(loadRecording);
+    }
+    const words = await loader.ownWords();
+    if (!early.offer({ answer, stop })) return;
+    addBar(words, focus);
+    if (early.hasPresses()) addPicture(words);
+    playground.atEnd(() => setTimeout(early.answerQueue));
+    early.answerQueue();
+  }
+
+  /**
+   * @param {Record<string, string>} words
+   * @param {string} focus
+   */
+  function addBar(words, focus) {
+    const isInLecture = lectureTurn.position() >= 0;
+    const hint = element('p', { className: 'focus-hint', textContent: words['slide.click'], hidden: true });
+    const updateHint = () => setTimeout(() => { hint.hidden = !earlyDeck.lacksClicker(); }, 200);
+    for (const name of ['focus', 'blur', 'message']) addEventListener(name, updateHint);
+    updateHint();
+    bar.append(hint, counter);
+    if (isInLecture || early.hasPresses() && early.takesClicker() && query.get('controls') !== 'none') {
+      bar.append(
+        element('button', { type: 'button', id: 'step-back', textContent: '‹', ariaLabel: words['button.back'] }),
+        element('span', { id: 'lecture-position', tabIndex: -1, textContent: isInLecture ? lectureTurn.label() : '' }),
+        element('button', { type: 'button', id: 'step-forward', textContent: '›', ariaLabel: words['button.step'] }));
+    }
+    document.querySelector(isInLecture || early.isQuestion() ? 'body' : '#stage')?.append(bar);
+    if (focus) document.getElementById(focus)?.focus();
+  }
+
+  /** @param {Record<string, string>} words */
+  function addPicture(words) {
+    const title = query.get('title') ?? '';
+    if (title) document.title = title;
+    picture.append(title, element('p', { className: 'live', textContent: words['card.loading'] }));
+    document.getElementById('stage')?.append(picture);
+    show();
+    // The limit on the length keeps a damaged link from filling the memory.
+    const poster = /^#poster=([\w-]{1,20000})$/.exec(location.hash)?.[1];
+    if (!poster || opening > 0) return;
+    const alt = `${title}\n${words['card.loading']}`;
+    loader.decodePoster(poster, alt).then(image => recorded.length || picture.replaceChildren(image), () => {});
+  }
+
+  /** Loads the picture of each press, if the URL is that of a prepared slide. */
+  async function loadRecording() {
+    const topic = query.get('topic') ?? '';
+    if (!BUILD.topics.includes(topic) || 'single' in html.dataset || playground.hasSharedRun(location.hash)) return;
+    try {
+      const { parameters, presses } = await loader.readJson(`early-slide-${topic}-${site.language()}.json`);
+      await playground.parsed;
+      if (isStopped || Object.entries(parameters).some(([name, value]) => query.get(name) !== value)) return;
+      recorded = presses;
+      document.title = recorded[0].lines[0];
+      show();
+    } catch {
+      loading = undefined;
+    }
+  }
+
+  /** @param {EarlyInput} input */
+  function answer({ direction, key }) {
+    const hasFailed = Boolean(retryApp || html.dataset.failed);
+    // Without the app, such an input would hold up the clicker for good.
+    if (!direction) return hasFailed;
+    const leavesQuestion = direction < 0 && html.dataset.step === 'question';
+    if (early.isQuestion() && !hasFailed && !leavesQuestion) return false;
+    const wanted = (press ?? opening) + direction;
+    if (early.hasPresses() && !html.dataset.failed && wanted >= 0 && wanted <= count) go(wanted);
+    else if (!lectureTurn.turn(direction) && key) earlyDeck.turn(direction);
+    return true;
+  }
+
+  /** @param {number} wanted */
+  function go(wanted) {
+    if (isStopped || wanted === (press ?? opening)) return;
+    press = wanted;
+    loading ??= loadRecording();
+    retryApp?.();
+    show();
+  }
+
+  function show() {
+    const shown = recorded[press ?? opening];
+    if (!retryApp) counter.textContent = shown || !press ? '' : `${press} / ${count} …`;
+    if (!shown) return;
+    picture.innerHTML = shown.svg;
+    // On an upright phone, these replace the tiny words of the picture, whose name has them too.
+    const words = element('div', { className: 'words', ariaHidden: 'true' });
+    words.append(...shown.lines.map(textContent => element('p', { textContent })));
+    picture.prepend(words);
+    if (press === undefined || said === shown.lines.join(' ')) return;
+    said = shown.lines.join(' ');
+    early.announce(said);
+  }
+
+  function stop() {
+    isStopped = true;
+    return { press, said };
+  }
+
+  /**
+   * Call this when the app has failed to load. Returns whether the slide goes on without it.
+   * @param {() => void} retry is called at each further press
+   */
+  async function carryOn(retry) {
+    if (!early.hasPresses()) return false;
+    await (loading ??= loadRecording());
+    if (!recorded.length) return false;
+    if (!retryApp) counter.textContent = (await loader.ownWords())['card.recorded'];
+    bar.classList.add('without-app');
+    retryApp = retry;
+    early.answerQueue();
+    return true;
+  }
+
+  return { start, carryOn };
+})();

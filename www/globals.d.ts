@@ -1,0 +1,28 @@
+// What the typed scripts use of the older ones, and of the build.
+
+/** From `start.js`. */
+declare const playground: {
+  search: string;
+  parsed: Promise<void>;
+  openPage(name: string, parameters: URLSearchParams): void;
+  hasSharedRun(url: string): boolean;
+  reducesMotion(): boolean;
+  atEnd(end: () => void): void;
+};
+
+/** From `launch.js`. A download that fails is tried again by the next call. */
+declare const loader: {
+  readJson(name: string): Promise<any>;
+  ownWords(): Promise<Record<string, string>>;
+  decodePoster(poster: string, alt: string): Promise<HTMLImageElement>;
+  compilePart(name: string): Promise<WebAssembly.Module>;
+  solve(request: object): Promise<any>;
+  slideTools(): Promise<any>;
+  prefetch(): void;
+};
+
+/** From `film.js`. */
+declare function createProjector(picture: Element, reel: object): (take: object, time: number) => void;
+
+/** From `crates/site-generator/src/assets.rs`. */
+declare const BUILD: Record<'homeParameters' | 'slideParameters' | 'topics' | 'lessons', string[]>;
