@@ -116,6 +116,7 @@ fn keep_for_host(store: Store, effect: Effect) {
 fn publish(store: Store, player: &Player) {
     let (mode, hold) = (player.mode(), player.hold());
     set(store.playing, player.is_playing());
+    set(store.can_undo, player.can_undo());
     set(store.speed, player.speed());
     set(store.pace, player.pace());
     set(store.view, player.view());

@@ -9,9 +9,9 @@ use crate::store::Store;
 use crate::store::types::ShareTab;
 use crate::widgets::frame_memo;
 use model::ids::SERVERS_MAX;
+use model::rules::PAPER;
 use model::words::plain;
 use player::Action;
-use scene::rulebook::note::PAPER;
 use scene::text::labels::args;
 
 #[component]
@@ -31,6 +31,7 @@ pub fn Setup(store: Store) -> impl IntoView {
         <div class="setup">
             <Choice store key="setup.cluster-size" options value=Signal::derive(move || servers().to_string()) choose/>
             <AddServer store/>
+            <button type="button" class="big" on:click=move |_| store.dispatch(Action::StartEmpty)>{store.text("setup.empty")}</button>
             <label class="switch">
                 <input
                     type="checkbox"

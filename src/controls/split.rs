@@ -4,6 +4,7 @@ use leptos::html::Dialog;
 use leptos::prelude::*;
 
 use crate::store::Store;
+use crate::widgets::tap_guard::TapGuard;
 use crate::widgets::{BigButton, frame_memo};
 use model::command::Command;
 use model::ids::ServerId;
@@ -40,14 +41,9 @@ pub fn SplitNetwork(store: Store) -> impl IntoView {
         let groups = (0..rows()).map(group).filter(|group: &Vec<ServerId>| !group.is_empty()).collect();
         apply(Command::Partition { groups, customers: None });
     };
-    let is_split = frame_memo(store, |frame| partition::groups(frame).len() > 1);
-    let heal = move |()| store.dispatch(Action::Command(Command::HealAll));
     let row = move |group: usize| view! { <Group store members group/> };
     view! {
         <button type="button" class="big" aria-haspopup="dialog" on:click=open>{store.text("setup.split")}</button>
-        <Show when=move || is_split.get() == Some(true)>
-            <BigButton id="button-heal".to_string() icon="" name=store.text("setup.heal-network") press=Callback::new(heal)/>
-        </Show>
         <dialog class="split" node_ref=dialog aria-label=store.text("setup.split")>
             <p>{store.text("setup.split-how")}</p>
             <For each=move || 0..rows() key=|group| *group children=row/>
@@ -57,6 +53,17 @@ pub fn SplitNetwork(store: Store) -> impl IntoView {
                 <button type="button" on:click=move |_| close()>{store.text("setup.cancel")}</button>
             </div>
         </dialog>
+    }
+}
+
+#[component]
+pub fn HealNetwork(store: Store) -> impl IntoView {
+    let is_cut = frame_memo(store, |frame| frame.links.iter().any(|link| link.cut));
+    let press = Callback::new(move |()| store.dispatch(Action::Command(Command::HealAll)));
+    view! {
+        <Show when=move || is_cut.get() == Some(true)>
+            <BigButton id="button-heal".to_string() icon="" name=store.text("setup.heal-network") press guard=TapGuard::open()/>
+        </Show>
     }
 }
 

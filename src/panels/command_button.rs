@@ -15,11 +15,11 @@ pub fn CommandButton(
     item: MenuAction,
 ) -> impl IntoView {
     let label = store.words.with_value(|words| item.label(words));
-    let MenuAction { command, disabled_reason, .. } = item;
+    let MenuAction { commands, disabled_reason, .. } = item;
     let reason = disabled_reason.map(|key| store.text(&key));
     let why = reason.clone();
     let press = move |_| match &why {
-        None => store.dispatch(Action::Command(command.clone())),
+        None => store.dispatch(Action::Commands(commands.clone())),
         Some(why) => store.notify(why.clone()),
     };
     view! {

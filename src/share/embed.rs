@@ -17,7 +17,7 @@ use player::host::url_params::{Page, StageView, Theme};
 const SIZES: [(u32, u32); 4] = [SIZE, SIZE_BELOW_HEADING, (480, 270), (1280, 720)];
 
 /// URL parameters to copy into the snippet when it does not start from the shared run.
-const KEPT_PARAMETERS: [&str; 4] = ["servers", "seed", "rule", "option"];
+const KEPT_PARAMETERS: [&str; 5] = ["paper", "servers", "seed", "rule", "option"];
 
 #[component]
 pub fn Embed(store: Store, shared: SharedRun) -> impl IntoView {
@@ -124,7 +124,8 @@ fn kept_parameters(store: Store) -> Vec<(String, String)> {
     let pairs = search.trim_start_matches('?').split('&').filter_map(|pair| pair.split_once('='));
     let embed_code = pairs.filter(|(name, _)| KEPT_PARAMETERS.contains(name));
     // An embedded sandbox would otherwise begin as an empty cluster.
-    let purchase = (store.page() == Page::Sandbox).then_some(("purchase", "1"));
+    let purchase =
+        (store.page() == Page::Sandbox && !store.settings.read_value().is_paper).then_some(("purchase", "1"));
     embed_code.chain(purchase).map(|(name, value)| (name.to_string(), value.to_string())).collect()
 }
 

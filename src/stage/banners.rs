@@ -10,6 +10,7 @@ use model::words::{plain, word};
 use player::QuestionStep;
 use scene::rulebook::note::{slide_note, unnamed_note};
 use scene::text::concepts::Concept;
+use scene::text::episode::extension_note;
 use scene::text::labels;
 use scene::text::promises::kind;
 
@@ -21,9 +22,22 @@ pub fn Banners(store: Store) -> impl IntoView {
     view! {
         <div class="banners" class:chosen=is_chosen>
             <WrongRules store/>
+            <ExtensionNote store/>
             <BrokenPromise store/>
         </div>
     }
+}
+
+/// Says that an extension of Raft has decided the outcome, where no episode does. A slide has words of its own.
+#[component]
+fn ExtensionNote(store: Store) -> impl IntoView {
+    let note = frame_memo(store, move |frame| {
+        if store.shows_episode() || store.player.read_value().press().is_some() {
+            return None;
+        }
+        extension_note(frame, &store.words.read_value())
+    });
+    move || note.get().flatten().map(|text| view! { <p class="extension" prop:textContent=text></p> })
 }
 
 /// Shown while a rule differs from its default.

@@ -127,6 +127,10 @@ pub fn Episode(store: Store) -> impl IntoView {
         Some(_) => String::new(),
         None => episode.with(|it| it.hint.clone()),
     });
+    let extension = Memo::new(move |_| match episode.with(|it| it.extension.clone()) {
+        note if note.is_empty() || !store.is_full(Page::Sandbox) => note,
+        note => format!("{note} {}", store.text("episode.extension.compare")),
+    });
     speak(store, Speaker::Episode, move || episode.with(announcement::of_episode));
     // In a lesson, the heading is the status.
     let role = move || store.lesson.get().is_none().then_some("status");
@@ -138,6 +142,7 @@ pub fn Episode(store: Store) -> impl IntoView {
             <p class="question" prop:textContent=question></p>
             <Lines store episode/>
             <p class="takeaway" prop:textContent=move || takeaway.get()></p>
+            <p class="extension" prop:textContent=move || extension.get()></p>
             <p class="hint" prop:textContent=move || hint.get()></p>
             <div class="now" prop:textContent=now></div>
         </div>

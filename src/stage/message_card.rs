@@ -34,7 +34,7 @@ pub fn MessageCard(
     let button = move |action: MenuAction| {
         let name = store.text(action.key);
         let press = move |_| {
-            store.dispatch(Action::Command(action.command.clone()));
+            store.dispatch(Action::Commands(action.commands.clone()));
             close.run(());
         };
         view! { <button type="button" on:click=press>{name}</button> }

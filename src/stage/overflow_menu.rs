@@ -94,8 +94,8 @@ pub fn Opened(store: Store) -> impl IntoView {
                     <IconButton store key="button.step" icon="step" action=|_| Action::Step/>
                 })}
                 {store.abilities().act.then(|| view! {
-                    <IconButton store key="button.undo" icon="undo" action=|_| Action::Undo possible=|frame| frame.can_undo/>
-                    <IconButton store key="button.redo" icon="redo" action=|_| Action::Redo possible=|frame| frame.can_redo/>
+                    <IconButton store key="button.undo" icon="undo" action=|_| Action::Undo possible=|store, _| store.can_undo.get()/>
+                    <IconButton store key="button.redo" icon="redo" action=|_| Action::Redo possible=|_, frame| frame.can_redo/>
                     <IconButton store key="button.start-over" icon="start-over" action=|_| Action::StartOver/>
                 })}
                 <FullScreen store/>

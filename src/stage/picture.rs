@@ -82,7 +82,7 @@ pub fn Picture(
         match (found, pressed(&event, "data-index")) {
             _ if has_drawn.get_value() => {}
             (Some(found), _) => {
-                store.dispatch(Action::Pause);
+                store.dispatch(Action::Rest { keeps: found.message() });
                 selection.set(Some(found));
             }
             (None, Some(index)) if inspector::is_available() => {
@@ -143,7 +143,7 @@ pub fn MessageList(store: Store, selection: Option<RwSignal<Option<Selection>>>)
         let Some(selection) = selection else { return view! { <li class="unseen">{name}</li> }.into_any() };
         let open = move |_| {
             let opened = Selection::new(store, InspectTarget::Message(id), Point::new(0.3, 0.5));
-            store.dispatch(Action::Pause);
+            store.dispatch(Action::Rest { keeps: Some(id) });
             selection.set(Some(opened));
         };
         let tab_index = move || if store.playing.get() { "-1" } else { "0" };

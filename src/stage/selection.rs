@@ -135,7 +135,7 @@ pub fn LinkPopup(store: Store, selection: RwSignal<Option<Selection>>, close: Ca
     let button = |item: MenuAction| {
         let name = store.words.with_value(|words| item.label(words));
         let press = move |_| {
-            store.dispatch(Action::Command(item.command.clone()));
+            store.dispatch(Action::Commands(item.commands.clone()));
             close.run(());
         };
         view! { <button type="button" role="menuitem" on:click=press>{name}</button> }

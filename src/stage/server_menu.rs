@@ -138,7 +138,7 @@ fn MenuItem(
     let disabled = move || item.with(Option::is_none).then_some("true");
     let choose = move |_| {
         let Some(item) = item.get_untracked() else { return };
-        store.dispatch(Action::Command(item.command));
+        store.dispatch(Action::Commands(item.commands));
         on_chosen.run(());
     };
     view! {

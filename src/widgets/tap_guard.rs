@@ -37,8 +37,13 @@ pub struct TapGuard {
 }
 
 impl TapGuard {
+    /// For a button that replaces no other.
+    pub fn open() -> TapGuard {
+        TapGuard { is_enabled: RwSignal::new(true), timer: StoredValue::new(None) }
+    }
+
     pub fn new() -> TapGuard {
-        let guard = TapGuard { is_enabled: RwSignal::new(true), timer: StoredValue::new(None) };
+        let guard = TapGuard::open();
         let remaining_ms = GUARD_MS - (now() - LAST_PRESS_MS.get());
         if remaining_ms > 0.0 {
             guard.disable_for(remaining_ms);

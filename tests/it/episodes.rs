@@ -12,6 +12,7 @@ use model::frame::{
 use model::ids::{Endpoint, ServerId};
 use model::lesson::LessonId;
 use model::promise::PromiseId;
+use model::rules::PAPER;
 use model::rules::Rule;
 use model::shop::Item;
 use model::time::Time;
@@ -20,7 +21,6 @@ use player::Action;
 use player::host::incoming;
 use scene::cluster::majority::Majority;
 use scene::cluster::partition::suggested_groups;
-use scene::rulebook::note::PAPER;
 use scene::text::episode::{EpisodeView, LineView};
 use scene::text::headline::headline;
 use search::{Rng, parallel_for_each};

@@ -1,5 +1,6 @@
 //! The integration tests, built as one binary. Most use the simulation through the driver, as the page does.
 
+mod acting;
 mod basic_scenarios;
 mod batching;
 mod chain;
@@ -10,9 +11,11 @@ mod contract;
 mod disks;
 mod episodes;
 mod evidence;
+mod experiments;
 mod explanations;
 mod frames;
 mod games;
+mod hands;
 mod hashes;
 mod headlines;
 mod home;

@@ -2,6 +2,7 @@
 
 use model::command::{Command, Refusal};
 use model::lesson::LessonId;
+use model::rules::PAPER;
 use model::rules::Rule;
 use model::time::Time;
 use model::wire::{FromWorker, Start, ToWorker, pack, unpack};
@@ -9,7 +10,6 @@ use player::host::incoming::{Request, SlideSignal};
 use player::host::url_params::{HOME_PARAMETERS, Page};
 use player::{Action, Hold, Input, Mode, NoticeKind, QuestionStep, Session, Source, TextFile, Visit};
 use scene::rulebook::home_rule::WRONG_CHOICES;
-use scene::rulebook::note::PAPER;
 
 use crate::screen::{ONE_OF_FIVE, Screen, majority, visit, visit_with_warnings};
 

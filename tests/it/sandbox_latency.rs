@@ -85,3 +85,28 @@ fn one_undo_reverts_commands_sent_together() {
     world.ask(ToWorker::Undo);
     assert_eq!(world.hash(), before);
 }
+
+#[test]
+fn jitter_does_not_change_which_condition_is_blamed() {
+    for seed in 0..20 {
+        let mut world = World::start(Start::paper(seed));
+        far_away(&mut world, 70);
+        assert_eq!(buy(&mut world).1, [], "seed {seed}");
+        act(&mut world, Command::SlowDisk { server: C, ms: Some(100) });
+        assert_eq!(buy(&mut world).1, [Condition::Disk, Condition::Distance], "seed {seed}");
+        far_away(&mut world, 0);
+        assert_eq!(buy(&mut world).1, [], "seed {seed}");
+    }
+}
+
+#[test]
+fn a_slowed_disk_of_the_papers_shop_can_crash_while_it_writes() {
+    let mut world = World::start(Start::paper(7));
+    act(&mut world, Command::SlowDisk { server: C, ms: Some(100) });
+    act(&mut world, Command::Buy { client: CHEOLSU, item: Item::LegendarySword, count: None, server: None });
+    pass(&mut world, 50);
+    assert_eq!(world.frame().servers[2].last_index, 4);
+    act(&mut world, Command::Tear { server: C, index: None });
+    act(&mut world, Command::Restart { server: C });
+    assert_eq!(world.frame().servers[2].last_index, 3);
+}

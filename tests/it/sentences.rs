@@ -143,7 +143,7 @@ fn start(seed: u32, view: View) -> Start {
     let wrong: Vec<Rule> = Rule::all_wrong().collect();
     let rules = match seed / 3 % 4 {
         0 => vec![wrong[seed as usize / 4 % wrong.len()]],
-        1 => scene::rulebook::note::PAPER.to_vec(),
+        1 => model::rules::PAPER.to_vec(),
         _ => Vec::new(),
     };
     let has_real_timing = seed % 3 == 1 || view == View::Raft && seed.is_multiple_of(2);

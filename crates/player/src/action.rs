@@ -4,12 +4,12 @@ use std::sync::Arc;
 
 use model::chain::Chain;
 use model::command::Command;
-use model::frame::{Question, Stride};
+use model::frame::{Question, Role, Stride};
 use model::ids::ServerId;
+use model::rules::PAPER;
 use model::time::Time;
 use model::wire::{Counterexample, Part, SavedRun, Start, ToWorker};
 use scene::rulebook::home_rule::WrongChoice;
-use scene::rulebook::note::PAPER;
 use scene::text::episode::EpisodeView;
 
 use crate::host::incoming::{Request, SlideSignal};
@@ -31,9 +31,13 @@ pub enum Action {
         servers: u8,
         is_paper: Option<bool>,
     },
+    /// Starts the same run without any command, so that the followers' timers race.
+    StartEmpty,
     Command(Command),
     /// Crashes the leader or, if there is none when its turn comes, the first running server.
     Crash,
+    /// Restarts the first server that is down when its turn comes.
+    BringBack,
     /// Runs several commands as a single undo step.
     Commands(Vec<Command>),
 
@@ -43,6 +47,10 @@ pub enum Action {
     /// Plays the run again, with its commands.
     PlayFromStart,
     Pause,
+    /// Pauses where a command can act on the picture, and where this message is still in flight.
+    Rest {
+        keeps: Option<u64>,
+    },
     /// In simulated seconds per real second. `None` selects automatic speed.
     SetSpeed(Option<f64>),
     Seek(Time),
@@ -106,6 +114,10 @@ pub enum Action {
 }
 
 impl Player {
+    pub fn can_undo(&self) -> bool {
+        self.frame.can_undo || self.replaced.is_some()
+    }
+
     pub(crate) fn accept(&mut self, action: Action) {
         match action {
             // These leave the run where it is, so they need not wait.
@@ -114,7 +126,9 @@ impl Player {
                 return self.keep_session();
             }
             // The page shows a pause at once. It also waits its turn, because an earlier action may start playback.
-            Action::Pause => self.pause(),
+            Action::Pause if self.is_animating() => return self.accept(Action::Rest { keeps: None }),
+            Action::Rest { .. } if !self.is_animating() => return self.accept(Action::Pause),
+            Action::Pause | Action::Rest { .. } => self.pause(),
             // A dragged slider moves faster than a long run can be replayed.
             Action::Seek(_) => drop(self.actions.pop_back_if(|last| matches!(last, Action::Seek(_)))),
             // A lesson's button stays until the worker has loaded, but its move can be made only once.
@@ -136,8 +150,18 @@ impl Player {
             Action::Restore(bookmark) => self.restore(bookmark),
             Action::StartOver => self.start_over(Asker::User),
             Action::SetUp { servers, is_paper } => self.set_up(servers, is_paper),
+            Action::StartEmpty => {
+                self.then_send(ToWorker::Save, Purpose::SetUp(self.opening.without_commands()))
+            }
             Action::Command(command) => self.press_button(vec![command]),
             Action::Commands(commands) => self.press_button(commands),
+            Action::BringBack => {
+                if let Some(down) =
+                    self.frame.servers.iter().find(|it| it.role == Role::Down && !it.stays_down)
+                {
+                    self.press_button(vec![Command::Restart { server: down.id }]);
+                }
+            }
             Action::Crash => {
                 let instead = self.frame.crashed_instead_of_leader();
                 self.press_button(vec![
@@ -151,13 +175,22 @@ impl Player {
             Action::PlayFromStart => {
                 self.play_from(self.counterexample().map_or(Time::ZERO, |found| found.start.at))
             }
-            Action::Pause => self.pause(),
+            Action::Rest { keeps } if self.opening.is_for_experiments() && self.hold.is_none() => {
+                self.pause_and_move(ToWorker::Rest { keeps })
+            }
+            Action::Pause | Action::Rest { .. } => self.pause(),
             Action::SetSpeed(speed) => self.clock.speed = speed,
             Action::Seek(at) => self.then_move(ToWorker::Seek { at }),
             Action::Step => self.step(true),
             Action::Back => self.step(false),
             Action::NextKeyEvent => self.pause_and_move(ToWorker::NextKey),
             Action::PreviousKeyEvent => self.pause_and_move(ToWorker::PreviousKey),
+            Action::Undo
+                if !self.frame.can_undo
+                    && let Some(before) = self.replaced.take() =>
+            {
+                self.restore(before)
+            }
             Action::Undo => self.pause_and_move(ToWorker::Undo),
             Action::Redo => self.pause_and_move(ToWorker::Redo),
             Action::GoToEvent(event_number) => self.pause_and_move(ToWorker::SeekLine { event_number }),
@@ -300,8 +333,10 @@ impl Player {
     }
 
     pub(crate) fn replace_with_undo(&mut self, start: Start, before: SavedRun) {
-        let kind = NoticeKind::Replaced(Action::Restore(Box::new(self.bookmark(before))));
+        let before = Box::new(self.bookmark(before));
+        let kind = NoticeKind::Replaced(Action::Restore(before.clone()));
         self.then(Task::Open(Source::Prepared(start)));
+        self.then(Task::KeepForUndo(before));
         self.then(Task::Notify(Notice { text: self.words.text("setup.restarted").into(), kind }));
     }
 

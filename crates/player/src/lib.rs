@@ -96,6 +96,8 @@ pub struct Player {
     mode: Mode,
     hold: Option<Hold>,
     view: StageView,
+    /// The run that a new set-up has replaced. Undo brings it back.
+    replaced: Option<Box<Bookmark>>,
     /// The newest frame. It is empty until the first run is open.
     frame: Frame,
     clock: Clock,
@@ -117,6 +119,7 @@ impl Player {
             opening: visit.start(),
             mode: visit.mode(),
             hold: None,
+            replaced: None,
             view: visit.settings.view,
             frame: Frame::default(),
             clock: Clock::new(visit.settings.speed),

@@ -86,17 +86,18 @@ impl Player {
 
     /// Asks the worker for the run. The source and the mode change only once it has opened.
     pub(crate) fn open(&mut self, source: Source) {
-        let first = self.visit.data.first.take();
+        let first = std::mem::take(&mut self.visit.data.first);
         let request = match source.clone() {
-            Source::Prepared(start) => match first.filter(|first| has_same_first_frame(&first.start, &start))
-            {
-                Some(first) => {
-                    self.worker.abilities = first.abilities;
-                    self.send(ToWorker::Load(start.clone()), Purpose::Precomputed);
-                    return self.adopt(source, start, first.done);
+            Source::Prepared(start) => {
+                match first.into_iter().find(|first| has_same_first_frame(&first.start, &start)) {
+                    Some(first) => {
+                        self.worker.abilities = first.abilities;
+                        self.send(ToWorker::Load(start.clone()), Purpose::Precomputed);
+                        return self.adopt(source, start, first.done);
+                    }
+                    None => ToWorker::LoadWithinLimits(start),
                 }
-                None => ToWorker::LoadWithinLimits(start),
-            },
+            }
             Source::Link(share) => ToWorker::Open { share },
             Source::File { file, has_limits } => match file.text {
                 Some(text) if has_limits => ToWorker::OpenFile { text },
@@ -323,6 +324,7 @@ impl Player {
             Start { seed: run.seed, ..self.visit.start() },
             Start::lost_receipt(),
             Start::what_if(run.seed),
+            Start::paper(run.seed),
             Start::home(run.seed),
         ];
         let set_up = run.servers.map(|servers| run.clone().with_servers(servers));
@@ -353,5 +355,6 @@ fn has_same_set_up(one: &Start, other: &Start) -> bool {
 /// In the sandbox's running shop, only the election timers depend on the seed, and they are corrected as soon as the
 /// simulation has loaded.
 fn has_same_first_frame(one: &Start, other: &Start) -> bool {
-    one == other || *one == Start::what_if(one.seed) && *other == Start::what_if(other.seed)
+    let are_both = |shop: fn(u32) -> Start| *one == shop(one.seed) && *other == shop(other.seed);
+    one == other || are_both(Start::what_if) || are_both(Start::paper)
 }

@@ -16,7 +16,8 @@ use crate::{Bookmark, ChangedWord, Mode, Source};
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct PageData {
     pub page: Page,
-    pub first: Option<PrecomputedReplies>,
+    /// The first frame of each run with which the page usually opens.
+    pub first: Vec<PrecomputedReplies>,
     pub question: Option<ClassQuestion>,
     /// On a page such as `/one-of-five/`: the `id` of its wrong word, and the counterexample.
     pub wrong_word: Option<(String, Counterexample)>,
@@ -139,7 +140,7 @@ impl Visit {
     }
 
     /// The run that the page prepares. Lessons and the home page start the same way for everyone.
-    pub(crate) fn start(&self) -> Start {
+    pub fn start(&self) -> Start {
         let settings = &self.settings;
         let seed = settings.seed.unwrap_or(match self.data.page {
             Page::Lesson(_) => LessonId::SEED,
@@ -153,6 +154,7 @@ impl Visit {
             Page::Home if settings.loses_receipt => return Start::lost_receipt(),
             Page::Home => Start::home(seed),
             Page::Write => return Start { rules: Vec::from_iter(self.code), ..Start::home(seed) },
+            _ if settings.is_paper => return self.paper_start(seed),
             _ if settings.has_purchase => Start { options: settings.options.clone(), ..Start::home(seed) },
             _ if settings.running_shop => return Start::what_if(seed),
             _ => Start { options: settings.options.clone(), ..Start::default() },
@@ -162,9 +164,20 @@ impl Visit {
             seed,
             servers: settings.servers,
             rules: settings.rules.clone(),
-            at: settings.at,
+            at: settings.at.unwrap_or(if settings.has_purchase { Start::PURCHASED_AT } else { start.at }),
             ..start
         }
+    }
+
+    fn paper_start(&self, seed: u32) -> Start {
+        let mut start = Start::paper(seed);
+        if let Some(servers) = self.settings.servers.filter(|servers| *servers != 5) {
+            start = start.with_servers(servers);
+        }
+        start.rules.retain(|own| self.settings.rules.iter().all(|rule| rule.pattern() != own.pattern()));
+        start.rules.extend(&self.settings.rules);
+        start.options.extend_from_slice(&self.settings.options);
+        Start { at: self.settings.at.unwrap_or(start.at), ..start }
     }
 
     pub(crate) fn mode(&self) -> Mode {

@@ -132,7 +132,12 @@ impl Player {
                 }
                 self.emit(Effect::Timeline(Some(history)));
             }
-            (Purpose::Look, FromWorker::History(_)) | (Purpose::Precomputed, _) => {}
+            (Purpose::Look, FromWorker::History(_)) => {}
+            // The build has played the opening with another seed. The host does not hear of it.
+            (Purpose::Precomputed, FromWorker::Done(done)) => {
+                self.frame.event_count = done.frame.event_count;
+                self.show(done.frame);
+            }
             _ => panic!("the reply does not fit its request"),
         }
     }
@@ -142,6 +147,7 @@ impl Player {
         // The host hears only of what happens from now on.
         self.frame.event_count = done.frame.event_count;
         self.clock.opened_at = done.frame.at;
+        self.replaced = None;
         self.emit(Effect::Opened);
         self.show_move(done);
     }

@@ -43,11 +43,17 @@ fn start(kind: PageKind) -> Start {
 /// The simulation's first responses, precomputed so that the app can draw before the worker has loaded.
 /// The lessons start the same way on every visit. The sandbox picks a new seed, but its
 /// opening differs only in the election timers.
-pub fn first_responses(kind: PageKind) -> Option<PrecomputedReplies> {
-    if kind.lesson().is_none() && kind != PageKind::Sandbox {
-        return None;
-    }
-    let (mut run, start) = (Driver::new(), start(kind));
+pub fn first_responses(kind: PageKind) -> Vec<PrecomputedReplies> {
+    let starts = match kind {
+        PageKind::Lesson(_) => vec![start(kind)],
+        PageKind::Sandbox => vec![start(kind), Start::paper(SEED)],
+        _ => Vec::new(),
+    };
+    starts.into_iter().filter_map(first_response).collect()
+}
+
+fn first_response(start: Start) -> Option<PrecomputedReplies> {
+    let mut run = Driver::new();
     match (run.hello(), run.receive(ToWorker::Load(start.clone()))) {
         (FromWorker::Hello { can, .. }, FromWorker::Done(done)) => {
             Some(PrecomputedReplies { start, abilities: can, done })
@@ -61,8 +67,20 @@ pub fn still(kind: PageKind, words: &Words) -> Result<Markup> {
     if kind == PageKind::Home {
         return arrival(words);
     }
-    let frame = first_frame(start(kind))?;
-    Ok(html! { div.stage tabindex="-1" { (banner(unnamed_note(&frame, words))) (pictures(&frame, words)) } })
+    if kind == PageKind::Sandbox {
+        // The style sheet shows the one that the URL asks for.
+        return Ok(
+            html! { (stage(start(kind), "plain-shop", words)?) (stage(Start::paper(SEED), "paper-shop", words)?) },
+        );
+    }
+    stage(start(kind), "", words)
+}
+
+fn stage(start: Start, class: &str, words: &Words) -> Result<Markup> {
+    let frame = first_frame(start)?;
+    Ok(
+        html! { div.stage.(class) tabindex="-1" { (banner(unnamed_note(&frame, words))) (pictures(&frame, words)) } },
+    )
 }
 
 fn pictures(frame: &Frame, words: &Words) -> Markup {

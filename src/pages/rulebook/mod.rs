@@ -18,12 +18,12 @@ use crate::widgets::concept::ConceptLabel;
 use crate::widgets::notice::Notice;
 use hunt_panel::HuntPanel;
 use model::decisions::Decision;
+use model::rules::PAPER;
 use model::rules::Rule;
 use model::wire::Start;
 use model::words::plain;
 use player::Action;
 use saboteur_quiz::{Game, Saboteur};
-use scene::rulebook::note::PAPER;
 use scene::rulebook::{
     CONCEPTS, Change, RulebookState, SENTENCES, SLOTS, Segment, decision, inline_code, named_bugs,
 };

@@ -96,7 +96,13 @@ impl Challenge {
 
 /// Whether two commands of the same instant count as one action in a challenge, because one button issues them.
 pub(crate) fn are_one_action(one: &Command, other: &Command) -> bool {
-    matches!((one, other), (Command::TimeOut { .. }, Command::TimeOut { .. }))
+    match (one, other) {
+        (Command::TimeOut { .. }, Command::TimeOut { .. }) => true,
+        // "Cut off" and "Reconnect" may need a command for each link of their server.
+        (Command::Cut { from, .. }, Command::Cut { from: same, .. })
+        | (Command::Heal { from, .. }, Command::Heal { from: same, .. }) => from == same,
+        _ => false,
+    }
 }
 
 impl Lesson {

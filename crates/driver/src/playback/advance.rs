@@ -25,16 +25,18 @@ impl Driver {
     pub(super) fn note_stride(&mut self, request: &ToWorker) {
         use ToWorker::*;
         self.stride = match *request {
-            AdvanceToStep { stride, .. } if stride == self.stride => return,
+            AdvanceToStep { stride, .. } if stride == self.stride => return self.passed_steps.clear(),
             AdvanceToStep { stride, .. } | Step(stride) | Back(stride) => stride,
             SeekLine { .. } | NextKey | PreviousKey => Stride::Line,
             Advance { .. } | Seek { .. } | SeekWithinLimits { .. } | FinishEpisode | NextStop => Stride::Raft,
+            Rest { .. } => Stride::Raft,
             Do(_) | Press(_) | Choose { .. } | Undo | Redo => Stride::Raft,
             Chain { .. } | RunUserCode { .. } | CompareRight => Stride::Raft,
             // The others leave the run where it is, or replace the whole driver.
             _ => return,
         };
         self.outlook = None;
+        self.passed_steps.clear();
     }
 
     /// Answers a request to advance. `play` returns whether a game pauses. The page polls many times a

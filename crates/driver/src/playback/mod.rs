@@ -6,9 +6,11 @@
 //! past discards the rest of the run, and undo restores it.
 
 mod advance;
+mod execute;
 mod game;
 mod latency_causes;
 mod main_button;
+mod rest;
 mod saving;
 mod seek;
 mod undo;
@@ -23,7 +25,7 @@ use crate::script::{self, Script, Unplayable};
 use crate::slide;
 use model::chain::Chain;
 use model::command::{Command, Refusal, Timed};
-use model::frame::{Frame, GoalDone, Line, Mark, Outlook, Stride};
+use model::frame::{Frame, GoalDone, Line, Mark, Outlook, PassedStep, Stride};
 use model::ids::SERVERS_MAX;
 use model::lesson::LessonFocus;
 use model::promise::PromiseId;
@@ -84,6 +86,8 @@ pub struct Driver {
     dead_end: Option<(u64, Stride)>,
     /// Known only while the run plays on undisturbed.
     outlook: Option<Outlook>,
+    /// The steps that the latest move has passed on the way to its resting place.
+    passed_steps: Vec<PassedStep>,
     latency_causes: Option<LatencyCauses>,
     /// The number of the last event sent to the page.
     last_sent_event: u64,
@@ -133,6 +137,7 @@ impl Driver {
             is_slide: false,
             dead_end: None,
             outlook: None,
+            passed_steps: Vec::new(),
             latency_causes: None,
             last_sent_event: 0,
             lines_reset: true,
@@ -205,7 +210,7 @@ impl Driver {
             }
             ToWorker::Restore(saved) => *self = Driver::restored(saved),
             ToWorker::SeekWithinLimits { at } => refused = self.seek_within_limits(at).err(),
-            ToWorker::Do(command) => refused = self.execute(command, false).err(),
+            ToWorker::Do(command) => refused = self.execute(command).err(),
             ToWorker::Press(commands) => refused = self.press(commands).err(),
             ToWorker::Choose { name } => refused = self.make_move(&name).err(),
             ToWorker::LoadStep { start, stride, steps } => {
@@ -218,14 +223,23 @@ impl Driver {
                 self.seek(start.at);
                 (0..steps).for_each(|_| self.next_step(stride));
             }
-            ToWorker::Step(stride) => self.next_step(stride),
-            ToWorker::Back(stride) => self.previous_step(stride),
+            ToWorker::Step(Stride::Line) => self.next_step(Stride::Line),
+            ToWorker::Back(Stride::Line) => self.previous_step(Stride::Line),
+            ToWorker::Step(stride) => {
+                self.next_step(stride);
+                self.rest(None);
+            }
+            ToWorker::Back(stride) => self.go_back_and_rest(|driver| driver.previous_step(stride)),
+            ToWorker::Rest { keeps } => self.rest(keeps),
             ToWorker::FinishEpisode => self.finish_episode(),
             ToWorker::NextStop => self.next_stop(),
             ToWorker::Seek { at } => self.seek(at),
             ToWorker::SeekLine { event_number: happened } => self.seek_line(happened),
-            ToWorker::NextKey => self.next_line(KEY_MAX, |line| line.key),
-            ToWorker::PreviousKey => self.previous_line(|line| line.key),
+            ToWorker::NextKey => {
+                self.next_line(KEY_MAX, |line| line.key);
+                self.rest(None);
+            }
+            ToWorker::PreviousKey => self.go_back_and_rest(|driver| driver.previous_line(|line| line.key)),
             ToWorker::Undo => self.undo(),
             ToWorker::Redo => self.redo(),
             ToWorker::Columns { first } => self.focus.columns = first.map(|first| first.max(1)),
@@ -397,6 +411,7 @@ impl Driver {
             lines,
             lines_reset: reset,
             outlook: self.outlook,
+            passed_steps: self.passed_steps.clone(),
             lesson: self.start.lesson,
             game: self.game_frame(),
             goal: self.goal(),

@@ -1,15 +1,12 @@
-//! Executes the user's commands and keeps the undo and redo stacks. A new command discards everything
+//! Keeps the undo and redo stacks. A new command discards everything
 //! after the current time, so the driver first saves the old version of the run for undo.
 
 use crate::narration;
-use model::command::{Command, Refusal, Timed};
-use model::frame::{Branch, Mark, SliderTrack, Stride};
-use model::shop::Owner;
+use model::command::Timed;
+use model::frame::{Branch, Mark, SliderTrack};
 use model::time::Time;
-use model::wire::Start;
 
 use super::Driver;
-use crate::observed_run::COMMANDS_MAX;
 use crate::observed_run::{EventOutput, Run};
 
 const UNDO_MAX: usize = 50;
@@ -96,107 +93,6 @@ impl Driver {
         self.commands = commands;
         self.latency_causes = None;
         self.rewind(|_| true);
-    }
-
-    /// Executes a command at the current time, rounded up to a whole millisecond.
-    ///
-    /// On replay, a command precedes all events with the same timestamp. If some of those events have
-    /// already happened, we either rewind and execute the command before them, or execute it one millisecond
-    /// later. With `is_late`, the latter is tried first. Either can fail, for
-    /// example if the command drops a message that was just sent or is about to arrive.
-    pub(super) fn execute(&mut self, command: Command, is_late: bool) -> Result<(), Refusal> {
-        if let Some(mut joined) = self.with_customer_of(&command) {
-            joined.execute(command, is_late)?;
-            *self = joined;
-            return Ok(());
-        }
-        // An incident has no moves and plays automatically. A command would discard the rest of it.
-        if self.game().is_some_and(|game| game.moves.is_empty()) {
-            return Err(Refusal::NotInThisLesson);
-        }
-        if self.run.commands_done >= COMMANDS_MAX {
-            return Err(Refusal::TooMany);
-        }
-        let (at, next) = (self.run.sim.now().round_up_to_ms(), self.run.sim.next_command_time());
-        if at == next {
-            return self.execute_at(self.run.clone(), at, command);
-        }
-        let mut tries = [(self.checkpoint(|run| run.sim.now() < at), at), (self.run.clone(), next)];
-        if is_late {
-            tries.reverse();
-        }
-        let [(run, at), (other_run, other_at)] = tries;
-        self.execute_at(run, at, command.clone()).or_else(|_| self.execute_at(other_run, other_at, command))
-    }
-
-    /// Whether a step has happened at this instant. Actions in a row share their instant, so theirs do not
-    /// count.
-    fn has_just_stepped(&self) -> bool {
-        let at = self.run.sim.now();
-        let past = self.lines.partition_point(|line| line.event_number <= self.run.sim.event_count());
-        let mut lines = self.lines[..past].iter().rev().take_while(|line| line.at == at);
-        let has_acted = self.commands[..self.run.commands_done].last().is_some_and(|timed| timed.at == at);
-        !has_acted && lines.any(|line| line.stride <= Stride::Raft)
-    }
-
-    /// Executes the commands of a click, which must not take back the step that the user sees.
-    pub(super) fn press(&mut self, commands: Vec<Command>) -> Result<(), Refusal> {
-        let mut before = std::mem::take(&mut self.undo);
-        let done =
-            commands.into_iter().try_for_each(|command| self.execute(command, self.has_just_stepped()));
-        before.extend(self.undo.drain(..).next());
-        self.undo = before;
-        done
-    }
-
-    /// If the command names a customer who is not in this run, returns the same run with that customer
-    /// present from the start. The home page and most lessons have one customer, but a host page may
-    /// name others. Extra customers change nothing until they act, because each network link has its own
-    /// random stream.
-    fn with_customer_of(&self, command: &Command) -> Option<Driver> {
-        let Owner::Customer(number) = command.client()?.owner() else { return None };
-        let mut options = self.run.sim.options().clone();
-        if number <= options.customers || options.set("customers", number.into()).is_err() {
-            return None;
-        }
-        let mut start = Start { commands: self.commands.clone(), ..self.start.clone() };
-        start.options.retain(|(name, _)| name != "customers");
-        start.options.push(("customers".to_string(), number.into()));
-        let mut joined = Driver::of(&start);
-        joined.seek(self.run.sim.now());
-        Some(joined)
-    }
-
-    /// Advances `run` to `at` and executes the command there. If the command is accepted, `run` becomes
-    /// the current run.
-    fn execute_at(&mut self, mut run: Run, at: Time, command: Command) -> Result<(), Refusal> {
-        let base = run.sim.event_count();
-        let done_before = &self.commands[..self.commands_kept()];
-        let mut outputs = run.advance_before(done_before, at);
-        while let Some(timed) = done_before.get(run.commands_done).filter(|timed| timed.at <= at) {
-            run.commands_done += 1;
-            if let Ok(event) = run.sim.execute(&timed.command) {
-                outputs.push(run.see(&event));
-            }
-        }
-        let event = run.sim.execute(&command)?;
-        outputs.push(run.see(&event));
-        self.push_undo();
-        self.commands.truncate(run.commands_done);
-        self.commands.push(Timed { at, command });
-        run.commands_done += 1;
-        self.fork(run, base, outputs);
-        self.run_to(at);
-        Ok(())
-    }
-
-    /// How many commands a new one leaves in place: those done, and the settings that came with the last.
-    fn commands_kept(&self) -> usize {
-        let (done, later) = self.commands.split_at(self.run.commands_done);
-        let came_with_last = |timed: &&Timed| {
-            matches!(timed.command, Command::Option { .. }) && done.last().is_some_and(|it| it.at == timed.at)
-        };
-        done.len() + later.iter().take_while(came_with_last).count()
     }
 
     pub(super) fn push_undo(&mut self) {

@@ -19,6 +19,8 @@ pub struct Episode {
     pub takeaway: Option<Takeaway>,
     /// Present only with a takeaway.
     pub suggestion: Option<Suggestion>,
+    /// Present if the run went otherwise for this server than the paper says.
+    pub decided_by: Option<(Extension, ServerId)>,
     /// The candidate and the voter of each vote that a server has counted in its latest campaign.
     pub votes: Vec<(ServerId, ServerId)>,
 }
@@ -56,6 +58,16 @@ pub enum Question {
     LeaderStays(ServerId),
     Members,
     Replication,
+}
+
+/// The ways in which pre-vote and check-quorum change an outcome.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+pub enum Extension {
+    PreVoteFailed,
+    /// With check-quorum, servers that hear from their leader refuse to vote.
+    VotesWithheld,
+    QuorumMissed,
 }
 
 /// A line is true of its own moment, which is right after this event.

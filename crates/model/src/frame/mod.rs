@@ -39,7 +39,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 pub use disk::{Disk, DiskSpeed, InPlace, Record, RecordState};
-pub use episode::{Chip, Episode, EpisodeLine, Question, Suggestion, Takeaway};
+pub use episode::{Chip, Episode, EpisodeLine, Extension, Question, Suggestion, Takeaway};
 pub use evaluation::{Evaluation, ExprValue};
 pub use event_kind::EventKind;
 pub use explanation::{Document, Explanation, Ground, Pin, Section};
@@ -52,7 +52,7 @@ pub use operations::{Operation, OperationPair, OperationResult, OrderVerdict};
 pub use quorum::{CommitQuorum, Quorum, Stuck};
 pub use rpc::{EntryId, RPC_ENTRIES_MAX, ReadFields, RpcFields, TradeFields};
 pub use sandbox::{Condition, Purchase, Region, WhatIf};
-pub use step::{Arrival, Change, ChangeKind, Outlook, Step, Stride};
+pub use step::{Arrival, Change, ChangeKind, Outlook, PassedStep, Step, Stride};
 
 /// How many entries of each log a frame holds, counted from the end.
 pub const LOG_COLUMNS: usize = 24;
@@ -120,6 +120,8 @@ pub struct Frame {
     pub lines_reset: bool,
     /// The current step. Absent between steps.
     pub step: Option<Step>,
+    /// Oldest first.
+    pub passed_steps: Vec<PassedStep>,
     /// Present while playback is paced by the steps.
     pub outlook: Option<Outlook>,
     /// Present in every part of a lesson.

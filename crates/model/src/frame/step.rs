@@ -4,7 +4,7 @@
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
-use super::{Entry, Explanation, Ground, Line, MessageKind};
+use super::{Entry, Explanation, Fact, Ground, Line, MessageKind};
 use crate::ids::{ClientId, Endpoint, ServerId};
 use crate::time::Time;
 
@@ -36,6 +36,13 @@ pub struct Step {
     pub changes: Vec<Change>,
     /// Present if the step is the arrival or the loss of a message.
     pub arrival: Option<Arrival>,
+}
+
+/// A step that shares its millisecond with the current one, so that the run could not rest at it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PassedStep {
+    pub step: Step,
+    pub headline: Option<Fact>,
 }
 
 /// A message that has been delivered or lost.

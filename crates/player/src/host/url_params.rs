@@ -9,7 +9,6 @@ use model::ids::SERVERS_MAX;
 use model::lesson::LessonId;
 use model::rules::Rule;
 use model::time::{AT_MS_MAX, Time};
-use model::wire::Start;
 use scene::slide::panels::Panels;
 use scene::slide::presses::Presses;
 use scene::slide::{DeckSlide, parse_name, parse_stride};
@@ -17,7 +16,10 @@ use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
 /// The available playback speeds, in simulated seconds per second.
-pub const SPEEDS: [f64; 7] = [0.1, 0.25, 0.5, 1.0, 2.0, 4.0, 10.0];
+pub const SPEEDS: [f64; 8] = [0.01, 0.1, 0.25, 0.5, 1.0, 2.0, 4.0, 10.0];
+
+/// The query of the site's links to the sandbox.
+pub const FREE_PLAY: &str = "?view=raft&paper=1";
 
 /// The parameters, apart from a shared run, that change the home page's run, its words, its picture or its pace.
 /// With any other, the page plays its film while the app loads.
@@ -90,8 +92,8 @@ pub struct Settings {
     pub opens_at_last_step: bool,
     /// Download a picture of each of the `presses`.
     pub saves_pictures: bool,
-    /// The simulated time to open at.
-    pub at: Time,
+    /// The simulated time to open at. `None` leaves that to the run.
+    pub at: Option<Time>,
     /// `None` uses the lesson's seed, or a random one.
     pub seed: Option<u32>,
     /// `None` uses the lesson's cluster size, or five servers.
@@ -100,9 +102,11 @@ pub struct Settings {
     pub rules: Vec<Rule>,
     /// The simulation options to start with, as name and value.
     pub options: Vec<(String, u32)>,
-    /// The sandbox opens with [`Start::what_if`] instead of the default options.
+    /// The sandbox opens with `Start::what_if` instead of the default options.
     pub running_shop: bool,
-    /// The home page opens with [`Start::lost_receipt`] instead of [`Start::home`].
+    /// The sandbox opens with `Start::paper`, whatever else the URL sets.
+    pub is_paper: bool,
+    /// The home page opens with `Start::lost_receipt` instead of `Start::home`.
     pub loses_receipt: bool,
     /// `controls=none`.
     pub lacks_buttons: bool,
@@ -297,16 +301,13 @@ impl Reader<'_> {
             presses,
             opens_at_last_step,
             saves_pictures: self.switch("pictures", false),
-            at: at.unwrap_or(match context.page {
-                Page::Home => Start::HOME_AT,
-                _ if has_purchase => Start::PURCHASED_AT,
-                _ => Time::ZERO,
-            }),
+            at,
             seed,
             servers,
             rules,
             options,
             running_shop: context.page == Page::Sandbox && !relies_on_defaults,
+            is_paper: self.switch("paper", false) && context.page == Page::Sandbox,
             lacks_buttons: lacks_buttons == Some(true),
             loses_receipt: context.page == Page::Home && !has_own_run && !asks && !context.shared,
             has_purchase,
@@ -431,6 +432,7 @@ impl Theme {
 mod tests {
     use super::*;
     use model::rules::{CommitIndexRule, Dedupe};
+    use model::wire::Start;
     use scene::rulebook::{RulebookState, SLOTS};
     use scene::slide::Slide;
 
@@ -455,7 +457,7 @@ mod tests {
     fn a_url_without_parameters_gives_the_defaults() {
         let (settings, warnings) = home("");
         assert!(warnings.is_empty());
-        assert_eq!((settings.speed, settings.at, settings.seed), (None, Start::HOME_AT, None));
+        assert_eq!((settings.speed, settings.at, settings.seed), (None, None, None));
         assert_eq!(settings.slides, None);
     }
 
@@ -507,7 +509,7 @@ mod tests {
         let (settings, warnings) =
             home("speed=0.25&at=1500&seed=4294967295&host=slides&links=0&present=1&autosize=1&theme=dark");
         assert_eq!(warnings, Vec::<String>::new());
-        assert_eq!((settings.speed, settings.at), (Some(0.25), Time::from_ms(1500)));
+        assert_eq!((settings.speed, settings.at), (Some(0.25), Some(Time::from_ms(1500))));
         assert_eq!((settings.seed, settings.slides), (Some(u32::MAX), Some(true)));
         assert_eq!(home("embed=1&id=slide-3").0.id.as_deref(), Some("slide-3"));
         assert_eq!(home("id=slide-3").0.id, None, "only embedded pages remember their state");

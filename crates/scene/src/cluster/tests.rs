@@ -168,6 +168,7 @@ pub(crate) fn frame() -> Frame {
         lines: Vec::new(),
         lines_reset: true,
         step: None,
+        passed_steps: Vec::new(),
         outlook: None,
         challenge_moves: Vec::new(),
         first_column: None,

@@ -139,7 +139,7 @@ const SLOW_MS: u32 = 1_000;
 pub fn actions(server: &Server) -> Vec<MenuAction> {
     let down = server.role == Role::Down;
     let nothing = server.disk.as_ref().is_none_or(|disk| disk.synced == 0);
-    let item = |key, command, impossible| MenuAction { key, command, disabled_reason: impossible };
+    let item = MenuAction::unless;
     let id = server.id;
     let speeds = match server.disk_speed {
         DiskSpeed::Usual => vec![

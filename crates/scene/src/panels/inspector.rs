@@ -189,7 +189,7 @@ fn pause(server: &Server) -> MenuAction {
         true => ("button.resume-server", Command::ResumeServer { server: server.id }),
     };
     let down = server.role == Role::Down;
-    MenuAction { key, command, disabled_reason: down.then(|| Refusal::AlreadyDown.key()) }
+    MenuAction::unless(key, command, down.then(|| Refusal::AlreadyDown.key()))
 }
 
 /// The links of a server, and the messages in flight from or to it.

@@ -3,6 +3,7 @@
 pub mod commit_rule;
 pub mod disk;
 pub mod inspector;
+mod isolation;
 pub mod load_chart;
 pub mod message_card;
 pub mod request_timeline;

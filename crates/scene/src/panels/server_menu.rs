@@ -8,8 +8,9 @@ use model::ids::{ClientId, Endpoint, ServerId};
 use model::shop;
 use model::words::{Args, Words, plain};
 
+use super::isolation::{cut_off, reconnect};
 use crate::cluster::layout::Layout;
-use crate::cluster::{focus_target, is_cut, is_down};
+use crate::cluster::{focus_target, is_down};
 use crate::graphics::geometry::Point;
 use crate::text::labels::args;
 
@@ -17,7 +18,7 @@ use crate::text::labels::args;
 pub struct MenuAction {
     /// The text key of the label.
     pub key: &'static str,
-    pub command: Command,
+    pub commands: Vec<Command>,
     /// The text key of the reason why the action is impossible now. `None` if it is possible.
     pub disabled_reason: Option<String>,
 }
@@ -25,16 +26,23 @@ pub struct MenuAction {
 impl MenuAction {
     /// An action that is possible.
     pub fn new(key: &'static str, command: Command) -> MenuAction {
-        MenuAction { key, command, disabled_reason: None }
+        MenuAction::unless(key, command, None)
+    }
+
+    /// An action that is possible unless there is a reason against it.
+    pub fn unless(key: &'static str, command: Command, disabled_reason: Option<String>) -> MenuAction {
+        MenuAction { key, commands: vec![command], disabled_reason }
     }
 
     /// The localized label. For an action on one direction of a link, it names both ends.
     pub fn label(&self, words: &Words) -> String {
-        let args = match &self.command {
-            Command::Cut { from, to, .. }
-            | Command::Heal { from, to, .. }
-            | Command::Hold { from, to }
-            | Command::Release { from, to } => args([("from", plain(from)), ("to", plain(to))]),
+        let args = match self.commands.first() {
+            Some(
+                Command::Cut { from, to, .. }
+                | Command::Heal { from, to, .. }
+                | Command::Hold { from, to }
+                | Command::Release { from, to },
+            ) => args([("from", plain(from)), ("to", plain(to))]),
             _ => Args::new(),
         };
         words.fill(self.key, &args)
@@ -56,32 +64,32 @@ fn crash_or_restart(frame: &Frame, server: ServerId) -> Vec<MenuAction> {
         return Vec::new();
     }
     let down = is_down(frame, server);
-    let item = |key, command, disabled_reason| MenuAction { key, command, disabled_reason };
     let (no_crash, no_restart) = match down {
         true => (Some(Refusal::AlreadyDown.key()), None),
         false => (None, Some(Refusal::NotDown.key())),
     };
     vec![
-        item("button.crash", Command::Crash { server }, no_crash),
-        item("button.restart", Command::Restart { server }, no_restart),
+        MenuAction::unless("button.crash", Command::Crash { server }, no_crash),
+        MenuAction::unless("button.restart", Command::Restart { server }, no_restart),
     ]
 }
 
 fn of_server(frame: &Frame, server: &Server) -> Vec<MenuAction> {
     let id = server.id;
-    let item = |key, command, disabled_reason| MenuAction { key, command, disabled_reason };
-    let alone = group_of(frame, id).len() == 1 && frame.servers.len() > 1;
-    let back = reconnect(frame, id);
-    // Reconnecting has no effect if it would produce the current partition, as for a server on the
-    // largest side.
-    let mut present = groups(frame);
-    present.retain(|group| group.len() > 1);
-    let present = Command::Partition { groups: present, customers: None };
-    let has_no_effect = !is_cut_somewhere(frame, id) || back == present;
+    let of_links = |key, commands: Vec<Command>, reason: &str| MenuAction {
+        key,
+        disabled_reason: commands.is_empty().then(|| reason.to_string()),
+        commands,
+    };
+    let is_alone = frame.servers.len() == 1;
     vec![
-        item("button.time-out", Command::TimeOut { server: id }, no_time_out(server)),
-        item("button.cut-off", cut_off(frame, id), cut_off_reason(frame, alone)),
-        item("button.reconnect", back, has_no_effect.then(|| "reason.connected".to_string())),
+        MenuAction::unless("button.time-out", Command::TimeOut { server: id }, no_time_out(server)),
+        of_links(
+            "button.cut-off",
+            cut_off(frame, id),
+            if is_alone { "reason.only-one" } else { "reason.already-cut" },
+        ),
+        of_links("button.reconnect", reconnect(frame, id), "reason.connected"),
     ]
 }
 
@@ -144,34 +152,6 @@ fn no_time_out(server: &Server) -> Option<String> {
     }
 }
 
-fn cut_off_reason(frame: &Frame, alone: bool) -> Option<String> {
-    if frame.servers.len() == 1 {
-        return Some("reason.only-one".to_string());
-    }
-    alone.then(|| "reason.already-cut".to_string())
-}
-
-fn is_cut_somewhere(frame: &Frame, id: ServerId) -> bool {
-    frame.servers.iter().any(|other| is_cut(frame, id, other.id) || is_cut(frame, other.id, id))
-}
-
-/// The servers that this one can reach in both directions, directly or through others. Includes the
-/// server itself.
-fn group_of(frame: &Frame, id: ServerId) -> Vec<ServerId> {
-    let mut group = vec![id];
-    let mut next = 0;
-    while let Some(member) = group.get(next).copied() {
-        next += 1;
-        for other in frame.servers.iter().map(|server| server.id) {
-            if !group.contains(&other) && !is_cut(frame, member, other) && !is_cut(frame, other, member) {
-                group.push(other);
-            }
-        }
-    }
-    group.sort();
-    group
-}
-
 /// The partition that results when the user draws a wall across the stage. `None` if all servers are on
 /// the same side of it.
 pub fn wall(layout: &Layout, servers: &[ServerId], from: Point, to: Point) -> Option<Command> {
@@ -182,39 +162,6 @@ pub fn wall(layout: &Layout, servers: &[ServerId], from: Point, to: Point) -> Op
     let (left, right): (Vec<ServerId>, Vec<ServerId>) = servers.iter().partition(is_left);
     let parts = !left.is_empty() && !right.is_empty();
     parts.then_some(Command::Partition { groups: vec![left, right], customers: None })
-}
-
-/// The partitions of the cluster, largest first.
-fn groups(frame: &Frame) -> Vec<Vec<ServerId>> {
-    let mut groups: Vec<Vec<ServerId>> =
-        frame.servers.iter().map(|server| group_of(frame, server.id)).collect();
-    groups.sort_by(|a, b| b.len().cmp(&a.len()).then_with(|| a.cmp(b)));
-    groups.dedup();
-    groups
-}
-
-/// Isolates a server and leaves the other partitions as they are.
-fn cut_off(frame: &Frame, id: ServerId) -> Command {
-    let mut groups = groups(frame);
-    groups.iter_mut().for_each(|group| group.retain(|member| *member != id));
-    groups.retain(|group| group.len() > 1);
-    Command::Partition { groups, customers: None }
-}
-
-/// Moves a server to the largest partition. If that reunites the cluster, all links are healed.
-fn reconnect(frame: &Frame, id: ServerId) -> Command {
-    let mut groups = groups(frame);
-    groups.iter_mut().for_each(|group| group.retain(|member| *member != id));
-    groups.retain(|group| !group.is_empty());
-    match groups.first_mut() {
-        Some(largest) if largest.len() + 1 < frame.servers.len() => {
-            largest.push(id);
-            largest.sort();
-            groups.retain(|group| group.len() > 1);
-            Command::Partition { groups, customers: None }
-        }
-        _ => Command::HealAll,
-    }
 }
 
 #[cfg(test)]
@@ -254,7 +201,7 @@ mod tests {
         let frame = web_servers();
         let possible = |id: ServerId| {
             let items = items(&frame, id).into_iter().filter(|item| item.disabled_reason.is_none());
-            items.map(|item| item.command).collect::<Vec<_>>()
+            items.flat_map(|item| item.commands).collect::<Vec<_>>()
         };
         let (up, down) = (ServerId::web(1), ServerId::web(2));
         assert_eq!(possible(up), [Command::Crash { server: up }]);
@@ -271,13 +218,13 @@ mod tests {
         let mut frame = frame();
         assert_eq!(
             cut_off(&frame, id('B')),
-            Command::Partition { groups: vec![ids("ACDE")], customers: None }
+            [Command::Partition { groups: vec![ids("ACDE")], customers: None }]
         );
         cut_between(&mut frame, &ids("B"), &ids("ACDE"));
         assert_eq!(possible(&frame, 'B'), ["button.crash", "button.time-out", "button.reconnect"]);
         assert_eq!(
             cut_off(&frame, id('C')),
-            Command::Partition { groups: vec![ids("ADE")], customers: None }
+            [Command::Partition { groups: vec![ids("ADE")], customers: None }]
         );
     }
 
@@ -300,11 +247,11 @@ mod tests {
     fn reconnecting_keeps_other_servers_isolated() {
         let mut frame = frame();
         cut_between(&mut frame, &ids("B"), &ids("ACDE"));
-        assert_eq!(reconnect(&frame, id('B')), Command::HealAll);
+        assert_eq!(reconnect(&frame, id('B')), [Command::HealAll]);
         cut_between(&mut frame, &ids("C"), &ids("ADE"));
         assert_eq!(
             reconnect(&frame, id('B')),
-            Command::Partition { groups: vec![ids("ABDE")], customers: None }
+            [Command::Partition { groups: vec![ids("ABDE")], customers: None }]
         );
     }
 }

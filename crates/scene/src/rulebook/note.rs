@@ -9,9 +9,6 @@ use model::words::{Words, plain};
 use super::wrong_sentences;
 use crate::text::labels::args;
 
-/// The Raft paper has neither of these two extensions from the dissertation.
-pub const PAPER: [Rule; 2] = [Rule::PreVote(PreVote::Off), Rule::CheckQuorum(CheckQuorum::Off)];
-
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RuleNote {
     pub text: String,
@@ -95,6 +92,7 @@ mod tests {
     use super::*;
     use crate::cluster::tests;
     use model::rules::Dedupe;
+    use model::rules::PAPER;
 
     #[test]
     fn only_a_wrong_rule_gets_a_warning() {

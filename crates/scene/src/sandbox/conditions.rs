@@ -62,7 +62,7 @@ impl ChosenServers {
     }
 }
 
-/// The sync time of a slow disk, in milliseconds. A normal disk in the sandbox takes 5.
+/// The sync time of a slow disk, in milliseconds. A normal disk in the sandbox takes at most 5.
 const SLOW_MS: u32 = 100;
 
 /// The choices for the ping to the remote region, in milliseconds.

@@ -196,7 +196,7 @@ pub(crate) mod tests {
         assert_eq!(verdict(&sold_by(["A", "B", "C"], &[], &[]), &words), None);
         assert_eq!(
             sentence_of(&sold_by(["A", "B", "C"], &["D", "E"], &[])),
-            "2 distant servers add no latency."
+            "The purchase did not wait for the 2 distant servers."
         );
         let mut frame = sold_by(["B", "C", "D"], &["D", "E"], &[Condition::Disk, Condition::Distance]);
         frame.servers[0].disk_speed = DiskSpeed::Hangs;
@@ -205,6 +205,6 @@ pub(crate) mod tests {
         assert_eq!(why, "A commit needs 3 copies, but each region has only 2 working disks.");
         frame.what_if.as_mut().expect("the sandbox").regions.clear();
         frame.what_if.as_mut().expect("the sandbox").delay_causes.clear();
-        assert_eq!(sentence_of(&frame), "A’s bad disk adds no latency.");
+        assert_eq!(sentence_of(&frame), "The purchase did not wait for A’s bad disk.");
     }
 }

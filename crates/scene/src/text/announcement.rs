@@ -65,6 +65,7 @@ pub fn of_episode(episode: &EpisodeView) -> Vec<Sentence> {
     for reason in episode.reasons.iter().filter(|reason| !reason.is_skipped) {
         sentences.push(Sentence::Other(last, reason.parts.iter().map(|(text, _)| text.as_str()).collect()));
     }
+    sentences.push(Sentence::plain(episode.extension.clone()));
     sentences.push(Sentence::Other(first, episode.takeaway.clone()));
     sentences
 }

@@ -1,7 +1,8 @@
 //! Puts an episode into words. The page and the static HTML both draw an [`EpisodeView`].
 
 use model::frame::{
-    Answer, Chip, Episode, EpisodeLine, EventKind, Fact, Frame, Question, Stride, Stuck, Suggestion, Takeaway,
+    Answer, Chip, Episode, EpisodeLine, EventKind, Extension, Fact, Frame, Question, Step, Stride, Stuck,
+    Suggestion, Takeaway,
 };
 use model::ids::ServerId;
 use model::words::{Args, Words, plain, word};
@@ -24,6 +25,8 @@ pub struct EpisodeView {
     /// Why the server of the current step has decided so. Only the Raft view has these two.
     pub reasons: Vec<Reason>,
     pub source: Option<Source>,
+    /// Says so if an extension of Raft has decided the outcome.
+    pub extension: String,
     /// These three are empty until the question is settled.
     pub takeaway: String,
     pub hint: String,
@@ -42,6 +45,30 @@ impl LineView {
     /// A fact about this frame as a line.
     pub(super) fn of_fact(fact: &Fact, frame: &Frame, words: &Words) -> LineView {
         LineView { event_number: 0, parts: parts(&wording(fact, marked, words)[0], &chips(frame)) }
+    }
+
+    /// `headline` is the one that came with the step.
+    fn of_step(
+        step: &Step,
+        headline: Option<&Fact>,
+        frame: &Frame,
+        stride: Stride,
+        words: &Words,
+    ) -> LineView {
+        let [text, _] = match (&step.explanation, headline) {
+            (Some(it), _) if stride == Stride::Raft => {
+                [words.fill(&it.decision, &with_letters(&it.args, marked)), String::new()]
+            }
+            (_, Some(fact)) if step.line.stride <= Stride::Story => wording(fact, marked, words),
+            _ => wording(&Fact::Event(Box::new(step.line.clone())), marked, words),
+        };
+        LineView { event_number: step.line.event_number, parts: parts(&text, &chips(frame)) }
+    }
+
+    /// The steps of this stride that the run has just passed without resting.
+    pub(super) fn of_passed_steps(frame: &Frame, stride: Stride, words: &Words) -> Vec<LineView> {
+        let passed = frame.passed_steps.iter().filter(|it| it.step.line.stride <= stride);
+        passed.map(|it| LineView::of_step(&it.step, it.headline.as_ref(), frame, stride, words)).collect()
     }
 
     pub fn text(&self) -> String {
@@ -66,13 +93,19 @@ impl EpisodeView {
             hint: hint
                 .map(|name| words.text(&format!("episode.hint.{name}")).to_string())
                 .unwrap_or_default(),
+            extension: extension_note(frame, words).unwrap_or_default(),
             suggests: episode.suggestion.map_or("", Into::into),
             ..EpisodeView::default()
         })
     }
 
-    /// Makes the current step the last line, if this stride stops there.
+    /// Makes the current step the last line, if this stride stops there, and adds the steps that were passed.
     pub fn with_step(mut self, frame: &Frame, stride: Stride, words: &Words) -> EpisodeView {
+        for line in LineView::of_passed_steps(frame, stride, words) {
+            if let Err(nth) = self.lines.binary_search_by_key(&line.event_number, |it| it.event_number) {
+                self.lines.insert(nth, line);
+            }
+        }
         let Some(step) = frame.step.as_ref().filter(|step| step.line.stride <= stride) else { return self };
         let event_number = step.line.event_number;
         // A decision has its own words, which go with its reasons.
@@ -80,14 +113,8 @@ impl EpisodeView {
             last.event_number == event_number && stride == Stride::Raft && step.explanation.is_some()
         });
         if self.lines.last().is_none_or(|last| last.event_number < event_number) {
-            let [text, _] = match (&step.explanation, &frame.headline) {
-                (Some(it), _) if stride == Stride::Raft => {
-                    [words.fill(&it.decision, &with_letters(&it.args, marked)), String::new()]
-                }
-                (_, Some((fact, _))) if step.line.stride <= Stride::Story => wording(fact, marked, words),
-                _ => wording(&Fact::Event(Box::new(step.line.clone())), marked, words),
-            };
-            self.lines.push(LineView { event_number, parts: parts(&text, &chips(frame)) });
+            let headline = frame.headline.as_ref().map(|(fact, _)| fact);
+            self.lines.push(LineView::of_step(step, headline, frame, stride, words));
         }
         let is_last = self.lines.last().is_some_and(|last| last.event_number == event_number);
         if stride == Stride::Raft && is_last { self.with_reasons(frame, words) } else { self }
@@ -102,6 +129,16 @@ impl EpisodeView {
         let source = frame.explanation().and_then(|it| Some(source(it.section.as_ref()?, words)));
         EpisodeView { reasons: reasons.collect(), source, ..self }
     }
+}
+
+pub fn extension_note(frame: &Frame, words: &Words) -> Option<String> {
+    let (extension, server): (Extension, _) = frame.episode.as_ref()?.decided_by?;
+    Some(
+        words.fill(
+            &format!("episode.extension.{}", <&str>::from(extension)),
+            &args([("server", plain(server))]),
+        ),
+    )
 }
 
 fn question(question: Question, words: &Words) -> Option<String> {

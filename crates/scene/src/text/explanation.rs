@@ -4,6 +4,7 @@ use model::frame::{Document, Explanation, Frame, Ground, Pin, Section, Stride};
 use model::words::{Args, Words, plain};
 use serde::{Deserialize, Serialize};
 
+use super::episode::LineView;
 use super::headline::{headline, of_line};
 use crate::graphics::label::text_width;
 
@@ -60,6 +61,13 @@ pub struct Reason {
 /// Explains the current step. One that is no server's decision gets the words of the Story view. `None`
 /// between steps.
 pub fn rule_line(frame: &Frame, words: &Words) -> Option<RuleLine> {
+    let line = of_current_step(frame, words)?;
+    let passed = LineView::of_passed_steps(frame, Stride::Raft, words);
+    let decisions: Vec<String> = passed.iter().map(LineView::text).chain([line.decision]).collect();
+    Some(RuleLine { decision: decisions.join(" "), ..line })
+}
+
+fn of_current_step(frame: &Frame, words: &Words) -> Option<RuleLine> {
     let line = &frame.step.as_ref()?.line;
     let Some(Explanation { decision, grounds, args, section, .. }) = frame.explanation() else {
         let told = headline(frame, words).filter(|_| line.stride <= Stride::Story);

@@ -7,6 +7,7 @@ use maud::{Markup, html};
 use model::wire::VERSION;
 use model::words::{Words, plain};
 use player::host::embed_code::{EmbedCode, EmbedTarget};
+use player::host::url_params::FREE_PLAY;
 use scene::text::labels::args;
 
 use super::text_pages::TextPage;
@@ -80,7 +81,7 @@ fn own_slides(words: &Words) -> Markup {
     let text = |key: &str| words.text(&format!("lecturers.{key}"));
     html! {
         h3 #own-slides { (text("own")) }
-        p { (text("own-how")) " " a href="../sandbox/?view=raft" { (text("open-sandbox")) } }
+        p { (text("own-how")) " " a href={ "../sandbox/" (FREE_PLAY) } { (text("open-sandbox")) } }
         ul.shelf.steps.own {}
         template #own-slide {
             li data-minutes=(SLIDE_MINUTES) {

@@ -35,6 +35,7 @@ use model::lesson::LessonId;
 use model::wire::pack;
 use model::words::Words;
 use player::PageData;
+use player::host::url_params::FREE_PLAY;
 use scene::rulebook::{CONCEPTS, RulebookState, SENTENCES};
 use scene::text::headline::sentences;
 
@@ -158,7 +159,7 @@ impl Site<'_> {
         // The style sheets and the loader need these before the app has started.
         attributes.push(("data-page", data.page.name().to_string()));
         attributes.extend(route.kind.lesson().map(|lesson| ("data-lesson", lesson.name().to_string())));
-        attributes.extend(data.first.is_some().then(|| ("data-first", String::new())));
+        attributes.extend((!data.first.is_empty()).then(|| ("data-first", String::new())));
         attributes.extend(data.wrong_word.is_some().then(|| ("data-view", "run".to_string())));
         attributes.push((PageData::ATTRIBUTE, STANDARD.encode(pack(&data))));
         attributes
@@ -263,7 +264,7 @@ impl Site<'_> {
                         section #panels {}
                         section.below {
                             h2 { (words.text("parts.try")) }
-                            ol class="try" { (list_items(words, "sandbox.try")) }
+                            (experiments(words))
                         }
                     }
                     PageKind::Editor => { (questions(words)) }
@@ -305,7 +306,8 @@ impl Site<'_> {
 
 fn page_link(language: &Language, kind: PageKind, root: &str) -> Markup {
     let path = Route { lang: language.lang, kind }.path();
-    html! { a href={ (root) (path) } { (language.words.text(&format!("{}.link", kind.name()))) } }
+    let query = if kind == PageKind::Sandbox { FREE_PLAY } else { "" };
+    html! { a href={ (root) (path) (query) } { (language.words.text(&format!("{}.link", kind.name()))) } }
 }
 
 fn head(words: &Words, kind: PageKind) -> Markup {
@@ -361,6 +363,15 @@ pub fn noscript_note(words: &Words) -> Markup {
 fn list_items(words: &Words, key: &str) -> Markup {
     let prefix = format!("{key}.");
     html! { @for (key, text) in words.iter() { @if key.starts_with(&prefix) { li { (text) } } } }
+}
+
+/// Questions for the sandbox, each with its steps. `tests/it/experiments.rs` follows the same steps.
+fn experiments(words: &Words) -> Markup {
+    let text = |nth: u8, part: &str| words.text(&format!("sandbox.try.{nth}.{part}"));
+    html! {
+        p { (words.text("sandbox.try.before")) " " a href=(FREE_PLAY) { (words.text("sandbox.try.open")) } }
+        ol.experiments { @for nth in 1..=10 { li { b { (text(nth, "question")) } " " (text(nth, "steps")) } } }
+    }
 }
 
 /// The rulebook as plain text, shown until the app replaces it with the editable version.

@@ -4,6 +4,7 @@
 use maud::{Markup, html};
 use model::lesson::LessonId;
 use model::words::toml_loader::Language;
+use player::host::url_params::FREE_PLAY;
 
 use crate::routes::{PageKind, Route};
 
@@ -134,7 +135,7 @@ impl Navigation<'_> {
     fn target(&self, (page, part): Link) -> String {
         match part {
             Some(part) => format!("{}#{part}", self.url(page)),
-            None if page == PageKind::Sandbox => self.url(page) + "?view=raft",
+            None if page == PageKind::Sandbox => self.url(page) + FREE_PLAY,
             None => self.url(page),
         }
     }

@@ -228,7 +228,7 @@ mod tests {
             assert!(frames.len() <= 20, "{name} has {} pictures", frames.len());
             let last = frames.last().unwrap();
             let is_broken = last.promises.iter().any(|promise| promise.verdict == Verdict::Broken);
-            let is_paper = last.rules.non_default() == scene::rulebook::note::PAPER;
+            let is_paper = last.rules.non_default() == model::rules::PAPER;
             assert_eq!([is_broken, !is_paper], [name == "two-at-once"; 2], "{name}");
         }
     }

@@ -1,5 +1,6 @@
 //! Adds facts to an episode. No line is dropped, but a repetition joins the line that has said it before.
 
+use model::command::Command;
 use model::frame::{Chip, DETAILED_CLIENTS_MAX, EpisodeLine, EventKind, Fact, Obstacle, Question, Role};
 use model::ids::{Index, ServerId};
 use simulation::sim::{Answer, Cause, Sim, TraceEvent};
@@ -41,8 +42,13 @@ pub fn kind_of(fact: &Fact, of_line: EventKind) -> EventKind {
 
 impl Episodes {
     /// The fact of a command, together with the others of its press.
-    pub(super) fn as_press(&self, fact: Fact) -> Fact {
+    pub(super) fn as_press(&self, event: &TraceEvent, fact: Fact) -> Fact {
         match fact {
+            _ if let Cause::Command(Command::Cut { from, .. }) = event.cause
+                && self.episode.question == Question::Split =>
+            {
+                Fact::CutOff { servers: vec![from] }
+            }
             Fact::Event(line)
                 if line.kind == EventKind::TimeOut && self.timed_out.len() > 1 && self.subject.is_none() =>
             {

@@ -5,6 +5,7 @@
 //! An episode depends only on the events so far, so seeking, undo and a shared link show the same one as
 //! playing did.
 
+mod extensions;
 mod kinds;
 mod lines;
 mod question;
@@ -45,6 +46,7 @@ pub struct Episodes {
     read: Option<ReadResult>,
     /// Whether so many customers have ordered at once that single orders are not told.
     is_crowd: bool,
+    extensions: extensions::Extensions,
     subject: Option<Subject>,
 }
 
@@ -83,7 +85,7 @@ impl Episodes {
         let suggestion =
             self.episode.takeaway.and_then(|takeaway| takeaway::suggestion(sim, ledger, takeaway));
         let question = self.subject.map_or(self.episode.question, |_| Question::Given);
-        Episode { question, suggestion, ..self.episode.clone() }
+        Episode { question, suggestion, decided_by: self.extensions.decided_by, ..self.episode.clone() }
     }
 
     pub fn since(&self) -> u64 {
@@ -136,7 +138,8 @@ impl Episodes {
         }
         if let Some((fact, line)) = fact.zip(line)
             && self.subject.is_none_or(|subject| event.at >= subject.opens)
-            && let Some(fact) = if is_press { Some(self.as_press(fact)) } else { self.in_context(sim, fact) }
+            && let Some(fact) =
+                if is_press { Some(self.as_press(event, fact)) } else { self.in_context(sim, fact) }
         {
             match fact {
                 Fact::ChargesAgain { .. } => self.harm = Some(Takeaway::PaidTwice),
@@ -157,6 +160,7 @@ impl Episodes {
             }
         }
         if self.subject.is_none() {
+            self.extensions.see(sim, event);
             self.is_stale |= line.is_some() || !event.details.is_empty();
             self.update_takeaway(sim, ledger, event);
         }
@@ -197,15 +201,21 @@ impl Episodes {
             && !self.has_reply
             && lines.iter().any(|line| matches!(line.fact, Fact::Commits { .. }))
             && lines.iter().any(|line| matches!(line.fact, Fact::LosesReply { .. }));
-        // A new condition of the sandbox comes with a purchase that shows its effect.
+        // A new condition of the sandbox comes with a purchase that shows its effect, and "Reconnect" may repair
+        // several links.
         lines.retain(|_| {
-            is_same_instant && matches!((before, question), (Question::LeaderStays(_), Question::Order))
+            is_same_instant
+                && matches!(
+                    (before, question),
+                    (Question::LeaderStays(_), Question::Order) | (Question::Heal, Question::Heal)
+                )
         });
         let episode = Episode { question, follows_lost_reply, lines, ..Episode::default() };
         *self = Episodes {
             episode,
             is_crowd,
             timed_out,
+            extensions: std::mem::take(&mut self.extensions).after_press(sim),
             pressed_at: event.at,
             since: event.number,
             ..Episodes::default()

@@ -2,7 +2,7 @@
 
 use model::command::Command;
 use model::frame::{MessageKind, Question};
-use model::ids::{ClientId, Endpoint};
+use model::ids::{ClientId, Endpoint, ServerId};
 use model::shop::Item;
 use raft::shop::Trade;
 use simulation::sim::{Detail, Sim, TraceEvent};
@@ -60,6 +60,7 @@ pub fn of(sim: &Sim, command: &Command, event: &TraceEvent) -> Question {
         }
 
         Command::Partition { .. } => Question::Split,
+        Command::Cut { from, .. } if is_isolated(sim, from) => Question::Split,
         Command::HealAll | Command::Heal { .. } | Command::Release { .. } => Question::Heal,
         Command::Drop { .. } | Command::Delay { .. } | Command::Duplicate { .. } => {
             let Some(Detail::Intercepted(message)) = event.details.first() else { return leader_stays };
@@ -87,6 +88,11 @@ pub fn of(sim: &Sim, command: &Command, event: &TraceEvent) -> Question {
         | Command::Bet { .. }
         | Command::Recap => leader_stays,
     }
+}
+
+fn is_isolated(sim: &Sim, server: ServerId) -> bool {
+    let is_open = |from, to| sim.network().is_open(Endpoint::Server(from), Endpoint::Server(to));
+    sim.servers().all(|(other, _)| other == server || !is_open(server, other) && !is_open(other, server))
 }
 
 /// The question about whatever a client is waiting for.
