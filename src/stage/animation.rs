@@ -26,12 +26,12 @@ pub fn animate(store: Store, scene: Memo<Option<Scene>>, layer: NodeRef<svg::G>)
         poses.update_value(|old| {
             for (nth, pose) in new.iter().enumerate().filter(|(nth, pose)| old.get(*nth) != Some(pose)) {
                 let Some(element) = children.item(nth as u32) else { continue };
-                for (name, value) in
-                    pose.iter().filter(|it| !old.get(nth).is_some_and(|old| old.contains(it)))
-                {
-                    // This fails only for an invalid name.
-                    let _ = element.set_attribute(name, value);
+                // These fail only for an invalid name.
+                if old.get(nth).is_none_or(|old| old.class != pose.class) {
+                    let _ = element.set_attribute("class", &pose.class);
                 }
+                let (name, value) = pose.place.attribute();
+                let _ = element.set_attribute(name, &value);
             }
             *old = new;
         });

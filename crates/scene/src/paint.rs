@@ -215,21 +215,26 @@ fn barrier(class: &str, route: &Route, fraction: f64, scale: f64, data: &str) ->
     path_shape(class, data).with("transform", transform)
 }
 
+/// The position of the timers and the messages among the layers of a [`picture`].
+pub const MOVING_LAYER: usize = 5;
+
 /// The complete still picture. Later groups are drawn on top of earlier ones.
 pub fn picture(scene: &Scene, words: &Words) -> Vec<Shape> {
     let servers =
         scene.servers.iter().map(|shape| group(&server_class(shape), server(shape, words)).at(shape.at));
-    vec![
+    let below: [Shape; MOVING_LAYER] = [
         group("floors", floors(scene, words)),
         group("props", props(scene, words)),
         group("machines", machines::paint(scene, words)),
         group("links", links(scene, words)),
         group("state", scene.overlay.clone()),
-        motion::still(scene, words),
+    ];
+    let above = [
         group("counts", counts(scene, words)),
         group("servers", servers.collect()),
         group("clients", customer::customers(scene, words)),
-    ]
+    ];
+    below.into_iter().chain([motion::still(scene, words)]).chain(above).collect()
 }
 
 /// The CSS classes of a log entry: its term, and whether it is committed and durable on this

@@ -1,8 +1,10 @@
 //! The view model that both views build, and that `paint.rs` turns into shapes.
 
+use model::frame::Frame;
 use model::time::Time;
 
 use crate::cluster::customer::ClientShape;
+use crate::cluster::layout::Layout;
 use crate::cluster::{Floor, LinkShape, PacketShape, ServerShape};
 use crate::graphics::arrow::Arrow;
 use crate::graphics::shape::Shape;
@@ -49,4 +51,10 @@ pub struct Scene {
     pub names: Vec<Shape>,
     /// Everything else that a view draws beneath the servers.
     pub overlay: Vec<Shape>,
+}
+
+impl Scene {
+    pub(crate) fn empty(frame: &Frame, layout: &Layout) -> Scene {
+        Scene { at: frame.at, width: layout.width, height: layout.height, ..Scene::default() }
+    }
 }

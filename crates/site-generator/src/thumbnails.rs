@@ -216,7 +216,8 @@ fn draw_figure(frame: &Frame, (subject, x, y, scale): &Figure) -> Option<Shape> 
         Picture(left, top) => {
             let mut scene = draw(frame, &Layout::of(frame, Form::Wide));
             scene.servers.truncate(1);
-            let scene = Scene { clients: Vec::new(), packets: Vec::new(), links: Vec::new(), ..scene };
+            let shop = scene.shop.map(|shop| shop.without_legends());
+            let scene = Scene { shop, clients: Vec::new(), packets: Vec::new(), links: Vec::new(), ..scene };
             let shapes = paint::picture(&scene, &words).into_iter().filter_map(without_words).collect();
             ("cropped".to_string(), vec![group("", shapes).at(Point::new(-left, -top))])
         }
@@ -235,10 +236,8 @@ fn draw_figure(frame: &Frame, (subject, x, y, scale): &Figure) -> Option<Shape> 
     Some(group(&class, shapes).with("transform", placement))
 }
 
-/// Leaves out the texts, and what cannot be understood without them or without the followers.
 fn without_words(mut shape: Shape) -> Option<Shape> {
-    let is = |class: &str| shape.attributes.iter().any(|(name, value)| *name == "class" && value == class);
-    if shape.tag == "text" || ["waits", "key", "trail"].into_iter().any(is) {
+    if shape.tag == "text" {
         return None;
     }
     if let Content::Shapes(shapes) = shape.content {

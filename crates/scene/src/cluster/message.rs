@@ -60,8 +60,13 @@ pub fn symbol(packet: &Packet, heading: Option<f64>, look: Look) -> Vec<Shape> {
     if let Some(heading) = heading.filter(|_| !tail.is_empty() && !packet.held) {
         shapes.insert(0, path_shape("tail", tail).with("transform", format!("rotate({})", units(heading))));
     }
-    shapes.extend(packet.cut.then(|| path_shape("cross", "M-10 -10 L10 10 M10 -10 L-10 10")));
+    shapes.extend(cross(packet));
     shapes
+}
+
+/// Crosses out a message that will be lost.
+pub fn cross(packet: &Packet) -> Option<Shape> {
+    packet.cut.then(|| path_shape("cross", "M-10 -10 L10 10 M10 -10 L-10 10"))
 }
 
 fn entries(packet: &Packet, look: Look) -> Vec<Shape> {

@@ -7,7 +7,7 @@ use model::words::{Args, Words};
 
 use super::PacketShape;
 use crate::graphics::geometry::{Point, along};
-use crate::graphics::shape::{Shape, group, term_class, translate, units};
+use crate::graphics::shape::{Shape, group, term_class, translate};
 use crate::text::labels;
 use crate::{Scene, paint};
 
@@ -34,9 +34,35 @@ pub struct Moment {
     pub reduced_motion: bool,
 }
 
-/// The attributes of a shape that change with time. All groups use the same two, so that an element can be
-/// reused for another shape.
-pub type Pose = [(&'static str, String); 2];
+/// The part of a shape that changes with time.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Pose {
+    pub class: String,
+    pub place: Place,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Place {
+    /// In tenths of a unit, which is as exact as a picture is written.
+    At { x: i32, y: i32 },
+    /// How much of a timer has run, in percent.
+    Elapsed(i32),
+}
+
+impl Place {
+    fn at(point: Point) -> Place {
+        Place::At { x: (10.0 * point.x).round() as i32, y: (10.0 * point.y).round() as i32 }
+    }
+
+    pub fn attribute(self) -> (&'static str, String) {
+        match self {
+            Place::At { x, y } => {
+                ("transform", translate(Point::new(f64::from(x) / 10.0, f64::from(y) / 10.0)))
+            }
+            Place::Elapsed(percent) => ("stroke-dashoffset", percent.to_string()),
+        }
+    }
+}
 
 /// The timers, the messages and the names of messages, each without its [`Pose`].
 pub fn shapes(scene: &Scene, words: &Words) -> Vec<Shape> {
@@ -63,18 +89,18 @@ pub fn poses(scene: &Scene, moment: Moment) -> impl Iterator<Item = Pose> {
             true => "timer soon",
             false => "timer",
         };
-        [("class", class.to_string()), ("stroke-dashoffset", units((100.0 * (1.0 - left)).round()))]
+        Pose { class: class.to_string(), place: Place::Elapsed((100.0 * (1.0 - left)).round() as i32) }
     });
     let packets = scene.packets.iter().map(move |shape| {
         let packet = &shape.packet;
         let colour = packet.term.map_or_else(|| "gen-none".to_string(), term_class);
         let lost = if packet.cut && fraction(packet, moment) >= WALL { " lost" } else { "" };
         let class = format!("packet {} {colour}{lost}", packet.kind.name());
-        [("class", class), ("transform", translate(position(shape, moment)))]
+        Pose { class, place: Place::at(position(shape, moment)) }
     });
     // A name stands clear of the messages only until they move on.
     let class = if moment.now <= scene.at { "message-name" } else { "message-name gone" };
-    let name = [("class", class.to_string()), ("transform", translate(Point::default()))];
+    let name = Pose { class: class.to_string(), place: Place::at(Point::default()) };
     timers.chain(packets).chain(std::iter::repeat_n(name, scene.names.len()))
 }
 
@@ -82,7 +108,7 @@ pub fn poses(scene: &Scene, moment: Moment) -> impl Iterator<Item = Pose> {
 pub fn still(scene: &Scene, words: &Words) -> Shape {
     let poses = poses(scene, Moment { now: scene.at, reduced_motion: false });
     let posed = shapes(scene, words).into_iter().zip(poses).map(|(mut shape, pose)| {
-        shape.attributes.extend(pose);
+        shape.attributes.extend([("class", pose.class), pose.place.attribute()]);
         shape
     });
     group("moving", posed.collect())

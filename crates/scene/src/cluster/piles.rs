@@ -37,7 +37,7 @@ impl Shift {
 }
 
 /// Shifts every message that touches another or its sender, and with it the others on its route.
-pub fn pull_apart(scene: &mut Scene) {
+pub fn pulled_apart(scene: &Scene) -> Vec<PacketShape> {
     let moment = Moment { now: scene.at, reduced_motion: false };
     let movable: Vec<&PacketShape> = scene.packets.iter().filter(|shape| is_movable(shape)).collect();
     let is_fan = scene.shop.as_ref().is_some_and(|shop| shop.is_fan());
@@ -67,18 +67,13 @@ pub fn pull_apart(scene: &mut Scene) {
             || on_route.iter().any(|other| is_piled(other)))
         .then_some(Shift { from, to })
     };
-    let shifts: Vec<Option<Shift>> = scene.packets.iter().map(shift).collect();
-    for (shape, shift) in scene.packets.iter_mut().zip(shifts) {
-        shape.shift = shift;
-    }
+    scene.packets.iter().map(|shape| PacketShape { shift: shift(shape), ..shape.clone() }).collect()
 }
 
 /// Lets each message fly on from where the previous scene has drawn it.
-pub fn keep_shifts(scene: &mut Scene, previous: &Scene) {
-    for shape in &mut scene.packets {
-        shape.shift =
-            previous.packets.iter().find(|old| old.packet == shape.packet).and_then(|old| old.shift);
-    }
+pub fn continued(packets: Vec<PacketShape>, previous: &[PacketShape]) -> Vec<PacketShape> {
+    let shift = |shape: &PacketShape| previous.iter().find(|old| old.packet == shape.packet)?.shift;
+    packets.into_iter().map(|shape| PacketShape { shift: shift(&shape), ..shape }).collect()
 }
 
 /// A heartbeat is too small to hide anything. A held or lost message belongs at its gate or wall.

@@ -56,7 +56,7 @@ pub fn newest(frame: &Frame) -> Option<ServerId> {
 }
 
 /// True if a server is cut off from all others.
-pub(super) fn is_isolated(frame: &Frame, id: ServerId) -> bool {
+pub fn is_isolated(frame: &Frame, id: ServerId) -> bool {
     let mut others = frame.servers.iter().map(|server| server.id).filter(|other| *other != id).peekable();
     others.peek().is_some() && others.all(|other| is_cut(frame, id, other) && is_cut(frame, other, id))
 }

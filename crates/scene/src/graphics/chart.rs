@@ -129,16 +129,10 @@ fn round_step(step: f64) -> f64 {
 
 /// Formats a number for the axes and the table, with at most three decimals and no trailing zeros.
 pub fn number(value: f64) -> String {
-    let text = format!("{value:.3}");
-    let text = text.trim_end_matches('0').trim_end_matches('.');
-    match text.split_once('.') {
-        Some((whole, rest)) => format!("{}.{rest}", grouped(whole)),
-        None => grouped(text),
-    }
-}
-
-fn grouped(whole: &str) -> String {
-    whole.parse().map_or_else(|_| whole.to_string(), crate::text::labels::grouped)
+    let thousandths = (1_000.0 * value.abs()).round() as i64;
+    let sign = if value < 0.0 && thousandths > 0 { "−" } else { "" };
+    let text = format!("{sign}{}.{:03}", model::words::grouped(thousandths / 1_000), thousandths % 1_000);
+    text.trim_end_matches('0').trim_end_matches('.').to_string()
 }
 
 impl Chart {

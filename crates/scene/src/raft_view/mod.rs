@@ -50,6 +50,5 @@ pub fn draw(frame: &Frame, layout: &RaftLayout, focus: Focus, words: &Words) -> 
         true => (floors(frame, stage), links(frame, stage)),
         false => Default::default(),
     };
-    let (width, height) = (stage.width, stage.height);
-    Scene { at: frame.at, width, height, floors, links, servers, packets, names, overlay, ..Scene::default() }
+    Scene { floors, links, servers, packets, names, overlay, ..Scene::empty(frame, stage) }
 }

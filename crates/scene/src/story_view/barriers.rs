@@ -4,8 +4,8 @@
 use model::frame::{Frame, Packet};
 use model::ids::Endpoint;
 
-use crate::Scene;
-use crate::cluster::{LinkKind, LinkShape, is_cut, message, motion};
+use crate::cluster::queries::is_isolated;
+use crate::cluster::{LinkKind, LinkShape, PacketShape, is_cut, message, motion};
 use crate::graphics::geometry::{Point, along};
 
 /// How much of its route the message of a server that is cut off covers. That is just enough to see it leave.
@@ -14,20 +14,16 @@ const AT_OUTLINE: f64 = 0.12;
 /// Routes and walls are compared at this many points each.
 const SAMPLES: u8 = 40;
 
-pub(super) fn stop_lost_messages(scene: &mut Scene, frame: &Frame) {
-    for shape in scene.packets.iter_mut().filter(|shape| is_blocked(&shape.packet, frame)) {
-        let sender = scene.servers.iter().find(|server| shape.packet.from == Endpoint::Server(server.id));
-        let barrier = if sender.is_some_and(|sender| sender.is_isolated) {
-            Some(AT_OUTLINE)
-        } else {
-            fractions().find(|fraction| touches_wall(along(&shape.path, *fraction), &scene.links))
-        };
-        if let Some(barrier) = barrier {
-            // A lost message always stops at the same fraction of its path, so the path is shortened to match.
-            let kept = barrier / motion::WALL;
-            shape.path = fractions().map(|fraction| along(&shape.path, kept * fraction)).collect();
-        }
-    }
+pub(crate) fn stopped(shape: PacketShape, frame: &Frame, links: &[LinkShape]) -> PacketShape {
+    let barrier = match shape.packet.from {
+        _ if !is_blocked(&shape.packet, frame) => None,
+        Endpoint::Server(sender) if is_isolated(frame, sender) => Some(AT_OUTLINE),
+        _ => fractions().find(|fraction| touches_wall(along(&shape.path, *fraction), links)),
+    };
+    let Some(barrier) = barrier else { return shape };
+    // A lost message always stops at the same fraction of its path, so the path is shortened to match.
+    let kept = barrier / motion::WALL;
+    PacketShape { path: fractions().map(|fraction| along(&shape.path, kept * fraction)).collect(), ..shape }
 }
 
 /// Outlines and walls stand between servers. A customer's message is lost for other reasons.

@@ -5,11 +5,10 @@ use model::frame::{Answer, Episode, EventKind, Fact, Frame, Question, Takeaway};
 use model::ids::{ClientId, Endpoint, ServerId};
 
 use super::Center;
-use super::episode_notes::{self, Note};
-use crate::Scene;
+use super::episode_notes::Note;
 use crate::cluster::customer::ClientShape;
 use crate::cluster::layout::{Lane, Layout};
-use crate::cluster::{Speech, ViewShape, leader};
+use crate::cluster::{PacketShape, ServerShape, Speech, ViewShape, leader};
 use crate::graphics::arrow::{Arrow, ArrowKind};
 use crate::graphics::geometry::{Point, Route, along};
 use crate::graphics::shape::group;
@@ -20,34 +19,92 @@ const CHEOLSU: ClientId = ClientId::of_customer(1);
 const TURN_DISTANCE: f64 = 60.0;
 const TIP_DISTANCE: f64 = 21.0;
 
-pub(super) fn follow(scene: &mut Scene, episode: &Episode, frame: &Frame, layout: &Layout) {
-    scene.notes = episode_notes::notes(episode, frame, layout, scene);
-    let cut_off = episode_notes::cut_off(scene, layout);
-    scene.notes.extend(cut_off);
-    let is_hit = matches!(episode.newest_fact(), Some(Fact::FindsInCache { .. }));
-    let is_in_ring =
-        layout.form.is_small() && is_hit || scene.notes.iter().any(|note| note.covers(layout.middle));
-    scene.center.take_if(|center| is_in_ring || matches!(center, Center::Term { term: ..=1, .. }));
+pub(super) struct Emphasis<'a> {
+    episode: &'a Episode,
+    layout: &'a Layout,
+    /// While the servers disagree about a balance, the picture does not follow the episode.
+    is_disputed: bool,
+    /// The servers that the newest line is about. `None` stands for all.
+    involved: Option<Vec<ServerId>>,
+    hides_timers: bool,
+}
 
-    if let Some(&Fact::FindsInCache { server, client, .. }) = episode.newest_fact()
-        && !layout.form.is_comparison()
-        && let Some(mut path) = layout.path(Endpoint::Server(server), Endpoint::Client(client), Lane::Outer)
-    {
-        if let Some(receipt) = scene.notes.iter().find_map(Note::saved_receipt) {
+impl<'a> Emphasis<'a> {
+    pub fn new(
+        episode: &'a Episode,
+        frame: &Frame,
+        layout: &'a Layout,
+        notes: &[Note],
+        is_disputed: bool,
+    ) -> Emphasis<'a> {
+        let is_first_purchase = episode.question == Question::Arrival
+            && !episode.lines.is_empty()
+            && frame.clients.first().is_some_and(|cheolsu| !cheolsu.requests.is_empty())
+            && leader(frame).is_some()
+            && episode.takeaway.is_none();
+        // Both runs of a comparison stay whole, so that they can be compared.
+        let is_compared = layout.form.is_comparison();
+        Emphasis {
+            episode,
+            layout,
+            is_disputed,
+            involved: if is_disputed || is_compared { None } else { involved(episode, frame, notes) },
+            hides_timers: !is_disputed && (is_compared || is_first_purchase),
+        }
+    }
+
+    /// The term in the middle gives way to other words, and the first term is not worth naming.
+    pub fn has_room_for(&self, center: &Center, notes: &[Note]) -> bool {
+        let is_taken = self.layout.form.is_small() && is_hit(self.episode)
+            || notes.iter().any(|note| note.covers(self.layout.middle));
+        !self.is_disputed && !is_taken && !matches!(center, Center::Term { term: ..=1, .. })
+    }
+
+    /// The arrow from a reply cache to the customer.
+    pub fn saved_reply(&self, notes: &[Note]) -> Option<Arrow> {
+        let &Fact::FindsInCache { server, client, .. } = self.episode.newest_fact()? else { return None };
+        if self.is_disputed || self.layout.form.is_comparison() {
+            return None;
+        }
+        let mut path = self.layout.path(Endpoint::Server(server), Endpoint::Client(client), Lane::Outer)?;
+        if let Some(receipt) = notes.iter().find_map(Note::saved_receipt) {
             path = aimed_at(receipt, &path);
         }
-        scene.arrows = vec![Arrow { kind: ArrowKind::Solid, path }];
+        Some(Arrow { kind: ArrowKind::Solid, path })
     }
-    // Both runs of a comparison stay whole, so that they can be compared.
-    if layout.form.is_comparison() {
-        scene.servers.iter_mut().for_each(|server| server.timer = None);
-        scene.clients.iter_mut().for_each(|client| client.speech = read(client, episode, layout));
-        return;
+
+    pub fn server(&self, server: ServerShape) -> ServerShape {
+        let timer = if self.hides_timers { None } else { server.timer };
+        ServerShape { is_dimmed: self.dims(server.id), timer, ..server }
     }
-    dim_servers(scene, episode, frame);
-    if !layout.has_crowd() {
-        follow_with_customers(scene, episode, layout);
+
+    pub fn message(&self, shape: PacketShape) -> PacketShape {
+        match (shape.packet.from, shape.packet.to) {
+            (Endpoint::Server(from), Endpoint::Server(to)) if self.dims(from) || self.dims(to) => {
+                PacketShape { symbol: vec![group("dimmed", shape.symbol)], ..shape }
+            }
+            _ => shape,
+        }
     }
+
+    pub fn customer(&self, client: ClientShape) -> ClientShape {
+        let is_compared = self.layout.form.is_comparison();
+        if self.is_disputed || self.layout.has_crowd() && !is_compared {
+            client
+        } else if is_compared {
+            ClientShape { speech: read(&client, self.episode, self.layout), ..client }
+        } else {
+            in_episode(client, self.episode, self.layout)
+        }
+    }
+
+    fn dims(&self, id: ServerId) -> bool {
+        self.involved.as_ref().is_some_and(|involved| !involved.contains(&id))
+    }
+}
+
+fn is_hit(episode: &Episode) -> bool {
+    matches!(episode.newest_fact(), Some(Fact::FindsInCache { .. }))
 }
 
 /// Turns the end of a reply's path towards the receipt in the customer's hand, and stops it just short of that.
@@ -61,54 +118,27 @@ fn aimed_at(receipt: Point, path: &[Point]) -> Vec<Point> {
     kept
 }
 
-/// Dims the servers that the newest line is not about, and their messages.
-fn dim_servers(scene: &mut Scene, episode: &Episode, frame: &Frame) {
-    let involved = involved(episode, frame, &scene.notes);
-    let is_dimmed = |id: ServerId| involved.as_ref().is_some_and(|involved| !involved.contains(&id));
-    let hides_timers = episode.question == Question::Arrival
-        && !episode.lines.is_empty()
-        && frame.clients.first().is_some_and(|cheolsu| !cheolsu.requests.is_empty())
-        && leader(frame).is_some()
-        && episode.takeaway.is_none();
-    for server in &mut scene.servers {
-        server.is_dimmed = is_dimmed(server.id);
-        if hides_timers {
-            server.timer = None;
-        }
-    }
-    for shape in &mut scene.packets {
-        if let (Endpoint::Server(from), Endpoint::Server(to)) = (shape.packet.from, shape.packet.to)
-            && (is_dimmed(from) || is_dimmed(to))
-        {
-            shape.symbol = vec![group("dimmed", std::mem::take(&mut shape.symbol))];
-        }
-    }
-}
-
-/// Gives each customer a bubble, and dims those who only look on.
-fn follow_with_customers(scene: &mut Scene, episode: &Episode, layout: &Layout) {
-    let is_hit = matches!(episode.newest_fact(), Some(Fact::FindsInCache { .. }));
+/// Gives a customer a bubble, and dims one who only looks on.
+fn in_episode(client: ClientShape, episode: &Episode, layout: &Layout) -> ClientShape {
     // The customer that the episode has named last.
     let subject = episode.lines.iter().rev().find_map(|line| line.fact.client());
-    for client in &mut scene.clients {
-        let is_subject = subject.unwrap_or(CHEOLSU) == client.id;
-        let request = client.requests.first();
-        let is_unsure = request.is_some_and(|it| !it.waiting && it.answer == Some(Answer::Unknown));
-        let slogan = match episode.takeaway {
-            Some(Takeaway::SavedReceipt | Takeaway::PaidOnce) if is_subject => Some("say.paid-once"),
-            Some(Takeaway::Done) if is_subject && is_hit => Some("say.paid-once"),
-            Some(_) if is_unsure => Some("say.did-i-pay"),
-            _ => None,
-        };
-        let is_idle = request.map_or(client.id != CHEOLSU, |it| !it.waiting);
-        let is_open = episode.takeaway.is_none() && !episode.lines.is_empty();
-        client.is_dimmed = match episode.question {
-            Question::Given => false,
-            Question::Read(reader) => reader != client.id,
-            _ => is_idle && (is_open || subject.is_some() && !is_subject),
-        };
-        client.speech = read(client, episode, layout).or(slogan.map(Speech::Slogan));
-    }
+    let is_subject = subject.unwrap_or(CHEOLSU) == client.id;
+    let request = client.requests.first();
+    let is_unsure = request.is_some_and(|it| !it.waiting && it.answer == Some(Answer::Unknown));
+    let slogan = match episode.takeaway {
+        Some(Takeaway::SavedReceipt | Takeaway::PaidOnce) if is_subject => Some("say.paid-once"),
+        Some(Takeaway::Done) if is_subject && is_hit(episode) => Some("say.paid-once"),
+        Some(_) if is_unsure => Some("say.did-i-pay"),
+        _ => None,
+    };
+    let is_idle = request.map_or(client.id != CHEOLSU, |it| !it.waiting);
+    let is_open = episode.takeaway.is_none() && !episode.lines.is_empty();
+    let is_dimmed = match episode.question {
+        Question::Given => false,
+        Question::Read(reader) => reader != client.id,
+        _ => is_idle && (is_open || subject.is_some() && !is_subject),
+    };
+    ClientShape { is_dimmed, speech: read(&client, episode, layout).or(slogan.map(Speech::Slogan)), ..client }
 }
 
 /// The result of a customer's read, while that is the newest line about any customer.

@@ -8,7 +8,8 @@ use model::words::Words;
 
 use super::Strip;
 use super::evidence::{self, Caption};
-use crate::Scene;
+use super::goods::Shelf;
+use crate::cluster::ServerShape;
 use crate::cluster::layout::{Form, Lane, Layout, Seat};
 use crate::cluster::leader;
 use crate::cluster::majority::{self, Majority, Subject};
@@ -64,8 +65,22 @@ pub enum Note {
     },
 }
 
-pub(super) fn notes(episode: &Episode, frame: &Frame, layout: &Layout, scene: &Scene) -> Vec<Note> {
-    let mut notes = counts(frame, layout, scene);
+/// The parts of the picture that notes name, and must keep clear of.
+#[derive(Clone, Copy)]
+pub(super) struct Occupied<'a> {
+    pub servers: &'a [ServerShape],
+    pub strips: &'a [Strip],
+    pub shelves: &'a [Shelf],
+}
+
+pub(super) fn notes(episode: &Episode, frame: &Frame, layout: &Layout, occupied: Occupied) -> Vec<Note> {
+    let mut notes = counts_and_names(episode, frame, layout, occupied);
+    notes.extend(cut_off(&notes, occupied, layout));
+    notes
+}
+
+fn counts_and_names(episode: &Episode, frame: &Frame, layout: &Layout, occupied: Occupied) -> Vec<Note> {
+    let mut notes = counts(frame, layout, occupied);
     if layout.form.is_comparison() || layout.has_crowd() {
         return notes;
     }
@@ -75,7 +90,7 @@ pub(super) fn notes(episode: &Episode, frame: &Frame, layout: &Layout, scene: &S
         if notes.is_empty() && (is_lesson || is_arrival && episode.takeaway.is_some()) {
             notes.extend(heartbeats_and_timer(frame, layout).into_iter().flatten());
         }
-        if is_arrival && let Some(strip) = scene.strips.first() {
+        if is_arrival && let Some(strip) = occupied.strips.first() {
             notes.extend(log_and_cache(strip, episode, layout));
         }
     }
@@ -84,13 +99,13 @@ pub(super) fn notes(episode: &Episode, frame: &Frame, layout: &Layout, scene: &S
 }
 
 /// The votes of each candidate or, if those have no room, the one count that the story is about.
-fn counts(frame: &Frame, layout: &Layout, scene: &Scene) -> Vec<Note> {
+fn counts(frame: &Frame, layout: &Layout, occupied: Occupied) -> Vec<Note> {
     let mut counts = Majority::of_votes(frame);
     counts.retain(|votes| frame.servers.iter().all(|it| it.role == Role::Down || it.term <= votes.term));
     // There is one place inside the ring, and a low picture has no room for the counts of two neighbours.
     let beside = |id: ServerId| {
         let spot = layout.spot_beside(layout.at(Endpoint::Server(id))?);
-        spot.filter(|spot| scene.shelves.iter().all(|shelf| !shelf.place.overlaps(spot)))
+        spot.filter(|spot| occupied.shelves.iter().all(|shelf| !shelf.place.overlaps(spot)))
     };
     let collides = |one: &Majority, other: &Majority| {
         beside(one.server).zip(beside(other.server)).is_none_or(|(a, b)| one != other && a.overlaps(&b))
@@ -159,15 +174,15 @@ fn customers_receipt(episode: &Episode, frame: &Frame, layout: &Layout) -> Optio
 }
 
 /// Names the outline of the first server that is cut off, if there is room beside it.
-pub(super) fn cut_off(scene: &Scene, layout: &Layout) -> Option<Note> {
-    let island = scene.servers.iter().find(|server| server.is_isolated && server.role != Role::Down)?;
-    let spots = scene.notes.iter().filter_map(|note| match note {
+fn cut_off(notes: &[Note], occupied: Occupied, layout: &Layout) -> Option<Note> {
+    let island = occupied.servers.iter().find(|server| server.is_isolated && server.role != Role::Down)?;
+    let spots = notes.iter().filter_map(|note| match note {
         Note::Count { spot, .. } | Note::Timer { spot, .. } => Some(*spot),
         _ => None,
     });
     let term = layout.term_size.map(|size| Layout::term_area(layout.middle, size));
-    let mut taken: Vec<Rect> = spots.chain(term).chain(scene.shelves.iter().map(|it| it.place)).collect();
-    if !scene.strips.is_empty() {
+    let mut taken: Vec<Rect> = spots.chain(term).chain(occupied.shelves.iter().map(|it| it.place)).collect();
+    if !occupied.strips.is_empty() {
         taken.extend(layout.strips.iter().map(|(_, strip)| *strip));
     }
     // A server at the top has its strip on the right, so the name counts as being left of the middle.

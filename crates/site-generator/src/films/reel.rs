@@ -4,16 +4,14 @@
 use std::collections::BTreeMap;
 
 use model::words::Words;
-use scene::cluster::motion::{self, Moment};
+use scene::cluster::LinkShape;
+use scene::cluster::motion::{self, Moment, Place};
 use scene::export::svg;
 use scene::graphics::shape::{Content, Shape};
 use scene::{Scene, paint};
 use serde::Serialize;
 
 use super::Shot;
-
-/// The class of the layer with the timers and the messages.
-const MOVING: &str = "moving";
 
 /// The parts of several films.
 #[derive(Default, Serialize)]
@@ -54,17 +52,19 @@ impl Reel {
         let poses_at = |step: usize| -> Vec<motion::Pose> {
             motion::poses(scene, Moment { now: shot.times[step], reduced_motion: false }).collect()
         };
-        let layers = paint::picture(scene, words);
+        let layers = layers(scene, words);
         let shapes = motion::shapes(scene, words);
         let standing: Vec<Vec<usize>> = layers.iter().map(|layer| self.numbers_of(children(layer))).collect();
-        let moving = layers.iter().position(is_moving).expect("a picture has a moving layer");
         let mut frames: Vec<Keyframe> = Vec::new();
+        let mut shown_classes = None;
         for step in 0..shot.times.len() - 1 {
             let (from, to) = (poses_at(step), poses_at(step + 1));
-            let dressed = shapes.iter().zip(&from).map(|(shape, [(_, class), _])| shape.clone().class(class));
-            let mut parts = standing.clone();
-            parts[moving] = self.numbers_of(&Vec::from_iter(dressed));
-            if frames.last().is_none_or(|last| last.1 != parts) {
+            let classes: Vec<String> = from.iter().map(|pose| pose.class.clone()).collect();
+            if shown_classes.as_ref() != Some(&classes) {
+                let dressed = shapes.iter().zip(&classes).map(|(shape, class)| shape.clone().class(class));
+                let mut parts = standing.clone();
+                parts[paint::MOVING_LAYER] = self.numbers_of(&Vec::from_iter(dressed));
+                shown_classes = Some(classes);
                 frames.push(Keyframe(0, parts, from.iter().map(|pose| vec![numbers_in(pose)]).collect()));
             }
             let Keyframe(duration, _, poses) = frames.last_mut().expect("a keyframe has begun");
@@ -85,25 +85,32 @@ impl Reel {
                 self.parts.len() - 1
             })
         };
-        shapes.iter().filter(|shape| !is_for_clicks(shape)).map(number).collect()
+        shapes.iter().map(number).collect()
     }
 }
 
 /// A scene as an inline `<svg>` element with the layers of a keyframe, so that a film can go on in it.
 pub fn key_picture(scene: &Scene, words: &Words) -> String {
     let layer = |layer: &Shape| {
-        let parts = children(layer).iter().filter(|shape| !is_for_clicks(shape)).map(without_titles);
+        let parts = children(layer).iter().map(without_titles);
         layer.clone().with_children(parts.collect())
     };
     let picture =
         svg::still("cluster still").with("viewBox", format!("0 0 {} {}", scene.width, scene.height));
-    svg::text(&picture.with_children(paint::picture(scene, words).iter().map(layer).collect()))
+    svg::text(&picture.with_children(layers(scene, words).iter().map(layer).collect()))
 }
 
-/// The numbers in the attribute that moves a shape.
-fn numbers_in([_, (_, value)]: &motion::Pose) -> Vec<i32> {
-    let numbers = value.trim_start_matches("translate(").trim_end_matches(')').split(' ');
-    numbers.map(|number| number.parse::<f64>().expect("a pose has numbers").round() as i32).collect()
+fn numbers_in(pose: &motion::Pose) -> Vec<i32> {
+    match pose.place {
+        Place::At { x, y } => [x, y].map(|tenths| (f64::from(tenths) / 10.0).round() as i32).into(),
+        Place::Elapsed(percent) => vec![percent],
+    }
+}
+
+/// Nobody presses a link in a film, so its links name no servers, and get no lines to press on.
+fn layers(scene: &Scene, words: &Words) -> Vec<Shape> {
+    let links = scene.links.iter().map(|link| LinkShape { between: None, ..*link }).collect();
+    paint::picture(&Scene { links, ..scene.clone() }, words)
 }
 
 fn children(shape: &Shape) -> &[Shape] {
@@ -111,19 +118,6 @@ fn children(shape: &Shape) -> &[Shape] {
         Content::Shapes(shapes) => shapes,
         Content::Text(_) => &[],
     }
-}
-
-fn has_class(shape: &Shape, class: &str) -> bool {
-    shape.attributes.iter().any(|(name, value)| *name == "class" && value == class)
-}
-
-fn is_moving(layer: &Shape) -> bool {
-    has_class(layer, MOVING)
-}
-
-/// The invisible line on which a link is pressed.
-fn is_for_clicks(shape: &Shape) -> bool {
-    has_class(shape, "reach")
 }
 
 /// A message's tooltip names entries and terms, so it would make nearly every part unique.

@@ -3,13 +3,14 @@
 
 mod findings;
 
-use model::frame::{Frame, Role};
+use model::frame::{Client, ClientAccount, Frame, Role};
 use model::ids::{Endpoint, ServerId};
 use model::time::Span;
 use model::words::{Args, Words};
 
 use super::episode_notes::Note;
-use crate::Scene;
+use crate::cluster::ServerShape;
+use crate::cluster::customer::ClientShape;
 use crate::cluster::layout::{Lane, Layout};
 use crate::graphics::arrow::{Arrow, ArrowKind};
 use crate::graphics::geometry::Point;
@@ -23,7 +24,7 @@ const LASTS: Span = Span::from_ms(2_000);
 const SETS: [&str; 2] = ["first-set", "second-set"];
 
 #[derive(Default)]
-struct Evidence {
+pub(super) struct Evidence {
     sets: Vec<Vec<ServerId>>,
     arrows: Vec<(Endpoint, Endpoint)>,
     captions: Vec<Caption>,
@@ -38,55 +39,71 @@ pub struct Caption {
     class: &'static str,
 }
 
-pub(super) fn add(scene: &mut Scene, frame: &Frame, layout: &Layout) -> Option<()> {
-    let episode = frame.episode.as_ref()?;
-    episode.lines.last().filter(|newest| frame.at.since(newest.at) <= LASTS)?;
-    let evidence = findings::of(frame, episode)?;
-    let ring = layout.ring?;
-    // Keep clear of a crown below the middle.
-    let is_crown_low = scene.servers.iter().any(|it| it.role == Role::Leader && it.at.y > layout.middle.y);
-    let lift = if is_crown_low { 6.0 * evidence.captions.len() as f64 } else { 0.0 };
-    let at = Point::new(layout.middle.x, layout.middle.y + 0.19 * ring.radius - lift);
-    let arrow =
-        |&(from, to): &_| Some(Arrow { kind: ArrowKind::Solid, path: layout.path(from, to, Lane::Outer)? });
-    scene.arrows.extend(evidence.arrows.iter().filter_map(arrow));
-    scene.bands = evidence.sets.iter().enumerate().map(|(nth, set)| band(scene, set, nth)).collect();
-    scene.floors.retain(|_| evidence.sets.is_empty());
-    scene.notes.retain(|note| matches!(note, Note::SavedReceipt { .. } | Note::CutOff(_)));
-    scene.notes.push(Note::Captions {
-        at,
-        size: layout.term_size.unwrap_or(FONT),
-        captions: evidence.captions,
-    });
-    (scene.center, scene.packets) = (None, Vec::new());
-    // A customer who still waits for a reply knows the account from a read.
-    for (shape, client) in scene.clients.iter_mut().zip(&frame.clients) {
-        if let Some(view) = &client.last_view
-            && shape.view.take_if(|it| !it.is_stale).is_some()
-        {
-            (shape.account.money, shape.account.items) = (view.money, view.items.clone());
+impl Evidence {
+    /// `None` unless a game on the ring has just ended.
+    pub fn of(frame: &Frame, layout: &Layout) -> Option<Evidence> {
+        let episode = frame.episode.as_ref()?;
+        let is_recent = frame.at.since(episode.lines.last()?.at) <= LASTS;
+        if super::has_ended(frame) && is_recent && layout.ring.is_some() {
+            findings::of(frame, episode)
+        } else {
+            None
         }
     }
-    for server in &mut scene.servers {
-        (server.timer, server.is_dimmed) = (None, false);
-        let is_rival = evidence.shows_terms && server.role == Role::Leader;
-        server.shown_term = server.shown_term.or(is_rival.then_some(server.term));
-        server.speech.take_if(|_| !is_rival);
+
+    pub fn arrows(&self, layout: &Layout) -> Vec<Arrow> {
+        let arrow = |&(from, to): &_| {
+            Some(Arrow { kind: ArrowKind::Solid, path: layout.path(from, to, Lane::Outer)? })
+        };
+        self.arrows.iter().filter_map(arrow).collect()
     }
-    Some(())
+
+    pub fn bands(&self, servers: &[ServerShape]) -> Vec<Shape> {
+        self.sets.iter().enumerate().map(|(nth, set)| band(servers, set, nth)).collect()
+    }
+
+    /// The captions, and those of the episode's notes that do not compete with them.
+    pub fn notes(&self, of_episode: Vec<Note>, servers: &[ServerShape], layout: &Layout) -> Vec<Note> {
+        // Keep clear of a crown below the middle.
+        let is_crown_low = servers.iter().any(|it| it.role == Role::Leader && it.at.y > layout.middle.y);
+        let lift = if is_crown_low { 6.0 * self.captions.len() as f64 } else { 0.0 };
+        let captions = layout.ring.map(|ring| Note::Captions {
+            at: Point::new(layout.middle.x, layout.middle.y + 0.19 * ring.radius - lift),
+            size: layout.term_size.unwrap_or(FONT),
+            captions: self.captions.clone(),
+        });
+        let kept =
+            of_episode.into_iter().filter(|note| matches!(note, Note::SavedReceipt { .. } | Note::CutOff(_)));
+        kept.chain(captions).collect()
+    }
+
+    pub fn server(&self, server: ServerShape) -> ServerShape {
+        if self.shows_terms && server.role == Role::Leader {
+            ServerShape { timer: None, shown_term: Some(server.term), ..server }
+        } else {
+            ServerShape { timer: None, speech: None, ..server }
+        }
+    }
+
+    /// A customer who still waits for a reply knows the account from a read.
+    pub fn customer(shape: ClientShape, client: &Client) -> ClientShape {
+        match (&client.last_view, &shape.view) {
+            (Some(read), Some(view)) if !view.is_stale => {
+                let account = ClientAccount { money: read.money, items: read.items.clone(), ..shape.account };
+                ClientShape { account, view: None, ..shape }
+            }
+            _ => shape,
+        }
+    }
 }
 
 /// A halo around each server of a set, joined with those of its neighbours. The second is narrower, so that both show.
-fn band(scene: &Scene, set: &[ServerId], nth: usize) -> Shape {
-    let pairs = scene
-        .servers
-        .iter()
-        .zip(scene.servers.iter().cycle().skip(1))
-        .filter(|(one, _)| set.contains(&one.id));
+fn band(servers: &[ServerShape], set: &[ServerId], nth: usize) -> Shape {
+    let pairs = servers.iter().zip(servers.iter().cycle().skip(1)).filter(|(one, _)| set.contains(&one.id));
     let path: String = pairs
         .map(|(one, next)| line(&[one.at, if set.contains(&next.id) { next.at } else { one.at }]))
         .collect();
-    let width = [124.0, 102.0][nth] * scene.servers[0].scale;
+    let width = [124.0, 102.0][nth] * servers[0].scale;
     path_shape(&format!("server-set {}", SETS[nth]), &path).with("stroke-width", units(width))
 }
 

@@ -8,6 +8,7 @@ mod parts;
 mod rounds;
 mod row_notes;
 pub mod rows;
+mod shared;
 mod single_disk;
 pub mod single_server;
 pub mod throughput;
@@ -15,18 +16,18 @@ mod web_servers;
 mod workers;
 
 use model::frame::{DETAILED_CLIENTS_MAX, Frame};
-use model::ids::{Endpoint, ServerId};
+use model::ids::ServerId;
 use model::lesson::{LessonFocus, LessonId};
 use model::words::Words;
 
 use crate::Scene;
 use crate::cluster::layout::Layout;
-use crate::cluster::leader;
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::{Shape, group, line, path_shape};
 use crate::text::description::{Detail, describe_servers};
 use rounds::Rounds;
 use rows::Rows;
+use shared::Shared;
 use single_disk::SingleDisk;
 use single_server::SingleServer;
 use web_servers::WebServers;
@@ -138,6 +139,16 @@ enum Picture {
 }
 
 impl Shop {
+    /// Leaves out what cannot be understood without its words or without the followers, for a thumbnail.
+    pub fn without_legends(self) -> Shop {
+        let picture = match self.picture {
+            Picture::SingleServer(picture) => Picture::SingleServer(picture.without_legends()),
+            Picture::WebServers(picture) => Picture::WebServers(picture.without_legends()),
+            other => other,
+        };
+        Shop { picture, wires: Vec::new() }
+    }
+
     /// Whether the routes of the messages fan out from one large server.
     pub(crate) fn is_fan(&self) -> bool {
         !self.wires.is_empty()
@@ -170,54 +181,18 @@ impl Shop {
     }
 }
 
-/// Adds the picture to a scene, and fits the scene's servers, messages and Cheolsu to it.
-pub(super) fn add(scene: &mut Scene, subject: Subject, frame: &Frame, layout: &Layout) -> Option<()> {
-    let is_wide = !layout.form.is_small();
-    let picture = match subject {
-        Subject::SingleServer => Picture::SingleServer(SingleServer::add(scene, frame, is_wide)?),
-        Subject::WebServers => Picture::WebServers(WebServers::add(scene, frame, layout, is_wide)?),
-        Subject::SingleDisk => Picture::SingleDisk(SingleDisk::add(scene, frame, is_wide)?),
-        Subject::Rows => Picture::Rows(Rows::add(scene, frame, is_wide)?),
+/// `None` if the layout is for the ordinary picture.
+pub(super) fn draw(frame: &Frame, layout: &Layout) -> Option<Scene> {
+    let shared = Shared { frame, layout };
+    match layout.shop? {
+        Subject::SingleServer => SingleServer::draw(shared),
+        Subject::WebServers => WebServers::draw(shared),
+        Subject::SingleDisk => SingleDisk::draw(shared),
+        Subject::Rows => Rows::draw(shared),
         Subject::Logs { columns, marks_preceding } => {
-            Picture::Rows(Rows::add_indexed(scene, frame, is_wide, columns, marks_preceding)?)
+            Some(Rows::draw_indexed(shared, columns, marks_preceding))
         }
-        Subject::Workers { server } => Picture::Workers(Workers::add(scene, frame, server, is_wide)?),
-        Subject::Rounds { server } => Picture::Rounds(Rounds::add(scene, frame, server, is_wide)?),
-    };
-    let wires = match subject {
-        Subject::Workers { server } | Subject::Rounds { server } => {
-            let hub = layout.at(Endpoint::Server(server))?;
-            scene.servers.iter().filter(|other| other.id != server).map(|other| [hub, other.at]).collect()
-        }
-        _ => Vec::new(),
-    };
-    // Timers matter only in an election, and the lane shows the queue.
-    let has_election = frame.servers.len() > 1 && leader(frame).is_none();
-    for server in &mut scene.servers {
-        if !has_election {
-            server.timer = None;
-        }
-        server.queue = 0;
-    }
-    // The games under load run too fast to follow a single message, and a dot stands for Cheolsu's order too.
-    if frame.load.is_some() && frame.game.is_some() {
-        scene.packets.clear();
-    }
-    if layout.form.is_comparison() {
-        scene.clients.iter_mut().for_each(|cheolsu| cheolsu.speech = None);
-    }
-    scene.shop = Some(Shop { picture, wires });
-    Some(())
-}
-
-/// Sends the messages between customers and a server along other paths. `way` gives one from the customer to the
-/// server for a request, and one in the other direction for a reply.
-fn reroute(scene: &mut Scene, server: ServerId, mut way: impl FnMut(&model::frame::Packet) -> Vec<Point>) {
-    for shape in &mut scene.packets {
-        if shape.packet.term.is_none()
-            && [shape.packet.from, shape.packet.to].contains(&Endpoint::Server(server))
-        {
-            shape.path = way(&shape.packet);
-        }
+        Subject::Workers { server } => Workers::draw(shared, server),
+        Subject::Rounds { server } => Rounds::draw(shared, server),
     }
 }

@@ -9,7 +9,7 @@ use model::words::Words;
 
 use super::lane::{self, Look, Winding};
 use super::parts::{SMALL_FONT, Tone, alarm, bar, counted, label, text};
-use super::reroute;
+use super::{Picture, Shared};
 use crate::Scene;
 use crate::cluster::{is_down, is_refused, leader};
 use crate::graphics::geometry::{Point, Rect};
@@ -203,8 +203,9 @@ pub(super) struct Rounds {
 }
 
 impl Rounds {
-    pub fn add(scene: &mut Scene, frame: &Frame, server: ServerId, is_wide: bool) -> Option<Rounds> {
-        let plan = plan(is_wide);
+    pub fn draw(shared: Shared, server: ServerId) -> Option<Scene> {
+        let frame = shared.frame;
+        let plan = plan(shared.is_wide());
         let holder = frame.servers.iter().find(|it| it.id == server)?;
         let running = frame.servers.iter().filter(|it| !is_down(frame, it.id));
         let writer =
@@ -231,7 +232,7 @@ impl Rounds {
         // Each request flies to the place that it will take, and each reply goes back above the lane.
         let lane = plan.lane.lane();
         let mut places = length + 1..;
-        reroute(scene, server, |packet| match packet.to {
+        let packets = shared.messages(&[server], |packet, _| match packet.to {
             Endpoint::Server(_) => lane.way_to_end_of(places.next().unwrap_or(0)).to_vec(),
             Endpoint::Client(_) => {
                 let turn = Point::new(lane.places[0].x + lane.tile, lane.entrance().y);
@@ -239,7 +240,7 @@ impl Rounds {
             }
         });
         let waiting = Tile { term: Some(holder.term), item, ..Tile::default() };
-        Some(Rounds {
+        let picture = Rounds {
             plan,
             customers: frame.clients.len(),
             is_batched: frame.rules.queue == rules::Queue::Batched,
@@ -247,7 +248,8 @@ impl Rounds {
             waiting,
             log,
             period: arrivals.min().zip(end),
-        })
+        };
+        Some(shared.scene(Picture::Rounds(picture), shared.cheolsu()?, packets))
     }
 
     fn rounds(&self) -> impl Iterator<Item = &[Logged]> {

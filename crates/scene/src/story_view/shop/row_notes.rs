@@ -5,7 +5,7 @@ use model::frame::Frame;
 use model::words::{Words, plain};
 
 use super::parts::{below, label};
-use super::rows::{Grid, Row};
+use super::rows::{Columns, Grid, Row};
 use crate::cluster::leader;
 use crate::graphics::geometry::Point;
 use crate::graphics::label::{Anchor, Label, wrap};
@@ -39,7 +39,7 @@ pub(super) fn of(frame: &Frame, rows: &[Row], grid: &Grid) -> Vec<RowNote> {
     let leader =
         leader(frame).and_then(|it| Some((rows.iter().position(|row| row.server == it.id)?, it.term)));
     let mut found = vec![(rows.iter().position(|row| row.deleted.is_some()), Kind::Overwritten)];
-    if grid.shows_terms {
+    if grid.columns != Columns::Purchases {
         found.extend(leader.map(|(row, term)| (Some(row), Kind::Leads { term })));
     } else {
         let has_purchase =

@@ -8,13 +8,15 @@ use model::lesson::LessonId;
 use model::rules::CommitIndexRule;
 use model::words::{Words, plain};
 
-use super::Arrangement;
 use super::lane::moving;
 use super::parts::{counted, label, text};
 use super::row_notes::{self, RowNote};
+use super::{Arrangement, Picture, Shared, Shop};
 use crate::Scene;
+use crate::cluster::customer::ClientShape;
 use crate::cluster::layout::Layout;
-use crate::cluster::{Face, PacketShape, Speech, message};
+use crate::cluster::message::{self, Look};
+use crate::cluster::{Face, PacketShape, ServerShape, Speech};
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::items::draw_item;
 use crate::graphics::label::{Anchor, FONT, Label};
@@ -119,9 +121,18 @@ pub(super) struct Grid {
     first: u64,
     count: usize,
     pub width: f64,
-    pub shows_terms: bool,
-    /// Whether the columns are the log's own indexes.
-    is_indexed: bool,
+    pub columns: Columns,
+}
+
+/// What the columns stand for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Columns {
+    /// Lesson 8 numbers the purchases, and shows no terms.
+    Purchases,
+    /// The boss spells out the term of each entry.
+    Terms,
+    /// The article shows whole logs with their own indexes.
+    Indexes,
 }
 
 impl Grid {
@@ -132,21 +143,20 @@ impl Grid {
         let last = frame.servers.iter().map(|server| server.last_index).max().unwrap_or(0);
         let first = first.unwrap_or(last);
         let count = ((last + 1).saturating_sub(first) as usize).clamp(1, COLUMNS_MAX);
-        let shows_terms = frame.lesson == Some(LessonId::Boss);
+        let columns = if frame.lesson == Some(LessonId::Boss) { Columns::Terms } else { Columns::Purchases };
         let room = (plan.size.x - plan.corner.x - 6.0) / count as f64;
         Grid {
             plan,
             first,
             count,
-            width: plan.column_widths[usize::from(shows_terms)].min(room),
-            shows_terms,
-            is_indexed: false,
+            width: plan.column_widths[usize::from(columns == Columns::Terms)].min(room),
+            columns,
         }
     }
 
     fn indexed(plan: &'static Plan, columns: u8) -> Grid {
         let width = (plan.size.x - plan.corner.x - 4.0) / f64::from(columns);
-        Grid { plan, first: 1, count: columns.into(), width, shows_terms: true, is_indexed: true }
+        Grid { plan, first: 1, count: columns.into(), width, columns: Columns::Indexes }
     }
 
     /// The right edge of this many columns.
@@ -165,10 +175,10 @@ impl Grid {
 
     fn tile_size(&self) -> Point {
         let height = 0.8 * self.plan.row_height;
-        let width = match self.shows_terms {
-            _ if self.is_indexed => self.width - f64::min(0.12 * self.width, 8.0),
-            true => self.width - 12.0,
-            false => (0.74 * self.width).min(1.4 * height),
+        let width = match self.columns {
+            Columns::Indexes => self.width - f64::min(0.12 * self.width, 8.0),
+            Columns::Terms => self.width - 12.0,
+            Columns::Purchases => (0.74 * self.width).min(1.4 * height),
         };
         Point::new(width, height)
     }
@@ -176,14 +186,14 @@ impl Grid {
     fn tile(&self, tile: Tile, words: &Words) -> Shape {
         let size = self.tile_size();
         let term = tile.term.unwrap_or(0);
-        if !self.shows_terms {
+        if self.columns == Columns::Purchases {
             let item = tile.item.map(|item| draw_item(item, Point::default(), 0.72 * size.x.min(size.y)));
             return tile.with_content(size.x, size.y, item.into_iter().collect());
         }
         let icon = tile.item.map_or(0.0, |_| f64::min(0.62 * size.y, size.x - 14.0));
         let name = |text: String| Label::new(text, 0.0, 0.0).size(self.plan.font).bold();
         let spelled = name(words.fill("shop.term", &args([("term", plain(term))])));
-        let is_spelled = !self.is_indexed && spelled.width() + icon + 10.0 <= size.x;
+        let is_spelled = self.columns == Columns::Terms && spelled.width() + icon + 10.0 <= size.x;
         let name = if is_spelled { spelled } else { name(term.to_string()) };
         let item = tile.item.map(|item| draw_item(item, Point::new(-name.width() / 2.0 - 1.0, 0.0), icon));
         let name = group("", vec![name.shape()]).at(Point::new(icon / 2.0, 0.0));
@@ -248,31 +258,30 @@ pub(super) struct Rows {
     compared: Vec<(usize, usize)>,
 }
 
-/// Fits the scene's servers to the rows, and sends its messages along the lane.
-fn line_up(scene: &mut Scene, plan: &Plan) {
-    for server in &mut scene.servers {
-        server.timer = None;
-        server.shown_term = None;
-        server.speech = None;
-        server.is_isolated = false;
-        if plan == &PHONE {
-            server.face = Face::Plain;
-        }
-    }
-    scene.links.clear();
-    let cheolsu = Endpoint::Client(ClientId::of_customer(1));
-    let is_drawn = |endpoint| matches!(endpoint, Endpoint::Server(_)) || endpoint == cheolsu;
-    scene.packets.retain(|shape| is_drawn(shape.packet.from) && is_drawn(shape.packet.to));
-    for shape in &mut scene.packets {
-        let arrival = plan.stop(shape.packet.to).into_iter().rev();
-        shape.path = plan.stop(shape.packet.from).into_iter().chain(arrival).collect();
+/// The messages, which travel along the lane. They have no tail, which would point across its bends. `token` may give
+/// a message another look than its usual one.
+fn messages(shared: Shared, plan: &Plan, token: impl Fn(&Packet) -> Option<Shape>) -> Vec<PacketShape> {
+    let is_drawn = |endpoint| match endpoint {
+        Endpoint::Server(id) => shared.frame.servers.iter().any(|server| server.id == id),
+        Endpoint::Client(id) => id == ClientId::of_customer(1),
+    };
+    let shape = |packet: &Packet| {
         // An order with its number would reach beyond the edge of a phone.
-        if plan == &PHONE && shape.packet.kind == MessageKind::Request {
-            shape.symbol = message::symbol(&shape.packet, None, message::Look::Batches);
-        }
-        // A tail would point across the lane's bends.
-        shape.symbol.retain(|part| !part.attributes.contains(&("class", "tail".to_string())));
-    }
+        let is_narrow = plan == &PHONE && packet.kind == MessageKind::Request;
+        let symbol = match token(packet) {
+            Some(token) => std::iter::once(token).chain(message::cross(packet)).collect(),
+            None => message::symbol(packet, None, if is_narrow { Look::Batches } else { Look::Items }),
+        };
+        let path = plan.stop(packet.from).into_iter().chain(plan.stop(packet.to).into_iter().rev()).collect();
+        PacketShape { packet: packet.clone(), path, symbol, shift: None }
+    };
+    shared
+        .frame
+        .packets
+        .iter()
+        .filter(|packet| is_drawn(packet.from) && is_drawn(packet.to))
+        .map(shape)
+        .collect()
 }
 
 /// The row and column of each message's preceding entry, at its sender and its receiver.
@@ -293,52 +302,61 @@ fn compared_places(packets: &[PacketShape]) -> Vec<(usize, usize)> {
 }
 
 impl Rows {
-    pub fn add_indexed(
-        scene: &mut Scene,
-        frame: &Frame,
-        is_wide: bool,
-        columns: u8,
-        marks_preceding: bool,
-    ) -> Option<Rows> {
-        let grid = Grid::indexed(plan(is_wide), columns);
-        line_up(scene, grid.plan);
-        // An entry without an item looks the same on its way as in its row.
-        for shape in scene.packets.iter_mut().filter(|it| it.packet.item.is_none()) {
-            if let Some(Entry { term, .. }) = shape.packet.rpc.entries.last() {
-                let tile = Tile { term: Some(*term), ..Tile::default() };
-                let side = 2.0 * message::RADIUS;
-                shape.symbol[0] =
-                    tile.with_content(side, side, vec![Label::new(term, 0.0, 0.0).bold().shape()]);
-            }
+    /// The servers only head their rows, so they have neither badges nor links.
+    fn into_scene(self, shared: Shared, cheolsu: Option<ClientShape>, packets: Vec<PacketShape>) -> Scene {
+        let head = |server: ServerShape| ServerShape {
+            face: if shared.is_wide() { server.face } else { Face::Plain },
+            timer: None,
+            shown_term: None,
+            speech: None,
+            is_isolated: false,
+            ..server
+        };
+        Scene {
+            shop: Some(Shop { picture: Picture::Rows(self), wires: Vec::new() }),
+            servers: shared.servers().map(head).collect(),
+            clients: Vec::from_iter(cheolsu),
+            packets,
+            ..Scene::empty(shared.frame, shared.layout)
         }
-        let row = |server| Row { committed: 0, ..Row::of(frame, server, &grid) };
-        let rows = frame.servers.iter().map(row).collect();
-        let compared = if marks_preceding { compared_places(&scene.packets) } else { Vec::new() };
-        Some(Rows { grid, rows, flag: "", notes: Vec::new(), announced: None, compared })
     }
 
-    pub fn add(scene: &mut Scene, frame: &Frame, is_wide: bool) -> Option<Rows> {
-        let plan = plan(is_wide);
+    pub fn draw_indexed(shared: Shared, columns: u8, marks_preceding: bool) -> Scene {
+        let grid = Grid::indexed(plan(shared.is_wide()), columns);
+        // An entry without an item looks the same on its way as in its row.
+        let packets = messages(shared, grid.plan, |packet| {
+            let (None, Some(Entry { term, .. })) = (packet.item, packet.rpc.entries.last()) else {
+                return None;
+            };
+            let tile = Tile { term: Some(*term), ..Tile::default() };
+            let side = 2.0 * message::RADIUS;
+            Some(tile.with_content(side, side, vec![Label::new(term, 0.0, 0.0).bold().shape()]))
+        });
+        let row = |server| Row { committed: 0, ..Row::of(shared.frame, server, &grid) };
+        let rows = shared.frame.servers.iter().map(row).collect();
+        let compared = if marks_preceding { compared_places(&packets) } else { Vec::new() };
+        let picture = Rows { grid, rows, flag: "", notes: Vec::new(), announced: None, compared };
+        picture.into_scene(shared, shared.cheolsu(), packets)
+    }
+
+    pub fn draw(shared: Shared) -> Option<Scene> {
+        let frame = shared.frame;
+        let plan = plan(shared.is_wide());
         let game = frame.game.as_ref()?;
         let grid = Grid::of(frame, plan);
         let rows: Vec<Row> = frame.servers.iter().map(|server| Row::of(frame, server, &grid)).collect();
-        line_up(scene, plan);
-        let cheolsu = scene.clients.first_mut()?;
+        let mut cheolsu = shared.cheolsu()?;
         cheolsu.speech =
             cheolsu.view.as_ref().map(|view| Speech::Read { server: view.server, won: view.money });
 
         let carried = |packet: &Packet| {
-            if packet.kind != MessageKind::Heartbeat || grid.shows_terms {
+            if packet.kind != MessageKind::Heartbeat || grid.columns != Columns::Purchases {
                 return None;
             }
             let purchases = grid.columns_up_to(packet.rpc.leader_commit?);
             (purchases > 0).then_some(purchases)
         };
-        for shape in &mut scene.packets {
-            if let Some(purchases) = carried(&shape.packet) {
-                shape.symbol[0] = numbered_heartbeat(purchases, plan.font);
-            }
-        }
+        let packets = messages(shared, plan, |packet| Some(numbered_heartbeat(carried(packet)?, plan.font)));
         let announced = frame.packets.iter().find_map(|packet| {
             let row = rows.iter().find(|row| packet.to == Endpoint::Server(row.server) && !row.is_down)?;
             carried(packet)
@@ -346,17 +364,18 @@ impl Rows {
         });
         let flag = match frame.rules.commit_index {
             CommitIndexRule::ApplyOnAppend => "applied",
-            _ if !grid.shows_terms && game.is_complete() => "high-water-mark",
+            _ if grid.columns == Columns::Purchases && game.is_complete() => "high-water-mark",
             _ => "committed",
         };
-        Some(Rows {
+        let picture = Rows {
             notes: row_notes::of(frame, &rows, &grid),
             grid,
             rows,
             flag,
             announced: if game.ending.is_some() { None } else { announced },
             compared: Vec::new(),
-        })
+        };
+        Some(picture.into_scene(shared, Some(cheolsu), packets))
     }
 
     pub fn paint(&self, words: &Words) -> Vec<Shape> {
@@ -366,7 +385,14 @@ impl Rows {
             group("", rows().map(|(nth, row)| self.band(nth, row)).collect()),
             group("", rows().map(|(nth, row)| self.row(nth, row, words)).collect()),
             group("", rows().map(|(nth, row)| self.bar(nth, row, words)).collect()),
-            group("columns", if self.grid.is_indexed { self.indexes(words) } else { self.column_numbers() }),
+            group(
+                "columns",
+                if self.grid.columns == Columns::Indexes {
+                    self.indexes(words)
+                } else {
+                    self.column_numbers()
+                },
+            ),
             group("", self.compared.iter().map(|&(row, column)| self.outline(row, column)).collect()),
             group("", row_notes::paint(&self.notes, &self.rows, &self.grid, words)),
             group(
@@ -413,7 +439,7 @@ impl Rows {
     /// The distance from the middle of the first row to that of the flag, which stands above the columns' numbers.
     fn flag_height(&self) -> f64 {
         let plan = self.grid.plan;
-        plan.row_height / 2.0 + plan.font * if self.grid.shows_terms { 1.0 } else { 2.2 }
+        plan.row_height / 2.0 + plan.font * if self.grid.columns != Columns::Purchases { 1.0 } else { 2.2 }
     }
 
     fn row(&self, nth: usize, row: &Row, words: &Words) -> Shape {
@@ -440,7 +466,7 @@ impl Rows {
             let cross = path_shape("struck", "M-7 -7 L7 7 M7 -7 L-7 7").at(outline.at(0.92, 0.08));
             let tile = group("deleted", vec![grid.tile(tile, words), cross]).with("transform", "rotate(6)");
             // Under an index, it would look like the entry there.
-            let end = if grid.is_indexed { grid.count } else { row.length() } - 1;
+            let end = if grid.columns == Columns::Indexes { grid.count } else { row.length() } - 1;
             let way = grid.width * end.saturating_sub(column) as f64;
             group("", vec![moving("leaves", way, vec![tile])]).at(grid.cell(nth, end))
         });
@@ -470,7 +496,7 @@ impl Rows {
     }
 
     fn column_numbers(&self) -> Vec<Shape> {
-        if self.grid.shows_terms {
+        if self.grid.columns != Columns::Purchases {
             return Vec::new();
         }
         let has_purchase = |column: &usize| {

@@ -12,7 +12,7 @@ use model::words::Words;
 
 use super::lane::moving;
 use super::parts::{SMALL_FONT, alarm, below, label, text};
-use super::{Arrangement, reroute};
+use super::{Arrangement, Picture, Shared};
 use crate::Scene;
 use crate::cluster::customer::Mood;
 use crate::cluster::{Speech, is_refused};
@@ -209,8 +209,9 @@ pub(super) struct SingleDisk {
 }
 
 impl SingleDisk {
-    pub fn add(scene: &mut Scene, frame: &Frame, is_wide: bool) -> Option<SingleDisk> {
-        let plan = plan(is_wide);
+    pub fn draw(shared: Shared) -> Option<Scene> {
+        let frame = shared.frame;
+        let plan = plan(shared.is_wide());
         let server = frame.servers.first()?;
         let client = frame.clients.first()?;
         let disk = server.disk.as_ref()?;
@@ -233,7 +234,7 @@ impl SingleDisk {
                 .iter()
                 .any(|it| it.name == PromiseId::MoneyAndGoods && it.verdict == Verdict::Broken);
 
-        let cheolsu = scene.clients.first_mut()?;
+        let mut cheolsu = shared.cheolsu()?;
         let misses_sword = cheolsu.mood == Mood::Shocked && is_half;
         cheolsu.speech = misses_sword.then_some(Speech::Slogan("say.where-is-my-sword"));
         // A lesson's ending is about what has happened to the account, and its owner is shown it.
@@ -245,12 +246,13 @@ impl SingleDisk {
             }
         }
         let way = plan.errand;
-        reroute(scene, server.id, |packet| match packet.to {
+        let packets = shared.messages(&[server.id], |packet, _| match packet.to {
             Endpoint::Server(_) => way.to_vec(),
             Endpoint::Client(_) => way.into_iter().rev().collect(),
         });
         let memory = memory.map(|account| Values::new(account.money, &account.items));
-        Some(SingleDisk { plan, memory, stored, was_recovered: disk.was_recovered, is_half })
+        let picture = SingleDisk { plan, memory, stored, was_recovered: disk.was_recovered, is_half };
+        Some(shared.scene(Picture::SingleDisk(picture), cheolsu, packets))
     }
 
     pub fn describe(&self, words: &Words) -> Vec<String> {

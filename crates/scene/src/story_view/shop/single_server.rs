@@ -8,7 +8,7 @@ use model::words::Words;
 use super::lane::{self, Look, Winding};
 use super::machines::MachineShape;
 use super::parts::{SMALL_FONT, Tone, alarm, bar, below, counted, label, text};
-use super::{Arrangement, reroute};
+use super::{Arrangement, Picture, Shared};
 use crate::Scene;
 use crate::cluster::Speech;
 use crate::cluster::customer::Mood;
@@ -181,11 +181,13 @@ pub(super) struct SingleServer {
     columns: Vec<Column>,
     /// The places for a guess cover the lane.
     takes_bets: bool,
+    has_legends: bool,
 }
 
 impl SingleServer {
-    pub fn add(scene: &mut Scene, frame: &Frame, is_wide: bool) -> Option<SingleServer> {
-        let plan = plan(is_wide);
+    pub fn draw(shared: Shared) -> Option<Scene> {
+        let frame = shared.frame;
+        let plan = plan(shared.is_wide());
         let load = frame.load.as_ref()?;
         let host = frame.hosts.first()?.clone();
         let service = load.service.clone()?;
@@ -198,7 +200,7 @@ impl SingleServer {
             }
             Queue::Growing(_) | Queue::Lost(_) => host.cpu,
         };
-        scene.machines = vec![MachineShape {
+        let machines = vec![MachineShape {
             host: host.clone(),
             at: plan.machine,
             scale: plan.scale,
@@ -207,7 +209,7 @@ impl SingleServer {
         }];
 
         let wait_us = columns.iter().rev().find_map(|column| column.wait_us);
-        let cheolsu = scene.clients.first_mut()?;
+        let mut cheolsu = shared.cheolsu()?;
         cheolsu.shows_balance = false;
         cheolsu.speech = match queue {
             Queue::Steady(_) => wait_us.map(Speech::Wait),
@@ -219,12 +221,26 @@ impl SingleServer {
         }
         let lane = plan.lane.lane();
         let hand = cheolsu.seat.anchor;
-        reroute(scene, host.id, |packet| match packet.to {
+        let packets = shared.messages(&[host.id], |packet, _| match packet.to {
             Endpoint::Server(_) => lane.way_to_end_of(queue.tiles()).to_vec(),
             Endpoint::Client(_) => vec![lane.places[0], hand],
         });
         let takes_bets = super::bet::takes_bets(frame);
-        Some(SingleServer { plan, host, users: load.users, service, queue, columns, takes_bets })
+        let picture = SingleServer {
+            plan,
+            host,
+            users: load.users,
+            service,
+            queue,
+            columns,
+            takes_bets,
+            has_legends: true,
+        };
+        Some(Scene { machines, ..shared.scene(Picture::SingleServer(picture), cheolsu, packets) })
+    }
+
+    pub fn without_legends(self) -> SingleServer {
+        SingleServer { has_legends: false, ..self }
     }
 
     pub fn describe(&self, words: &Words) -> Vec<String> {
@@ -274,7 +290,8 @@ impl SingleServer {
     }
 
     pub fn paint(&self, words: &Words) -> Vec<Shape> {
-        vec![self.lane(words), group("", self.server_labels(words)), group("waits", self.bars(words))]
+        let waits = self.has_legends.then(|| group("waits", self.bars(words)));
+        [self.lane(words), group("", self.server_labels(words))].into_iter().chain(waits).collect()
     }
 
     fn lane(&self, words: &Words) -> Shape {
@@ -305,7 +322,9 @@ impl SingleServer {
             if is_jammed { alarm(rate) } else { rate }.shape(),
             count.shape(),
         ];
-        shapes.extend(self.queue.has_piles().then(|| lane::key(look, PILE, plan.key, words)));
+        shapes.extend(
+            (self.has_legends && self.queue.has_piles()).then(|| lane::key(look, PILE, plan.key, words)),
+        );
         group(if is_jammed { "jammed" } else { "" }, shapes)
     }
 

@@ -9,10 +9,9 @@ use model::words::Words;
 use super::lane::{self, Lane, Look};
 use super::machines::MachineShape;
 use super::parts::{SMALL_FONT, alarm, below, counted, label, text};
-use super::{Arrangement, reroute};
+use super::{Arrangement, Picture, Shared};
 use crate::Scene;
 use crate::cluster::Speech;
-use crate::cluster::layout::Layout;
 use crate::cluster::queries::is_closed;
 use crate::graphics::geometry::Point;
 use crate::graphics::label::{Anchor, FONT, Label};
@@ -198,35 +197,38 @@ pub(super) struct WebServers {
     is_stateless: bool,
     /// The game shows where further web servers will stand.
     shows_free_rows: bool,
+    has_legends: bool,
 }
 
 impl WebServers {
-    pub fn add(scene: &mut Scene, frame: &Frame, layout: &Layout, is_wide: bool) -> Option<WebServers> {
-        let plan = plan(is_wide);
+    pub fn draw(shared: Shared) -> Option<Scene> {
+        let frame = shared.frame;
+        let plan = plan(shared.is_wide());
         let load = frame.load.as_ref()?;
         let (database, webs) = frame.hosts.split_last()?;
         let named = named_machine(frame);
         let machine = |host: &Host| {
             Some(MachineShape {
                 host: host.clone(),
-                at: layout.at(Endpoint::Server(host.id))?,
-                scale: layout.scale_of(host.id),
+                at: shared.layout.at(Endpoint::Server(host.id))?,
+                scale: shared.layout.scale_of(host.id),
                 level: host.cpu.max(host.disk),
                 is_named: named == Some(host.id),
             })
         };
-        scene.machines = frame.hosts.iter().filter_map(machine).collect();
-        let cheolsu = scene.clients.first_mut()?;
+        let machines = frame.hosts.iter().filter_map(machine).collect();
+        let mut cheolsu = shared.cheolsu()?;
         cheolsu.speech = is_closed(frame).then_some(Speech::Slogan("say.closed"));
         let hand = Point::new(plan.entrance, cheolsu.seat.anchor.y);
-        for (nth, web) in webs.iter().enumerate() {
+        let ids: Vec<_> = webs.iter().map(|web| web.id).collect();
+        let packets = shared.messages(&ids, |packet, nth| {
             let lane = plan.lane(nth, webs.len());
-            reroute(scene, web.id, |packet| match packet.to {
+            match packet.to {
                 Endpoint::Server(_) => vec![hand, lane.entrance(), lane.places[0]],
                 Endpoint::Client(_) => vec![lane.places[0], lane.entrance(), hand],
-            });
-        }
-        Some(WebServers {
+            }
+        });
+        let picture = WebServers {
             plan,
             webs: webs.to_vec(),
             database: database.clone(),
@@ -235,7 +237,13 @@ impl WebServers {
             sales_per_second: if is_closed(frame) { 0 } else { rounded(load.answered) },
             is_stateless: frame.rules.web_state == WebState::None,
             shows_free_rows: frame.game.is_some(),
-        })
+            has_legends: true,
+        };
+        Some(Scene { machines, ..shared.scene(Picture::WebServers(picture), cheolsu, packets) })
+    }
+
+    pub fn without_legends(self) -> WebServers {
+        WebServers { has_legends: false, ..self }
     }
 
     pub fn describe(&self, words: &Words) -> Vec<String> {
@@ -277,7 +285,7 @@ impl WebServers {
         let hosts = || self.webs.iter().chain([&self.database]);
         let look = if hosts().any(has_queue) { Look::Pile } else { Look::Lost };
         let has_piles = hosts().any(|host| lane::piles(orders(host), PILE) > 0);
-        let key = has_piles.then(|| lane::key(look, PILE, self.plan.key, words));
+        let key = (self.has_legends && has_piles).then(|| lane::key(look, PILE, self.plan.key, words));
         vec![
             self.funnel(words),
             group("lanes", lanes.collect()),

@@ -1,14 +1,14 @@
 //! The first picture of lesson 9: two orders of one customer, and the balance that each was checked against. They
 //! wait in one lane, or each has a lane of its own if two workers handle them at once.
 
-use model::frame::{Answer, Frame, Request};
+use model::frame::{Answer, Request};
 use model::ids::{Endpoint, ServerId};
 use model::rules::Queue;
 use model::words::{Words, plain};
 
 use super::lane::{self, Look};
 use super::parts::{below, label, text};
-use super::reroute;
+use super::{Picture, Shared};
 use crate::Scene;
 use crate::graphics::arrow::{Arrow, ArrowKind};
 use crate::graphics::geometry::Point;
@@ -118,7 +118,8 @@ pub(super) struct Workers {
 }
 
 impl Workers {
-    pub fn add(scene: &mut Scene, frame: &Frame, server: ServerId, is_wide: bool) -> Option<Workers> {
+    pub fn draw(shared: Shared, server: ServerId) -> Option<Scene> {
+        let frame = shared.frame;
         let client = frame.clients.first()?;
         let term = frame.servers.iter().find(|it| it.id == server)?.term;
         let requests: Vec<&Request> = client.requests.iter().take(2).rev().collect();
@@ -142,13 +143,13 @@ impl Workers {
             let tile = Tile { term: Some(term), item: Some(request.item), is_committed, ..Tile::default() };
             Some(Order { number: request.number, tile, balance_seen: request.balance_seen, fate })
         };
-        let plan = plan(is_wide);
+        let plan = plan(shared.is_wide());
         let workers = Workers {
             plan,
             is_concurrent: frame.rules.queue == Queue::ManyWriters,
             orders: [0, 1].map(order),
         };
-        reroute(scene, server, |packet| {
+        let packets = shared.messages(&[server], |packet, _| {
             let nth = requests.iter().position(|request| Some(request.number) == packet.number).unwrap_or(0);
             let place = workers.place(nth);
             // A request comes down to the left of the title.
@@ -158,7 +159,7 @@ impl Workers {
                 Endpoint::Client(_) => vec![plan.replies[0], plan.replies[1], plan.hand],
             }
         });
-        Some(workers)
+        Some(shared.scene(Picture::Workers(workers), shared.cheolsu()?, packets))
     }
 
     fn place(&self, nth: usize) -> Point {

@@ -1,0 +1,90 @@
+//! The servers, the messages and Cheolsu, as the lessons' own pictures need them.
+
+use model::frame::{Frame, Packet};
+use model::ids::{Endpoint, ServerId};
+
+use super::{Picture, Shop, Subject};
+use crate::Scene;
+use crate::cluster::customer::ClientShape;
+use crate::cluster::layout::Layout;
+use crate::cluster::message::Look;
+use crate::cluster::{PacketShape, ServerShape, leader, links, packet_shape};
+use crate::graphics::geometry::Point;
+use crate::story_view::{barriers, customers, servers};
+
+#[derive(Clone, Copy)]
+pub(super) struct Shared<'a> {
+    pub frame: &'a Frame,
+    pub layout: &'a Layout,
+}
+
+impl Shared<'_> {
+    pub fn is_wide(self) -> bool {
+        !self.layout.form.is_small()
+    }
+
+    pub fn cheolsu(self) -> Option<ClientShape> {
+        customers(self.frame, self.layout).into_iter().next()
+    }
+
+    /// Timers matter only in an election, and the lane shows the queue.
+    pub fn servers(self) -> impl Iterator<Item = ServerShape> {
+        let has_election = self.frame.servers.len() > 1 && leader(self.frame).is_none();
+        servers(self.frame, self.layout).into_iter().map(move |server| ServerShape {
+            timer: if has_election { server.timer } else { None },
+            queue: 0,
+            ..server
+        })
+    }
+
+    /// The messages in flight. `way` gives the path of each that travels between a customer and one of `servers`, which
+    /// it gets with that server's position in the list.
+    pub fn messages(
+        self,
+        servers: &[ServerId],
+        mut way: impl FnMut(&Packet, usize) -> Vec<Point>,
+    ) -> Vec<PacketShape> {
+        // The games under load run too fast to follow a single message, and a dot stands for Cheolsu's order too.
+        if self.frame.load.is_some() && self.frame.game.is_some() {
+            return Vec::new();
+        }
+        let look = if matches!(self.layout.shop, Some(Subject::Rounds { .. })) {
+            Look::Batches
+        } else {
+            Look::Items
+        };
+        let message = |packet: &Packet| {
+            let shape = packet_shape(packet, self.layout, look)?;
+            Some(
+                match servers.iter().rposition(|id| [packet.from, packet.to].contains(&Endpoint::Server(*id)))
+                {
+                    Some(nth) if packet.term.is_none() => PacketShape { path: way(packet, nth), ..shape },
+                    _ => barriers::stopped(shape, self.frame, &[]),
+                },
+            )
+        };
+        self.frame.packets.iter().filter_map(message).collect()
+    }
+
+    /// A picture with the servers and their links.
+    pub fn scene(self, picture: Picture, cheolsu: ClientShape, packets: Vec<PacketShape>) -> Scene {
+        let speech = if self.layout.form.is_comparison() { None } else { cheolsu.speech };
+        Scene {
+            shop: Some(Shop { picture, wires: self.wires().unwrap_or_default() }),
+            servers: self.servers().collect(),
+            links: links(self.frame, self.layout),
+            clients: vec![ClientShape { speech, ..cheolsu }],
+            packets,
+            ..Scene::empty(self.frame, self.layout)
+        }
+    }
+
+    fn wires(self) -> Option<Vec<[Point; 2]>> {
+        let (Subject::Workers { server } | Subject::Rounds { server }) = self.layout.shop? else {
+            return None;
+        };
+        let at = |id| self.layout.at(Endpoint::Server(id));
+        let others = self.frame.servers.iter().filter(|other| other.id != server);
+        others.map(|other| Some([at(server)?, at(other.id)?])).collect()
+    }
+}
