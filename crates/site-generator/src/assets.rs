@@ -1,14 +1,16 @@
 //! Declares the files that pages load, and bundles them. A new script needs only a row in [`SCRIPTS`].
 
+use std::collections::BTreeMap;
 use std::io::Write;
 use std::path::{Path, PathBuf};
-use std::sync::LazyLock;
+use std::sync::{LazyLock, Mutex};
 
 use anyhow::{Result, anyhow};
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use model::lesson::LessonId;
 use model::words::toml_loader::Language;
+use model::words::{Words, panic_on_missing};
 use player::host::url_params::HOME_PARAMETERS;
 use scene::slide::Slide;
 
@@ -108,9 +110,8 @@ pub fn app_files(wasm_files: Files, languages: &[Language]) -> Result<Files> {
     app.extend(styles::files()?);
     for language in languages {
         app.extend(words::language_files(language)?);
-        app.extend([words::solver_file(language)?, article::figures::file(language)?]);
-        app.extend(home_film::files(language)?);
-        app.extend(prepared_slides::early_files(language)?);
+        app.extend([words::solver_file(language)?]);
+        app.extend(recordings(language)?);
     }
     if has_compressed_copies(&app) {
         let json = app.iter().filter(|(name, _)| name.ends_with(".json"));
@@ -118,6 +119,25 @@ pub fn app_files(wasm_files: Files, languages: &[Language]) -> Result<Files> {
         app.extend(copies.collect::<Result<Files>>()?);
     }
     Ok(app)
+}
+
+/// The films and the slides' pictures. They get only the texts of the app, so a resident generator can keep them until
+/// one of those changes.
+fn recordings(language: &Language) -> Result<Files> {
+    type Texts = BTreeMap<String, String>;
+    static KEPT: Mutex<BTreeMap<&str, (Texts, Files)>> = Mutex::new(BTreeMap::new());
+    let mut kept = KEPT.lock().expect("a panic ends the generator");
+    let lang = language.lang;
+    if kept.get(lang).is_none_or(|(texts, _)| *texts != language.live) {
+        let words = &Words::new(language.live.clone()).on_missing(panic_on_missing);
+        let (films, (home, slides)) = rayon::join(
+            || article::figures::file(lang, words),
+            || rayon::join(|| home_film::files(lang, words), || prepared_slides::early_files(lang, words)),
+        );
+        let files = home?.into_iter().chain(slides?).chain([films?]).collect();
+        kept.insert(lang, (language.live.clone(), files));
+    }
+    Ok(kept[lang].1.clone())
 }
 
 /// A release has compressed copies of its wasm and JSON files, because some hosts compress nothing.

@@ -9,7 +9,6 @@ use model::frame::{Frame, Stride};
 use model::time::Time;
 use model::wire::{FromWorker, Start, ToWorker};
 use model::words::Words;
-use model::words::toml_loader::Language;
 use player::EarlyButton;
 use scene::cluster::layout::{Form, Layout};
 use scene::playback::pacer::{Pacer, Viewer};
@@ -63,7 +62,7 @@ struct Told {
 }
 
 /// One file for each size of the picture.
-pub fn files(language: &Language) -> Result<Files> {
+pub fn files(lang: &str, words: &Words) -> Result<Files> {
     static PLAYED: LazyLock<Result<Vec<Played>>> = LazyLock::new(|| {
         let buttons = std::iter::once(None).chain(EarlyButton::ALL.map(Some));
         buttons.map(|button| Ok(Played { button, shown: play(button)? })).collect()
@@ -73,8 +72,8 @@ pub fn files(language: &Language) -> Result<Files> {
         let mut reel = Reel::default();
         let layout = Layout::of(&played[0].shown[0].frame, form);
         let films: Vec<Film> =
-            played.iter().map(|played| record(played, &layout, &mut reel, &language.words)).collect();
-        Ok((format!("early-home-{name}-{}.json", language.lang), serde_json::to_vec(&(reel, films))?))
+            played.iter().map(|played| record(played, &layout, &mut reel, words)).collect();
+        Ok((format!("early-home-{name}-{lang}.json"), serde_json::to_vec(&(reel, films))?))
     };
     [("wide", Form::Wide), ("narrow", Form::Narrow)].into_iter().map(file).collect()
 }

@@ -113,6 +113,11 @@ pub fn write_site(folder: &Path, wasm_files: Files, settings: &Settings) -> Resu
     }
 }
 
+/// Writes only the style sheets, into the app's folder of an existing build.
+pub fn write_styles(app: &Path) -> Result<()> {
+    styles::files()?.iter().try_for_each(|(name, content)| write(app, name, content))
+}
+
 fn load_languages(settings: &Settings) -> Result<Vec<Language>> {
     let mut languages = toml_loader::load(&toml_loader::folder()).map_err(anyhow::Error::msg)?;
     for language in languages.iter().filter(|language| !language.untranslated.is_empty()) {

@@ -17,7 +17,7 @@ use std::path::Path;
 use std::process::ExitCode;
 
 use anyhow::{Context, Result, anyhow, ensure};
-use site_generator::{Files, Settings, wasm, write_site};
+use site_generator::{Files, Settings, wasm, write_site, write_styles};
 
 fn main() -> ExitCode {
     match run() {
@@ -59,6 +59,7 @@ fn answer_requests(folder: &Path, is_release: bool, settings: &Settings) -> Resu
         let is_changed = match request?.as_str() {
             "modules" => wasm::build(is_release).map(|new| std::mem::replace(&mut modules, new) != modules),
             "pages" => write_site(folder, modules.clone(), settings).map(|()| true),
+            line if let Some(app) = line.strip_prefix("styles ") => write_styles(app.as_ref()).map(|()| true),
             other => Err(anyhow!("unknown request {other:?}")),
         };
         match is_changed {

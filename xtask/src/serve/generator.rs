@@ -60,6 +60,10 @@ impl Generator {
         self.request("pages").map(drop).context("the pages cannot be written")
     }
 
+    pub fn write_styles(&mut self, app: &Path) -> Result<()> {
+        self.request(&format!("styles {}", app.display())).map(drop)
+    }
+
     /// Returns whether anything has changed.
     fn request(&mut self, request: &str) -> Result<bool> {
         match self.answer(request).as_deref() {

@@ -74,7 +74,13 @@ fn watch(options: &Options, opens_browser: bool) -> Result<()> {
             }
             Err(error) => eprintln!("=== Failed: {error:#}. Save a file to try again."),
         }
-        are_assets_changed = sources.wait_for_change();
+        let assets = sources.wait_for_change();
+        let are_styles = assets.iter().all(|path| path.extension().is_some_and(|it| it == "css"));
+        are_assets_changed = !assets.is_empty();
+        // If the quick way fails, writing all pages reports why.
+        if are_assets_changed && are_styles && site.restyle().is_ok() {
+            are_assets_changed = false;
+        }
     }
 }
 

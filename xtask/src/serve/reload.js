@@ -3,7 +3,7 @@
 (() => {
   'use strict';
   const BUILD = '{build}';
-  const POLL_MS = 300;
+  const POLL_MS = 100;
 
   const banner = document.createElement('div');
   banner.style.cssText = `position: fixed; inset: 0 0 auto; z-index: 1000; padding: 4px 12px; pointer-events: none;

@@ -84,6 +84,16 @@ impl Site {
         Ok(())
     }
 
+    /// Replaces the style sheets of the served build. The single file keeps its own until the next build.
+    pub fn restyle(&mut self) -> Result<()> {
+        let list = fs::read_to_string(self.folder().join("build-files.txt"))?;
+        let app = self.folder().join(list.split('/').next().unwrap_or_default());
+        self.generator()?.write_styles(&app)?;
+        self.build = UNIX_EPOCH.elapsed()?.as_millis().to_string();
+        fs::write(app.join("reload.js"), include_str!("reload.js").replace("{build}", &self.build))?;
+        self.tell_pages("")
+    }
+
     fn announce(&self, stage: &str) -> Result<()> {
         println!("=== {stage}");
         self.tell_pages(&format!("{stage}…"))

@@ -12,7 +12,7 @@ const ASSETS: &[&str] = &["locales", "www", "index.html"];
 /// Some files of `docs/` are compiled into the site generator.
 const CODE: &[&str] = &["src", "crates", "docs", ".cargo", "build.rs", "Cargo.toml", "Cargo.lock"];
 
-const POLL_INTERVAL: Duration = Duration::from_millis(300);
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 type ModificationTimes = BTreeMap<PathBuf, SystemTime>;
 
@@ -30,12 +30,14 @@ impl Sources {
         Sources { root: root.to_path_buf(), assets, code }
     }
 
-    /// Returns whether an asset is among the changed files.
-    pub fn wait_for_change(&mut self) -> bool {
+    /// Returns the assets among the changed files.
+    pub fn wait_for_change(&mut self) -> Vec<PathBuf> {
         loop {
             let now = Sources::read(&self.root);
             if now != *self {
-                return std::mem::replace(self, now).assets != self.assets;
+                let old = std::mem::replace(self, now).assets;
+                let paths = old.keys().chain(self.assets.keys());
+                return paths.filter(|path| old.get(*path) != self.assets.get(*path)).cloned().collect();
             }
             thread::sleep(POLL_INTERVAL);
         }

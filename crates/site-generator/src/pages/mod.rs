@@ -36,6 +36,7 @@ use model::wire::pack;
 use model::words::Words;
 use player::PageData;
 use player::host::url_params::FREE_PLAY;
+use rayon::prelude::*;
 use scene::rulebook::{CONCEPTS, RulebookState, SENTENCES};
 use scene::text::headline::sentences;
 
@@ -71,8 +72,8 @@ impl Site<'_> {
             let lang = language.lang;
             PageKind::all().map(move |kind| Route { lang, kind })
         };
-        let routes = self.languages.iter().flat_map(of);
-        routes.map(|route| Ok((route, self.page(route)?))).collect()
+        let routes: Vec<Route> = self.languages.iter().flat_map(of).collect();
+        routes.into_par_iter().map(|route| Ok((route, self.page(route)?))).collect()
     }
 
     fn page(&self, route: Route) -> Result<Page> {

@@ -11,7 +11,6 @@ use maud::{Markup, PreEscaped, html};
 use model::frame::{EventKind, Frame, Stride};
 use model::time::Time;
 use model::wire::Start;
-use model::words::toml_loader::Language;
 use model::words::{Words, plain};
 use player::host::embed_code::{EmbedCode, EmbedTarget};
 use scene::raft_view;
@@ -186,7 +185,7 @@ pub fn topics() -> Vec<&'static str> {
 }
 
 /// A file for each slide, from which `early-slide.js` shows its presses until the app has loaded.
-pub fn early_files(language: &Language) -> Result<Files> {
+pub fn early_files(lang: &str, words: &Words) -> Result<Files> {
     let file = |prepared: &Prepared| {
         let Prepared { name, slide, .. } = prepared;
         let values: BTreeMap<_, _> =
@@ -194,11 +193,11 @@ pub fn early_files(language: &Language) -> Result<Files> {
         let parameters: BTreeMap<_, _> =
             Slide::parameter_names().into_iter().map(|name| (name, values.get(name))).collect();
         let presses = (0..=usize::from(slide.presses.count)).map(|press| {
-            let lines = prepared.caption(press, &language.words).line.plain_lines();
-            json!({ "svg": prepared.picture(press, &language.words), "lines": lines })
+            let lines = prepared.caption(press, words).line.plain_lines();
+            json!({ "svg": prepared.picture(press, words), "lines": lines })
         });
         let content = json!({ "parameters": parameters, "presses": presses.collect::<Vec<_>>() });
-        (format!("early-slide-{name}-{}.json", language.lang), content.to_string().into_bytes())
+        (format!("early-slide-{name}-{lang}.json"), content.to_string().into_bytes())
     };
     Ok(Prepared::all()?.iter().map(file).collect())
 }

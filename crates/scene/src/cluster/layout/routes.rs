@@ -97,12 +97,15 @@ impl Layout {
     /// The smallest detour that gives the route enough clearance, or else the one with the most.
     pub(super) fn detour(&self, from: Endpoint, to: Endpoint) -> Detour {
         let obstacles = self.obstacles(from, to);
-        let clearance = |route: Route| {
+        // Measuring stops as soon as a route is no better than `best`.
+        let clearance = |route: Route, best: f64| {
             let beside = |at: Point| {
                 let edge = at.x.min(at.y).min(self.width - at.x).min(self.height - at.y) + CLEARANCE;
                 obstacles.iter().map(|obstacle| obstacle.distance(at)).fold(edge, f64::min)
             };
-            (1..24).map(|step| beside(route.at(f64::from(step) / 24.0))).fold(f64::INFINITY, f64::min)
+            // Seven has no factor in common with 24, so this visits every point, and spreads the first ones out.
+            let mut gaps = (1..24).map(|step| beside(route.at(f64::from(step * 7 % 24) / 24.0)));
+            gaps.try_fold(f64::INFINITY, |least, gap| (gap > best).then_some(least.min(gap))).unwrap_or(best)
         };
         let client = [from, to].into_iter().find(|end| is_client(*end)).and_then(|client| self.at(client));
         // Of up to five servers, none stands between a corner and the inside of the ring.
@@ -114,7 +117,9 @@ impl Layout {
                 [Point::new(end.x, start.y), Point::new(start.x, end.y), start.middle(end)]
                     .map(|control| Route { start, control, end })
             });
-            routes.map(|route| (clearance(route), route)).max_by(|one, other| one.0.total_cmp(&other.0))
+            routes
+                .map(|route| (clearance(route, f64::NEG_INFINITY), route))
+                .max_by(|one, other| one.0.total_cmp(&other.0))
         });
         let mut clearest = (f64::NEG_INFINITY, Detour::default());
         for step in std::iter::once(0).chain((1..=BENDS_MAX).flat_map(|step| [-step, step])) {
@@ -122,7 +127,8 @@ impl Layout {
                 .chain(approach.map(|(limit, route)| (limit, Some(route))))
             {
                 let detour = Detour { bend: BEND * f64::from(step), approach };
-                let found = self.curve(from, to, 0.0, detour).map_or(0.0, clearance).min(limit);
+                let found =
+                    self.curve(from, to, 0.0, detour).map_or(0.0, |it| clearance(it, clearest.0)).min(limit);
                 if found >= CLEARANCE + Lane::Outer.offset() {
                     return detour;
                 } else if found > clearest.0 {

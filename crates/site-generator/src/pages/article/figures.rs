@@ -12,7 +12,6 @@ use model::frame::Frame;
 use model::time::Time;
 use model::wire::{Start, ToWorker};
 use model::words::Words;
-use model::words::toml_loader::Language;
 use scene::Scene;
 use scene::text::headline::sentences;
 
@@ -157,12 +156,11 @@ pub(super) fn file_name(lang: &str) -> String {
 }
 
 /// The name and contents of the file with all films.
-pub fn file(language: &Language) -> Result<(String, Vec<u8>)> {
+pub fn file(lang: &str, words: &Words) -> Result<(String, Vec<u8>)> {
     let mut reel = Reel::default();
-    let mut record =
-        |film: &Film| film.shots.iter().map(|shots| reel.record(shots, &language.words)).collect();
+    let mut record = |film: &Film| film.shots.iter().map(|shots| reel.record(shots, words)).collect();
     let takes: BTreeMap<_, Vec<Take>> = Film::all()?.iter().map(|film| (film.name, record(film))).collect();
-    Ok((file_name(language.lang), serde_json::to_vec(&(reel, takes))?))
+    Ok((file_name(lang), serde_json::to_vec(&(reel, takes))?))
 }
 
 pub(super) fn figure(name: &str, words: &Words) -> Result<Markup> {
