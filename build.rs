@@ -1,5 +1,5 @@
 //! Makes the linker keep relocations in wasm builds. The site builder needs them to work out the call
-//! graph when it splits the page's wasm module into lazily loaded parts (see `src/later.rs`).
+//! graph when it splits the page's wasm module into lazily loaded parts (see `src/lazy.rs`).
 
 fn main() {
     println!("cargo::rerun-if-changed=build.rs");

@@ -12,7 +12,7 @@ use wasm_bindgen::prelude::*;
 
 use crate::browser::page_config::set_attribute;
 use crate::browser::start_script;
-use crate::later;
+use crate::lazy;
 use crate::slides::clicker::{FocusHint, take_clicker};
 use crate::slides::export::Task;
 use crate::store::Store;
@@ -105,7 +105,7 @@ fn handle_message(store: Store, message: &Fields) {
 }
 
 async fn post_pictures(store: Store, reference: Option<String>) {
-    match later::export(Task::DrawShown(store)).await {
+    match lazy::export(Task::DrawShown(store)).await {
         Ok(pictures) => {
             post(&Pictures { playground: 1, ev: "pictures", pictures });
             store.dispatch(Action::Host(reference, Request::Pictures));

@@ -8,13 +8,13 @@ use web_sys::HtmlElement;
 use super::{home_rule, language_switch, lesson};
 use crate::browser::page_config::{is_framed, set_attribute};
 use crate::browser::{files, handover, mount, visibility};
-use crate::later::{self, Own, Part, later, own};
+use crate::lazy::{self, PageView, SharedView, page_view, shared_view};
 use crate::slides::lecture_bar::LectureBar;
 use crate::slides::{clicker, deck, export, question};
 use crate::stage::announcer::Announcer;
 use crate::stage::episode::Question;
 use crate::stage::headline::Headline;
-use crate::stage::{PageViews, Stage};
+use crate::stage::{Stage, StageSlots};
 use crate::store::Store;
 use crate::store::types::ShareTab;
 use crate::widgets::focus::focus_without_scroll;
@@ -23,7 +23,7 @@ use crate::{runtime, share};
 use player::host::url_params::Page;
 use player::{Action, Player, Source};
 
-const PAGE_VIEWS: PageViews = PageViews {
+const STAGE_SLOTS: StageSlots = StageSlots {
     lesson_progress: |store| view! { <lesson::LessonTitle store/> }.into_any(),
     lesson_moves: |store| view! { <lesson::Moves store/> }.into_any(),
     editable_rule: |store| view! { <home_rule::EditableRule store/> }.into_any(),
@@ -45,21 +45,21 @@ pub fn mount_page(store: Store) {
     match store.page() {
         Page::Write => {
             return spawn_local(
-                async move { later::write_page(store).await.expect("`launch.js` has loaded it") },
+                async move { lazy::write_page(store).await.expect("`launch.js` has loaded it") },
             );
         }
         Page::Recording => {
             mount("lesson", || ());
-            mount("stage", move || own(store, Own::Recording));
+            mount("stage", move || page_view(store, PageView::Recording));
         }
         page => {
             if page == Page::Rulebook {
                 let start = store.player.read_value().opening().clone();
-                mount("lesson", move || own(store, Own::Rulebook(start)));
+                mount("lesson", move || page_view(store, PageView::Rulebook(start)));
             } else if store.has_live_heading() || page == Page::Home {
                 mount("lesson", move || view! { <Heading store/> });
             }
-            mount("stage", move || view! { <Stage store views=PAGE_VIEWS/> });
+            mount("stage", move || view! { <Stage store views=STAGE_SLOTS/> });
             files::on_file_drop(move |file| {
                 store.dispatch(Action::Open(Source::File { file, has_limits: true }))
             });
@@ -84,7 +84,7 @@ pub fn mount_page(store: Store) {
         }
         announce_ready(store);
         if !store.is_embedded() {
-            mount("panels", move || later::inside(store));
+            mount("panels", move || lazy::inside(store));
         }
         follow_url(store).await;
     });
@@ -118,7 +118,7 @@ async fn follow_url(store: Store) {
     }
     if settings.saves_pictures && settings.presses.is_some() {
         store.notify(store.text("slide.pictures-drawing"));
-        let is_saved = later::export(export::Task::Zip(store)).await.is_ok();
+        let is_saved = lazy::export(export::Task::Zip(store)).await.is_ok();
         store.notify(store.text(if is_saved { "slide.pictures-saved" } else { "share.not-saved" }));
     }
 }
@@ -131,11 +131,11 @@ fn Heading(store: Store) -> impl IntoView {
         store.counterexample.with(Option::is_some) || store.changed_word.with(Option::is_some)
     });
     move || match has_outcome.get() {
-        true => later(store, Part::Outcome).into_any(),
+        true => shared_view(store, SharedView::Outcome).into_any(),
         false if store.lesson.get().is_none() || !store.has_live_heading() => {
             view! { <Question store/> }.into_any()
         }
-        false => view! { <Headline store progress=PAGE_VIEWS.lesson_progress is_heading=true/> }.into_any(),
+        false => view! { <Headline store progress=STAGE_SLOTS.lesson_progress is_heading=true/> }.into_any(),
     }
 }
 
@@ -168,7 +168,7 @@ pub fn announce_ready(store: Store) {
     }
     spawn_local(async move {
         if is_framed() {
-            later::connect_to_host(store).await.expect("`launch.js` has loaded it");
+            lazy::connect_to_host(store).await.expect("`launch.js` has loaded it");
         }
         // "Play" must have become "Pause" before it is pressed.
         leptos::task::tick().await;

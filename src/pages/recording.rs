@@ -6,9 +6,9 @@ use leptos::prelude::*;
 
 use crate::browser::page_config::matches_media;
 use crate::controls::shortcuts;
-use crate::later;
-use crate::stage::lane_diagram::Timeline;
+use crate::lazy;
 use crate::stage::playback::Playback;
+use crate::stage::timeline::Timeline;
 use crate::stage::view_switch::{ViewSwitch, mark_raft_view};
 use crate::stage::{Picture, layout, ratio, scene_of};
 use crate::store::Store;
@@ -31,7 +31,7 @@ pub fn RecordingStage(store: Store) -> impl IntoView {
         <div class="stage recorded" tabindex="-1" on:keydown=move |event| shortcuts::on_key(store, &event)>
             <MainFinding store/>
             {move || match store.shows_raft() {
-                true => later::raft_view(store, later::Raft::Live { has_menus: false }).into_any(),
+                true => lazy::raft_view(store, lazy::Raft::Live { has_menus: false }).into_any(),
                 false => view! { <Ring store/> }.into_any(),
             }}
             <ViewSwitch store views=&[StageView::Ring, StageView::Raft]/>

@@ -6,7 +6,7 @@ use leptos::prelude::*;
 
 use super::local_link_note;
 use crate::browser::site;
-use crate::later::{Part, later};
+use crate::lazy::{SharedView, shared_view};
 use crate::store::Store;
 use crate::store::types::SharedRun;
 use crate::widgets::clock_memo;
@@ -41,7 +41,7 @@ pub fn PrintFooter(store: Store) -> impl IntoView {
         let prepare = move || store.ask(ToWorker::Share, show);
         set_timeout_with_handle(prepare, std::time::Duration::from_millis(PREPARE_DELAY_MS)).ok()
     });
-    view! { <aside class="on-paper" aria-hidden="true" translate="no">{move || later(store, Part::Print(store.print_run.get()))}</aside> }
+    view! { <aside class="on-paper" aria-hidden="true" translate="no">{move || shared_view(store, SharedView::Print(store.print_run.get()))}</aside> }
 }
 
 pub fn footer_content(store: Store, shared: Option<SharedRun>) -> impl IntoView {

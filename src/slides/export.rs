@@ -11,7 +11,7 @@ use web_sys::{Blob, MessagePort};
 use crate::browser::page_config::{attribute, set_attribute};
 use crate::browser::worker::{OnReply, WorkerClient};
 use crate::browser::{files, image_export, site};
-use crate::later;
+use crate::lazy;
 use crate::store::Store;
 use model::frame::Frame;
 use model::wire::{FromWorker, Start, ToWorker};
@@ -48,7 +48,7 @@ pub async fn draw_slide(
     slide: String,
     theme: String,
 ) -> Result<JsValue, JsValue> {
-    later::export(Task::Draw { port, words, slide, theme }).await
+    lazy::export(Task::Draw { port, words, slide, theme }).await
 }
 
 /// Another entry point for `lecture-export.js`. It calls `on_progress` after each picture.
@@ -58,14 +58,14 @@ pub async fn save_lecture(
     name: String,
     on_progress: Function,
 ) -> Result<JsValue, JsValue> {
-    later::export(Task::PowerPoint { pictures, name, on_progress }).await
+    lazy::export(Task::PowerPoint { pictures, name, on_progress }).await
 }
 
 /// Saves the files that belong beside a deck. In a zip file they keep their names, even if the folder for downloads
 /// has them already.
 #[wasm_bindgen(js_name = saveDeckFiles)]
 pub async fn save_deck_files(names: Vec<String>) -> Result<JsValue, JsValue> {
-    later::export(Task::DeckFiles(names)).await
+    lazy::export(Task::DeckFiles(names)).await
 }
 
 /// Work for which this module is loaded.

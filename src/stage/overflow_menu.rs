@@ -10,7 +10,7 @@ use crate::browser::page_config::{attribute, set_attribute};
 use crate::browser::toggle_full_screen;
 use crate::controls::dropdowns::{Customer, ItemChoice, Speed};
 use crate::controls::{AddServer, MakeSlide};
-use crate::later::{Part, later};
+use crate::lazy::{SharedView, shared_view};
 use crate::slides::deck;
 use crate::store::Store;
 use crate::widgets::focus::focus;
@@ -52,7 +52,7 @@ pub fn OverflowMenu(store: Store) -> impl IntoView {
             >
                 <Icon name="more"/>
             </button>
-            {move || open.get().then(|| later(store, Part::OverflowMenu))}
+            {move || open.get().then(|| shared_view(store, SharedView::OverflowMenu))}
         </div>
     }
 }

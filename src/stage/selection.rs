@@ -7,7 +7,7 @@ use wasm_bindgen::JsCast;
 
 use super::partition::pointer_position;
 use super::server_menu::clamp_to_window;
-use crate::later::{Part, later};
+use crate::lazy::{SharedView, shared_view};
 use crate::panels::inspector;
 use crate::store::Store;
 use crate::widgets::focus::focus_stage_if_lost;
@@ -118,8 +118,8 @@ fn Opened(store: Store, selection: RwSignal<Option<Selection>>, current: Selecti
     });
     let close = Callback::new(move |()| close_and_resume());
     match current.message() {
-        Some(id) => later(store, Part::MessageCard { id, at: current.at, close }).into_any(),
-        None => later(store, Part::LinkPopup { selection, close }).into_any(),
+        Some(id) => shared_view(store, SharedView::MessageCard { id, at: current.at, close }).into_any(),
+        None => shared_view(store, SharedView::LinkPopup { selection, close }).into_any(),
     }
 }
 

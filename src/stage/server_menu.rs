@@ -6,7 +6,7 @@ use leptos::prelude::*;
 use leptos::web_sys::{Element, HtmlElement, KeyboardEvent};
 use wasm_bindgen::{JsCast, JsValue};
 
-use crate::later::{Part, later};
+use crate::lazy::{SharedView, shared_view};
 use crate::panels::inspector;
 use crate::store::Store;
 use crate::widgets::focus::{focus, focus_server, focus_without_scroll};
@@ -29,7 +29,7 @@ pub fn ServerMenu(
     #[prop(optional)]
     on_action: Option<Callback<()>>,
 ) -> impl IntoView {
-    move || open.get().map(|id| later(store, Part::ServerMenu { id, open, layout, on_action }))
+    move || open.get().map(|id| shared_view(store, SharedView::ServerMenu { id, open, layout, on_action }))
 }
 
 /// Closes the menu and returns the focus to its server.

@@ -5,7 +5,7 @@ use driver::lesson::Lesson;
 use model::frame::{Answer, Frame};
 use model::lesson::LessonId;
 use model::wire::{Part, Start, ToWorker};
-use scene::story_view::shop::throughput::Throughput;
+use scene::story_view::lesson_pictures::throughput::Throughput;
 
 use tests::World;
 

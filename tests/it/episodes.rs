@@ -448,7 +448,7 @@ fn every_action_of_the_sandbox_gets_an_answer() {
         .flat_map(|rules| [1, 2].map(|nth| (rules.clone(), ServerId::new(nth))))
     {
         let open = || {
-            let mut world = World::start(Start { rules: rules.clone(), ..Start::what_if(1) });
+            let mut world = World::start(Start { rules: rules.clone(), ..Start::sandbox(1) });
             // The message card needs a message.
             if server == ServerId::new(1) {
                 world.act(RETRY);
@@ -468,7 +468,7 @@ fn every_action_of_the_sandbox_gets_an_answer() {
 
 #[test]
 fn under_the_papers_rules_a_split_explains_both_crowns_the_retry_and_the_deleted_entry() {
-    let mut world = World::start(Start { rules: PAPER.to_vec(), ..Start::what_if(1) });
+    let mut world = World::start(Start { rules: PAPER.to_vec(), ..Start::sandbox(1) });
     let split = Command::Partition { groups: suggested_groups(&world.frame()), customers: None };
     let buy = Command::Buy { client: CHEOLSU, item: Item::LegendarySword, count: None, server: None };
     for (command, expected) in [

@@ -16,7 +16,7 @@ use crate::screen::{Screen, View};
 
 /// The home page has a latency of over 100 ms, and the sandbox of 1 ms.
 fn shops() -> [Start; 2] {
-    [Start { at: Time::from_ms(5_000), ..Start::home(Start::HOME_SEED) }, Start::what_if(1)]
+    [Start { at: Time::from_ms(5_000), ..Start::home(Start::HOME_SEED) }, Start::sandbox(1)]
 }
 
 /// Asserts that the sentences contain these words in this order, and that each but the last can be read and

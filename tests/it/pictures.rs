@@ -20,7 +20,7 @@ use scene::graphics::label::{FONT, text_width};
 use scene::graphics::shape::{Content, Shape};
 use scene::raft_view::{self, Focus, RaftLayout, Viewport};
 use scene::slide::panels::Panels;
-use scene::story_view::{self, episode_notes::Note, goods::is_about_last_sword, shop::Subject};
+use scene::story_view::{self, episode_notes::Note, goods::is_about_last_sword, lesson_pictures::Subject};
 use scene::text::explanation::{pins, rule_line};
 use scene::text::worlds;
 use scene::{Scene, paint};
@@ -191,7 +191,7 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
             smallest / (width / scene.width).min(height / scene.height)
         }
         // On a phone of 390 px, the 400 units of these pictures make this 14 px.
-        Screen::Story(Form::Narrow) if scene.shop.is_some() => 15.0,
+        Screen::Story(Form::Narrow) if scene.lesson_picture.is_some() => 15.0,
         Screen::Story(..) => FONT,
     };
     faults.extend(
@@ -210,7 +210,7 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
         let covered =
             standing[..nth].iter().filter(|other| text.outline().any(|at| other.distance(at) == 0.0));
         faults.extend(covered.map(|other| format!("`{content}` overlaps `{}`", other.content)));
-        if matches!(screen, Screen::Story(..)) && scene.shop.is_none() && !text.is("server") {
+        if matches!(screen, Screen::Story(..)) && scene.lesson_picture.is_none() && !text.is("server") {
             let is_under = |at: Point| {
                 scene
                     .servers
@@ -254,7 +254,8 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
             )
         }));
     }
-    let has_caches = matches!(screen, Screen::Story(form) if !form.is_comparison()) && scene.shop.is_none();
+    let has_caches =
+        matches!(screen, Screen::Story(form) if !form.is_comparison()) && scene.lesson_picture.is_none();
     let needs_strips = frame.clients.len() <= DETAILED_CLIENTS_MAX && !is_about_last_sword(frame);
     if has_caches && needs_strips && scene.operations.is_none() && scene.strips.len() != frame.servers.len() {
         faults.push("the strips are missing".to_string());

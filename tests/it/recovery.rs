@@ -60,7 +60,7 @@ fn on_home_and_in_the_sandbox_every_retry_ends_at_the_reply_cache() {
     parallel_for_each(0..sample_size(3, 200), |seed| {
         press_the_buttons(Start::home(seed));
         press_the_buttons(Start { seed, ..Start::lost_receipt() });
-        press_the_buttons(Start::what_if(seed));
+        press_the_buttons(Start::sandbox(seed));
     });
 }
 

@@ -39,7 +39,7 @@ fn buy(world: &mut World) -> (u64, Vec<Condition>) {
 
 #[test]
 fn a_condition_is_blamed_only_while_it_adds_latency() {
-    let mut world = World::start(Start::what_if(7));
+    let mut world = World::start(Start::sandbox(7));
     assert_eq!(now(&world).purchase.expect("the shop is open").latency(world.frame().at).ms(), 9);
     far_away(&mut world, 70);
     assert_eq!(buy(&mut world), (9, vec![]), "three servers are near");
@@ -64,7 +64,7 @@ fn a_condition_is_blamed_only_while_it_adds_latency() {
 
 #[test]
 fn the_analysis_survives_sharing() {
-    let mut world = World::start(Start::what_if(7));
+    let mut world = World::start(Start::sandbox(7));
     far_away(&mut world, 70);
     act(&mut world, Command::SlowDisk { server: C, ms: None });
     buy(&mut world);
@@ -75,7 +75,7 @@ fn the_analysis_survives_sharing() {
 
 #[test]
 fn one_undo_reverts_commands_sent_together() {
-    let mut world = World::start(Start::what_if(7));
+    let mut world = World::start(Start::sandbox(7));
     world.ask(ToWorker::Undo);
     let before = world.hash();
     let far = Command::Option { name: "region-DE".to_string(), value: 70 };

@@ -147,7 +147,7 @@ fn start(seed: u32, view: View) -> Start {
         _ => Vec::new(),
     };
     let has_real_timing = seed % 3 == 1 || view == View::Raft && seed.is_multiple_of(2);
-    Start { rules, ..if has_real_timing { Start::what_if(seed) } else { Start::home(seed) } }
+    Start { rules, ..if has_real_timing { Start::sandbox(seed) } else { Start::home(seed) } }
 }
 
 #[test]

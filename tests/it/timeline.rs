@@ -138,7 +138,7 @@ fn an_answer_depends_on_the_election_and_not_the_other_way_round() {
 
 #[test]
 fn messages_of_the_fast_sandbox_network_have_a_visible_length() {
-    let history = World::start(Start::what_if(1)).history();
+    let history = World::start(Start::sandbox(1)).history();
     let axis = scene::timeline::TimeAxis::new(&history);
     let drawn = history.messages.iter().filter(|message| scene::timeline::is_drawn(&history, message));
     let lengths = drawn.map(|message| axis.at(message.ends) - axis.at(history.steps[message.from].at));

@@ -1,10 +1,10 @@
 //! Playback. It turns real time into simulated time, and asks the worker to advance that far. While the run is paused
 //! or the page is hidden, it needs no ticks and sends no requests.
 
+use crate::pacer::{Pace, Pacer, Viewer, step_duration_ms};
 use model::frame::Stride;
 use model::time::Time;
 use model::wire::ToWorker;
-use scene::playback::pacer::{Pace, Pacer, Viewer, step_duration_ms};
 use scene::text::slide::Caption;
 
 use crate::host::incoming::SlideSignal;

@@ -323,7 +323,7 @@ impl Player {
         let known = [
             Start { seed: run.seed, ..self.visit.start() },
             Start::lost_receipt(),
-            Start::what_if(run.seed),
+            Start::sandbox(run.seed),
             Start::paper(run.seed),
             Start::home(run.seed),
         ];
@@ -356,5 +356,5 @@ fn has_same_set_up(one: &Start, other: &Start) -> bool {
 /// simulation has loaded.
 fn has_same_first_frame(one: &Start, other: &Start) -> bool {
     let are_both = |shop: fn(u32) -> Start| *one == shop(one.seed) && *other == shop(other.seed);
-    one == other || are_both(Start::what_if) || are_both(Start::paper)
+    one == other || are_both(Start::sandbox) || are_both(Start::paper)
 }

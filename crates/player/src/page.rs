@@ -156,7 +156,7 @@ impl Visit {
             Page::Write => return Start { rules: Vec::from_iter(self.code), ..Start::home(seed) },
             _ if settings.is_paper => return self.paper_start(seed),
             _ if settings.has_purchase => Start { options: settings.options.clone(), ..Start::home(seed) },
-            _ if settings.running_shop => return Start::what_if(seed),
+            _ if settings.running_shop => return Start::sandbox(seed),
             _ => Start { options: settings.options.clone(), ..Start::default() },
         };
         Start {

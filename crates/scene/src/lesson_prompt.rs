@@ -7,8 +7,8 @@ use model::time::Time;
 use model::words::{Args, Words, plain};
 
 use crate::cluster::leader;
-use crate::story_view::shop::single_server::people;
-use crate::story_view::shop::throughput;
+use crate::story_view::lesson_pictures::single_server::people;
+use crate::story_view::lesson_pictures::throughput;
 use crate::text::headline::headline;
 use crate::text::labels::{args, grouped};
 

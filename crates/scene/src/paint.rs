@@ -15,7 +15,7 @@ use crate::graphics::label::{FONT, Label};
 use crate::graphics::shape::{
     Shape, circle, group, path, path_shape, rectangle, rounded_square, term_class, text, translate, units,
 };
-use crate::story_view::shop::machines;
+use crate::story_view::lesson_pictures::machines;
 use crate::story_view::{center, operation_timeline, strip};
 
 /// Half the side length of a server.
@@ -162,11 +162,11 @@ pub fn counts(scene: &Scene, words: &Words) -> Vec<Shape> {
 pub fn props(scene: &Scene, words: &Words) -> Vec<Shape> {
     let strips =
         scene.strips.iter().map(|it| strip::paint(it, words)).chain(scene.arrows.iter().map(Arrow::shape));
-    let shop = scene.shop.iter().map(|shop| shop.paint(words));
+    let lesson_picture = scene.lesson_picture.iter().map(|lesson_picture| lesson_picture.paint(words));
     let operations = scene.operations.iter().map(|timeline| operation_timeline::paint(timeline, words));
     let goods =
         scene.shelves.iter().map(|it| it.paint(words)).chain(scene.prices.iter().map(|it| it.paint(words)));
-    strips.chain(goods).chain(shop).chain(operations).collect()
+    strips.chain(goods).chain(lesson_picture).chain(operations).collect()
 }
 
 /// All links, with their walls and gates.

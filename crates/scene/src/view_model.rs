@@ -11,9 +11,9 @@ use crate::graphics::shape::Shape;
 use crate::story_view::center::Center;
 use crate::story_view::episode_notes::Note;
 use crate::story_view::goods::{PriceList, Shelf};
+use crate::story_view::lesson_pictures::LessonPicture;
+use crate::story_view::lesson_pictures::machines::MachineShape;
 use crate::story_view::operation_timeline::OperationTimeline;
-use crate::story_view::shop::Shop;
-use crate::story_view::shop::machines::MachineShape;
 use crate::story_view::strip::Strip;
 
 /// The view model of one frame.
@@ -41,7 +41,7 @@ pub struct Scene {
     /// The machines of lessons 1 and 2.
     pub machines: Vec<MachineShape>,
     /// A lesson's own picture, without its servers and machines.
-    pub shop: Option<Shop>,
+    pub lesson_picture: Option<LessonPicture>,
     /// If present, the scene has no servers.
     pub operations: Option<OperationTimeline>,
     pub clients: Vec<ClientShape>,

@@ -35,7 +35,7 @@ fn start(kind: PageKind) -> Start {
         (Some(_), _) => Start { lesson, seed: LessonId::SEED, ..Start::default() },
         (None, PageKind::Home) => Start::lost_receipt(),
         (None, PageKind::Editor) => Start::home(Start::HOME_SEED),
-        (None, PageKind::Sandbox) => Start::what_if(SEED),
+        (None, PageKind::Sandbox) => Start::sandbox(SEED),
         (None, _) => Start { seed: SEED, ..Start::default() },
     }
 }

@@ -21,7 +21,7 @@ use scene::graphics::geometry::Point;
 use scene::graphics::shape::{Content, Shape, group, path_shape, translate};
 use scene::graphics::tile::Tile;
 use scene::story_view::draw;
-use scene::story_view::shop::rows::servers_with_purchases;
+use scene::story_view::lesson_pictures::rows::servers_with_purchases;
 use scene::{Scene, paint};
 
 const WIDTH: u32 = 210;
@@ -216,8 +216,14 @@ fn draw_figure(frame: &Frame, (subject, x, y, scale): &Figure) -> Option<Shape> 
         Picture(left, top) => {
             let mut scene = draw(frame, &Layout::of(frame, Form::Wide));
             scene.servers.truncate(1);
-            let shop = scene.shop.map(|shop| shop.without_legends());
-            let scene = Scene { shop, clients: Vec::new(), packets: Vec::new(), links: Vec::new(), ..scene };
+            let lesson_picture = scene.lesson_picture.map(|lesson_picture| lesson_picture.without_legends());
+            let scene = Scene {
+                lesson_picture,
+                clients: Vec::new(),
+                packets: Vec::new(),
+                links: Vec::new(),
+                ..scene
+            };
             let shapes = paint::picture(&scene, &words).into_iter().filter_map(without_words).collect();
             ("cropped".to_string(), vec![group("", shapes).at(Point::new(-left, -top))])
         }

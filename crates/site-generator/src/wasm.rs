@@ -99,7 +99,7 @@ impl WasmModule {
     }
 
     /// Post-processes a compiled module, and returns its JavaScript glue and wasm files. The app has
-    /// additional wasm files for the lazy parts declared in `src/later.rs`.
+    /// additional wasm files for the lazy parts declared in `src/lazy.rs`.
     fn post_process(&self, folder: &Path, is_release: bool) -> Result<Files> {
         let (name, out) = (self.name, folder.join("site"));
         let mut input = folder.join(format!("{name}.wasm"));

@@ -6,7 +6,7 @@ use super::game_texts::game_text;
 use crate::store::Store;
 use model::frame::{Frame, Slider};
 use model::words::plain;
-use scene::story_view::shop::rows::servers_with_purchases;
+use scene::story_view::lesson_pictures::rows::servers_with_purchases;
 use scene::text::labels::args;
 
 #[component]

@@ -102,7 +102,7 @@ pub struct Settings {
     pub rules: Vec<Rule>,
     /// The simulation options to start with, as name and value.
     pub options: Vec<(String, u32)>,
-    /// The sandbox opens with `Start::what_if` instead of the default options.
+    /// The sandbox opens with `Start::sandbox` instead of the default options.
     pub running_shop: bool,
     /// The sandbox opens with `Start::paper`, whatever else the URL sets.
     pub is_paper: bool,

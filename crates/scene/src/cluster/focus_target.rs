@@ -10,7 +10,7 @@ use crate::Scene;
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::Shape;
 use crate::paint;
-use crate::story_view::shop::machines::MachineShape;
+use crate::story_view::lesson_pictures::machines::MachineShape;
 use crate::text::machines;
 
 #[derive(Clone, Debug, PartialEq)]

@@ -52,7 +52,7 @@ pub fn suggested_groups(frame: &Frame) -> Vec<Vec<ServerId>> {
 
 pub fn wall(frame: &Frame, layout: &Layout) -> Option<Wall> {
     // A single wall divides a ring, but not the servers of a lesson's own picture.
-    if layout.shop.is_some() {
+    if layout.lesson_picture.is_some() {
         return None;
     }
     // Between two regions, the cable itself is drawn as cut.

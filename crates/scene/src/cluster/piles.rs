@@ -40,7 +40,7 @@ impl Shift {
 pub fn pulled_apart(scene: &Scene) -> Vec<PacketShape> {
     let moment = Moment { now: scene.at, reduced_motion: false };
     let movable: Vec<&PacketShape> = scene.packets.iter().filter(|shape| is_movable(shape)).collect();
-    let is_fan = scene.shop.as_ref().is_some_and(|shop| shop.is_fan());
+    let is_fan = scene.lesson_picture.as_ref().is_some_and(|lesson_picture| lesson_picture.is_fan());
     let is_piled = |shape: &PacketShape| {
         let at = motion::position(shape, moment);
         let others = movable.iter().filter(|other| other.packet.id != shape.packet.id);

@@ -98,11 +98,11 @@ pub fn server_shape(frame: &Frame, server: &frame::Server, layout: &Layout) -> O
     let counts = frame.rules.term != TermRule::Ignored;
     let sold = server.log.iter().rev().filter(|entry| !is_refused(frame, server, entry));
     let purchases = sold.filter(|entry| entry.item.is_some()).map(|entry| Tile::of(server, entry));
-    let is_lone = frame.servers.len() == 1 && (layout.shop.is_some() || !is_free_play(frame));
+    let is_lone = frame.servers.len() == 1 && (layout.lesson_picture.is_some() || !is_free_play(frame));
     let purchases = purchases.map(|tile| if is_lone { Tile { term: Some(1), ..tile } } else { tile });
     let at = layout.at(Endpoint::Server(server.id))?;
     let scale = layout.scale_of(server.id);
-    let shows_log = layout.shop.is_some() || !layout.strips.is_empty();
+    let shows_log = layout.lesson_picture.is_some() || !layout.strips.is_empty();
     Some(ServerShape {
         id: server.id,
         at,

@@ -9,7 +9,7 @@ use super::shape::{Content, Shape};
 /// The style sheet that defines the page's colours and other design tokens.
 const TOKENS: &str = include_str!("../../../../www/css/tokens.css");
 
-/// A copy of the relevant rules of `stage.css`, `history.css` and `exercises.css`, as pairs of classes and
+/// A copy of the relevant rules of `stage.css`, `timeline.css` and `exercises.css`, as pairs of classes and
 /// declarations. The first class must be on the shape itself, and the others may be on an ancestor. Later
 /// rules override earlier ones.
 const STYLE_RULES: [(&str, &str); 65] = [
@@ -164,7 +164,7 @@ mod tests {
     #[test]
     fn style_rules_match_the_style_sheets() {
         let stage = include_str!("../../../../www/css/stage.css");
-        let history = include_str!("../../../../www/css/history.css");
+        let history = include_str!("../../../../www/css/timeline.css");
         let exercises = include_str!("../../../../www/css/exercises.css");
         let worlds = include_str!("../../../../www/css/worlds.css");
         let rules = || {

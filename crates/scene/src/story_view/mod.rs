@@ -7,9 +7,9 @@ mod emphasis;
 pub mod episode_notes;
 pub mod evidence;
 pub mod goods;
+pub mod lesson_pictures;
 pub mod operation_timeline;
 mod ring;
-pub mod shop;
 pub mod strip;
 
 use model::frame::Frame;
@@ -38,7 +38,7 @@ pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
         let operations = Some(OperationTimeline { pair, area: layout.below_customers() });
         return Scene { operations, clients: customers(frame, layout), ..Scene::empty(frame, layout) };
     }
-    shop::draw(frame, layout).unwrap_or_else(|| ring::draw(frame, layout))
+    lesson_pictures::draw(frame, layout).unwrap_or_else(|| ring::draw(frame, layout))
 }
 
 fn customers(frame: &Frame, layout: &Layout) -> Vec<ClientShape> {

@@ -25,9 +25,9 @@ pub enum Detail {
 
 /// Describes a picture of the Story view.
 pub fn describe_story(frame: &Frame, scene: &Scene, words: &Words) -> Vec<String> {
-    let mut sentences = match (&scene.operations, &scene.shop) {
+    let mut sentences = match (&scene.operations, &scene.lesson_picture) {
         (Some(timeline), _) => operation_timeline::describe(timeline, words),
-        (_, Some(shop)) => shop.describe(frame, words),
+        (_, Some(picture)) => picture.describe(frame, words),
         _ => describe_servers(frame, Detail::Orders, words),
     };
     sentences.extend(scene.shelves.iter().map(|shelf| shelf.describe(words)));

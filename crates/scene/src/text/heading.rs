@@ -10,7 +10,7 @@ use super::episode::{EpisodeView, LineView};
 use super::explanation::rule_line;
 use super::headline::headline;
 use crate::lesson_prompt;
-use crate::story_view::shop::bet::bet_headline;
+use crate::story_view::lesson_pictures::bet::bet_headline;
 
 /// What the page knows beyond the frame.
 #[derive(Clone, Debug, Default)]

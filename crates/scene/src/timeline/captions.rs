@@ -12,7 +12,7 @@ use crate::graphics::label::text_width;
 use crate::graphics::shape::{Shape, translate};
 use crate::text::labels;
 
-/// The type size of a caption if time runs to the right, and if it runs downwards, as in `history.css`.
+/// The type size of a caption if time runs to the right, and if it runs downwards, as in `timeline.css`.
 const SIZE: f64 = 16.0;
 const SIZE_BESIDE: f64 = 14.0;
 

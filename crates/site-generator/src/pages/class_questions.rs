@@ -421,7 +421,10 @@ mod tests {
     fn the_answer_on_the_quorum_shows_three_copies() {
         let asked = ClassQuestion::all().unwrap();
         let quorum = asked.iter().find(|asked| asked.lesson.id == LessonId::MajorityQuorum).unwrap();
-        assert_eq!(scene::story_view::shop::rows::servers_with_purchases(&quorum.last_frame, 1), 3);
+        assert_eq!(
+            scene::story_view::lesson_pictures::rows::servers_with_purchases(&quorum.last_frame, 1),
+            3
+        );
     }
 
     #[test]

@@ -11,7 +11,7 @@ use model::words::Words;
 use scene::editor::tasks::Task;
 use scene::lesson_prompt::prompt;
 
-use super::{article, principles, progress_card, sketch};
+use super::{article, principles, progress_card, pseudocode};
 
 const HINTS: usize = 3;
 
@@ -43,7 +43,7 @@ impl LessonArticle<'_> {
                 (self.section("problem", html! { p { (self.text("why")) } }))
                 (self.section("solution", html! {
                     p { (self.text("how")) }
-                    (sketch::figure(self.lesson.id, self.words).unwrap_or_default())
+                    (pseudocode::figure(self.lesson.id, self.words).unwrap_or_default())
                     (article::link_from(self.lesson.id, self.words))
                     (self.raft_view_links()?)
                 }))

@@ -20,8 +20,8 @@ pub mod prepared_slides;
 mod preview_image;
 mod principles;
 mod progress_card;
+mod pseudocode;
 mod question_picture;
-mod sketch;
 mod text_pages;
 mod your_raft;
 

@@ -11,7 +11,7 @@ use model::words::Words;
 use scene::cluster::layout::{Form, Layout};
 use scene::graphics::shape::{Shape, group};
 use scene::story_view::draw;
-use scene::story_view::shop::rows::servers_with_purchases;
+use scene::story_view::lesson_pictures::rows::servers_with_purchases;
 use scene::text::description::describe_story;
 use scene::{Scene, paint};
 

@@ -6,10 +6,10 @@
 
 mod cluster;
 mod form;
+mod lesson_pictures;
 mod places;
 mod routes;
 mod seats;
-mod shop;
 mod spots;
 
 use model::frame::{DETAILED_CLIENTS_MAX, Frame, Region};
@@ -19,7 +19,7 @@ use super::coasts;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::FONT;
 use crate::graphics::ring::Ring;
-use crate::story_view::shop::Subject;
+use crate::story_view::lesson_pictures::Subject;
 pub use form::Form;
 pub use places::STRIP_STEP;
 use routes::Detour;
@@ -48,7 +48,7 @@ pub struct Layout {
     pub regions: Option<[Rect; 2]>,
     servers: Vec<(ServerId, Point)>,
     /// Present if a lesson's own picture takes the place of the ring.
-    pub shop: Option<Subject>,
+    pub lesson_picture: Option<Subject>,
     /// The scale factors of the servers and machines of such a picture.
     scales: Vec<(ServerId, f64)>,
     clients: Vec<(ClientId, Seat)>,
@@ -73,13 +73,13 @@ impl Layout {
     /// Like `of`, but with these customers.
     pub fn seating(frame: &Frame, clients: &[ClientId], form: Form) -> Layout {
         match Subject::of(frame).filter(|subject| subject.can_be_compared() || !form.is_comparison()) {
-            Some(subject) => Layout::of_shop(frame, subject, form),
-            None => Layout::without_shop(frame, clients, form),
+            Some(subject) => Layout::of_lesson_picture(frame, subject, form),
+            None => Layout::without_lesson_picture(frame, clients, form),
         }
     }
 
     /// Like `seating`, but with the ordinary picture of a cluster even where a lesson has its own.
-    pub fn without_shop(frame: &Frame, clients: &[ClientId], form: Form) -> Layout {
+    pub fn without_lesson_picture(frame: &Frame, clients: &[ClientId], form: Form) -> Layout {
         let ids: Vec<ServerId> = frame.servers.iter().map(|server| server.id).collect();
         // A recording does not reveal what its entries hold.
         Layout::of_cluster(form, &ids, far_servers(frame), clients, frame.recorded.is_none())
@@ -137,7 +137,7 @@ impl Layout {
             scale: 1.0,
             regions: None,
             servers: Vec::new(),
-            shop: None,
+            lesson_picture: None,
             scales: Vec::new(),
             clients: clients.iter().copied().zip(seats).collect(),
             // It is in the top right corner, unless a customer is.

@@ -155,7 +155,8 @@ impl Layout {
         let avoids_term = !self.form.is_small() || !is_client(from) && !is_client(to);
         let term = self.term_size.filter(|_| avoids_term).map(|size| Layout::term_area(self.middle, size));
         let strips = self.strips.iter().map(|(_, strip)| *strip);
-        let in_corners = if self.has_crowd() || self.shop.is_some() { &[] } else { self.clients.as_slice() };
+        let in_corners =
+            if self.has_crowd() || self.lesson_picture.is_some() { &[] } else { self.clients.as_slice() };
         let figures = in_corners.iter().map(|(_, seat)| seat.room()[0].grown(-CLEARANCE / 2.0));
         others.filter_map(face).chain(figures).chain(term).chain(strips).chain(self.count_places()).collect()
     }

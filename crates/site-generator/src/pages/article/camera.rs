@@ -15,7 +15,7 @@ use scene::cluster::layout::{Form, Layout};
 use scene::cluster::majority::{Majority, Subject};
 use scene::cluster::{LinkKind, Speech};
 use scene::story_view::episode_notes::Note;
-use scene::story_view::{self, shop};
+use scene::story_view::{self, lesson_pictures};
 use scene::text::description::{Detail, describe};
 use strum::EnumString;
 
@@ -124,8 +124,9 @@ impl Camera {
     fn arrange(&self, frame: &Frame) -> Layout {
         match self.logs {
             Some((_, columns)) => {
-                let subject = shop::Subject::Logs { columns, marks_preceding: self.shows(Part::Preceding) };
-                Layout::of_shop(frame, subject, Form::Narrow)
+                let subject =
+                    lesson_pictures::Subject::Logs { columns, marks_preceding: self.shows(Part::Preceding) };
+                Layout::of_lesson_picture(frame, subject, Form::Narrow)
             }
             None => Layout::of(frame, Form::Narrow),
         }

@@ -122,7 +122,7 @@ fn with_followers(frame: &Frame, large: ServerId, (at, scale): (Point, f64), is_
 
 /// The view model of one of these pictures, without its servers, machines and messages.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Shop {
+pub struct LessonPicture {
     picture: Picture,
     /// The lines from the large server to the others.
     wires: Vec<[Point; 2]>,
@@ -138,15 +138,15 @@ enum Picture {
     Rounds(Rounds),
 }
 
-impl Shop {
+impl LessonPicture {
     /// Leaves out what cannot be understood without its words or without the followers, for a thumbnail.
-    pub fn without_legends(self) -> Shop {
+    pub fn without_legends(self) -> LessonPicture {
         let picture = match self.picture {
             Picture::SingleServer(picture) => Picture::SingleServer(picture.without_legends()),
             Picture::WebServers(picture) => Picture::WebServers(picture.without_legends()),
             other => other,
         };
-        Shop { picture, wires: Vec::new() }
+        LessonPicture { picture, wires: Vec::new() }
     }
 
     /// Whether the routes of the messages fan out from one large server.
@@ -184,7 +184,7 @@ impl Shop {
 /// `None` if the layout is for the ordinary picture.
 pub(super) fn draw(frame: &Frame, layout: &Layout) -> Option<Scene> {
     let shared = Shared { frame, layout };
-    match layout.shop? {
+    match layout.lesson_picture? {
         Subject::SingleServer => SingleServer::draw(shared),
         Subject::WebServers => WebServers::draw(shared),
         Subject::SingleDisk => SingleDisk::draw(shared),

@@ -5,17 +5,17 @@ use model::ids::{ClientId, Endpoint, ServerId};
 
 use super::{Form, Layout};
 use crate::graphics::geometry::Point;
-use crate::story_view::shop::{Arrangement, Subject};
+use crate::story_view::lesson_pictures::{Arrangement, Subject};
 
 impl Layout {
     /// These pictures have fixed places, for a wide screen or for a phone.
-    pub fn of_shop(frame: &Frame, subject: Subject, form: Form) -> Layout {
+    pub fn of_lesson_picture(frame: &Frame, subject: Subject, form: Form) -> Layout {
         let is_wide = !form.is_small();
         let Arrangement { size, servers } = subject.arrangement(frame, is_wide);
         let seating = if is_wide { Form::Wide } else { Form::Narrow };
         let mut layout = Layout {
             form,
-            shop: Some(subject),
+            lesson_picture: Some(subject),
             servers: servers.iter().map(|&(id, at, _)| (id, at)).collect(),
             scales: servers.iter().map(|&(id, _, scale)| (id, scale)).collect(),
             door: Some(Point::default()),

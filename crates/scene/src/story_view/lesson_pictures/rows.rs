@@ -11,7 +11,7 @@ use model::words::{Words, plain};
 use super::lane::moving;
 use super::parts::{counted, label, text};
 use super::row_notes::{self, RowNote};
-use super::{Arrangement, Picture, Shared, Shop};
+use super::{Arrangement, LessonPicture, Picture, Shared};
 use crate::Scene;
 use crate::cluster::customer::ClientShape;
 use crate::cluster::layout::Layout;
@@ -313,7 +313,7 @@ impl Rows {
             ..server
         };
         Scene {
-            shop: Some(Shop { picture: Picture::Rows(self), wires: Vec::new() }),
+            lesson_picture: Some(LessonPicture { picture: Picture::Rows(self), wires: Vec::new() }),
             servers: shared.servers().map(head).collect(),
             clients: Vec::from_iter(cheolsu),
             packets,

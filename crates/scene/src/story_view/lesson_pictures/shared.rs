@@ -3,7 +3,7 @@
 use model::frame::{Frame, Packet};
 use model::ids::{Endpoint, ServerId};
 
-use super::{Picture, Shop, Subject};
+use super::{LessonPicture, Picture, Subject};
 use crate::Scene;
 use crate::cluster::customer::ClientShape;
 use crate::cluster::layout::Layout;
@@ -48,7 +48,7 @@ impl Shared<'_> {
         if self.frame.load.is_some() && self.frame.game.is_some() {
             return Vec::new();
         }
-        let look = if matches!(self.layout.shop, Some(Subject::Rounds { .. })) {
+        let look = if matches!(self.layout.lesson_picture, Some(Subject::Rounds { .. })) {
             Look::Batches
         } else {
             Look::Items
@@ -70,7 +70,7 @@ impl Shared<'_> {
     pub fn scene(self, picture: Picture, cheolsu: ClientShape, packets: Vec<PacketShape>) -> Scene {
         let speech = if self.layout.form.is_comparison() { None } else { cheolsu.speech };
         Scene {
-            shop: Some(Shop { picture, wires: self.wires().unwrap_or_default() }),
+            lesson_picture: Some(LessonPicture { picture, wires: self.wires().unwrap_or_default() }),
             servers: self.servers().collect(),
             links: links(self.frame, self.layout),
             clients: vec![ClientShape { speech, ..cheolsu }],
@@ -80,7 +80,7 @@ impl Shared<'_> {
     }
 
     fn wires(self) -> Option<Vec<[Point; 2]>> {
-        let (Subject::Workers { server } | Subject::Rounds { server }) = self.layout.shop? else {
+        let (Subject::Workers { server } | Subject::Rounds { server }) = self.layout.lesson_picture? else {
             return None;
         };
         let at = |id| self.layout.at(Endpoint::Server(id));

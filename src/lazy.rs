@@ -35,7 +35,7 @@ use scene::graphics::geometry::Point;
 
 /// Views that every page can show.
 #[derive(Clone)]
-pub enum Part {
+pub enum SharedView {
     Timeline {
         is_upright: Signal<bool>,
     },
@@ -62,7 +62,7 @@ pub enum Part {
 
 /// Views that only a few pages use.
 #[derive(Clone)]
-pub enum Own {
+pub enum PageView {
     Rulebook(Start),
     Recording,
     LoadControls,
@@ -76,11 +76,11 @@ pub enum Raft {
 }
 
 /// Renders a view as soon as its wasm file has loaded.
-pub fn later(store: Store, part: Part) -> impl IntoView {
+pub fn shared_view(store: Store, part: SharedView) -> impl IntoView {
     when_loaded(store, move || build(store, part.clone()))
 }
 
-pub fn own(store: Store, own: Own) -> impl IntoView {
+pub fn page_view(store: Store, own: PageView) -> impl IntoView {
     when_loaded(store, move || build_own(store, own.clone()))
 }
 
@@ -147,27 +147,27 @@ fn withdraw_report(store: Store, reported: StoredValue<Option<bool>>) {
 }
 
 #[wasm_split(later, fallible, wasm_split_path = leptos::wasm_split)]
-fn build(store: Store, part: Part) -> Result<AnyView, SplitLoaderError> {
+fn build(store: Store, part: SharedView) -> Result<AnyView, SplitLoaderError> {
     Ok(match part {
-        Part::Timeline { is_upright } => view! { <stage::Timeline store is_upright/> }.into_any(),
-        Part::Share(shared) => view! { <share::DialogContent store shared/> }.into_any(),
-        Part::Print(shared) => share::footer_content(store, shared).into_any(),
-        Part::OverflowMenu => view! { <stage::MoreOpened store/> }.into_any(),
-        Part::ServerMenu { id, open, layout, on_action } => {
+        SharedView::Timeline { is_upright } => view! { <stage::Timeline store is_upright/> }.into_any(),
+        SharedView::Share(shared) => view! { <share::DialogContent store shared/> }.into_any(),
+        SharedView::Print(shared) => share::footer_content(store, shared).into_any(),
+        SharedView::OverflowMenu => view! { <stage::MoreOpened store/> }.into_any(),
+        SharedView::ServerMenu { id, open, layout, on_action } => {
             view! { <stage::MenuOpened store id open layout on_action/> }.into_any()
         }
-        Part::MessageCard { id, at, close } => view! { <MessageCard store id at close/> }.into_any(),
-        Part::LinkPopup { selection, close } => view! { <LinkPopup store selection close/> }.into_any(),
-        Part::Outcome => view! { <counterexample::Outcome store/> }.into_any(),
+        SharedView::MessageCard { id, at, close } => view! { <MessageCard store id at close/> }.into_any(),
+        SharedView::LinkPopup { selection, close } => view! { <LinkPopup store selection close/> }.into_any(),
+        SharedView::Outcome => view! { <counterexample::Outcome store/> }.into_any(),
     })
 }
 
 #[wasm_split(own, fallible, wasm_split_path = leptos::wasm_split)]
-fn build_own(store: Store, own: Own) -> Result<AnyView, SplitLoaderError> {
+fn build_own(store: Store, own: PageView) -> Result<AnyView, SplitLoaderError> {
     Ok(match own {
-        Own::Rulebook(start) => view! { <rulebook::Rulebook store start/> }.into_any(),
-        Own::Recording => view! { <crate::pages::recording::RecordingStage store/> }.into_any(),
-        Own::LoadControls => view! { <controls::LoadControls store/> }.into_any(),
+        PageView::Rulebook(start) => view! { <rulebook::Rulebook store start/> }.into_any(),
+        PageView::Recording => view! { <crate::pages::recording::RecordingStage store/> }.into_any(),
+        PageView::LoadControls => view! { <controls::LoadControls store/> }.into_any(),
     })
 }
 
