@@ -14,8 +14,16 @@ pub const STAGE_STYLES: &str = "stage.css";
 const REQUIRED_CSS_FEATURES: &str = "selector(&) and selector(:has(a)) and (grid-template-rows: subgrid)";
 
 /// The style sheets that home, the lessons and the sandbox do without.
-const NOT_FOR_STAGES: [&str; 6] =
-    ["article.css", "exercises.css", "lecturers.css", "task-bar.css", "write.css", "your-raft.css"];
+const NOT_FOR_STAGES: [&str; 8] = [
+    "article.css",
+    "exercises.css",
+    "layout/editor.css",
+    "layout/rulebook.css",
+    "lecturers.css",
+    "task-bar.css",
+    "write.css",
+    "your-raft.css",
+];
 
 pub fn files() -> Result<Files> {
     let folder = assets::source("css");
