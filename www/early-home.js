@@ -11,7 +11,7 @@ const earlyHome = (() => {
    */
 
   /** The query under which the home page has its large picture. `src/stage/mod.rs` uses the same. */
-  const WIDE_HOME = '(min-width: 62.5em) and (min-height: 31.25em)';
+  const WIDE_HOME = '(width >= 62.5em) and (height >= 31.25em)';
 
   /** After a longer gap between two animation frames, a film goes on from where it was. */
   const GAP_MAX_MS = 100;

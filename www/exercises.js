@@ -26,7 +26,7 @@
    * @property {string | null} run The logs for the sandbox, if they are possible.
    */
 
-  const phone = matchMedia('(max-width: 43.75em)');
+  const phone = matchMedia('(width <= 43.75em)');
   const query = new URLSearchParams(location.search);
 
   /** Safari refuses to change the URL more than ten times a second. */

@@ -26,7 +26,7 @@ use scene::text::labels::args;
 pub fn RecordingStage(store: Store) -> impl IntoView {
     mark_raft_view(store);
     let has_history = Memo::new(move |_| store.history.with(Option::is_some));
-    let is_upright = Signal::stored(matches_media("(max-width: 30.625em)"));
+    let is_upright = Signal::stored(matches_media("(width <= 31.25em)"));
     view! {
         <div class="stage recorded" tabindex="-1" on:keydown=move |event| shortcuts::on_key(store, &event)>
             <MainFinding store/>

@@ -42,6 +42,7 @@ mod share;
 mod shrink;
 mod spoken;
 mod story_moments;
+mod styles;
 mod text_keys;
 mod texts;
 mod time_travel;
