@@ -30,8 +30,10 @@ const earlyDeck = (() => {
     addEventListener('message', ({ source, data }) => {
       if (source !== window.parent || !['slide:start', 'slide:stop'].includes(data)) return;
       isInDeck = host !== 'page';
-      if (data === 'slide:start') takeClicker();
-      else releaseFocus();
+      if (data === 'slide:start') return takeClicker();
+      releaseFocus();
+      // Otherwise the presses beyond this slide's end would turn the deck long after it has moved on.
+      if (isActive() && early.takesClicker()) early.forgetQueue();
     });
     addEventListener('mouseup', () => early.takesClicker() || setTimeout(releaseFocus));
     // Only the keys that `early.js` has no use for get here.

@@ -36,8 +36,9 @@ const earlyHome = (() => {
   let request = 0;
   let isPlaying = false;
   let isOnScreen = !html.matches('.framed');
-  /** @type {'url' | 'user' | 'host'} Who has last decided whether it plays. */
-  let decider = 'url';
+  /** False once the user or a deck has decided whether it plays. */
+  let followsUrl = true;
+  let isStartedByDeck = false;
 
   function fitsUrl() {
     const changesFilm = ([name = '', value = '']) => BUILD.homeParameters.some(it => it === name || it === `${name}=${value}`);
@@ -88,11 +89,15 @@ const earlyHome = (() => {
   /** @param {MessageEvent} message */
   function followHost({ source, data }) {
     const isSignal = ['slide:start', 'slide:stop'].includes(data);
-    if (source !== window.parent || !isSignal && data?.playground !== 1) return;
+    const isCommand = data?.playground === 1 && !['state', 'theme', 'play'].includes(data.cmd);
+    if (source !== window.parent || !isSignal && !isCommand || playground.reducesMotion()) return;
     // The audience must not miss the beginning, and a command applies to the first picture.
-    if (decider === 'url') now = 0;
-    if (isSignal || decider === 'url') isPlaying = data === 'slide:start' && !playground.reducesMotion();
-    if (isSignal) decider = 'host';
+    if (followsUrl) now = 0;
+    if (isSignal || followsUrl) isPlaying = data === 'slide:start';
+    if (isSignal) {
+      followsUrl = false;
+      isStartedByDeck = isPlaying;
+    }
     show();
   }
 
@@ -112,7 +117,7 @@ const earlyHome = (() => {
     } else {
       return false;
     }
-    decider = 'user';
+    followsUrl = false;
     show();
     return true;
   }
@@ -167,10 +172,11 @@ const earlyHome = (() => {
   function stop() {
     const { button, clock } = /** @type {Film} */ (film);
     const said = told === films[0].words[0] ? '' : sentences().join(' ');
-    // The app gets the deck's last signal too, and plays if that says so.
-    const plays = { url: now > 0 && isPlaying || undefined, user: isPlaying, host: false }[decider];
+    // A film that has not moved leaves `autoplay` to the app.
+    const plays = followsUrl && !(isPlaying && now > 0) ? undefined : isPlaying;
+    const at_us = now > 0 ? simulatedTime(clock) : undefined;
     film = undefined;
-    return { answered: button || undefined, at_us: now > 0 ? simulatedTime(clock) : undefined, plays, said };
+    return { answered: button || undefined, at_us, plays, is_started_by_deck: isStartedByDeck, said };
   }
 
   /** @param {number[][]} clock pairs of a time of the film and a simulated time */

@@ -32,6 +32,9 @@ const early = (() => {
   /** Carries the queue and the focus from one slide of a lecture to the next, which is another page. */
   const STORAGE_KEY = 'playground.turn';
 
+  /** If the next slide has not opened after this long, the clicker works on this one again. */
+  const TURN_MS_MAX = 5_000;
+
   /** @type {EarlyInput[]} */
   let queue = [];
   /** @type {'script' | 'handing-over' | 'app' | 'next-page'} */
@@ -82,6 +85,8 @@ const early = (() => {
     event.stopImmediatePropagation();
     // As in the app, a double click on these is one press.
     if (event.detail === 2 && ['button-crash-leader', 'button-retry', 'try'].includes(input.button ?? '')) return;
+    // A press of a slide drops the actions before it, so those must not hold it up.
+    if (input.direction && hasPresses()) queue = queue.filter(earlier => earlier.direction);
     queue.push(input);
     answerQueue();
   }
@@ -108,7 +113,7 @@ const early = (() => {
   function inputOfKey({ target, key: name = '', code, shiftKey, ctrlKey, metaKey, altKey }) {
     const isIn = (/** @type {string} */ selector) => target instanceof Element && target.closest(selector) !== null;
     const pressesTarget = isIn('a, button, summary') && [' ', 'Enter'].includes(name);
-    if (altKey || pressesTarget || isIn('input, select, textarea, dialog, [role=menu]')) return undefined;
+    if (altKey || pressesTarget || isIn('input, select, textarea, dialog, [role=menu], [role=button]')) return undefined;
     // With a Korean input method, only the code names the letter.
     const letter = /^[ -~]$/.test(name) ? undefined : /^Key(.)/.exec(code)?.[1].toLowerCase();
     const key = { key: letter ?? name, shiftKey, ctrlKey, metaKey };
@@ -162,6 +167,11 @@ const early = (() => {
     html.toggleAttribute('data-waits', queue.length > 0);
   }
 
+  function forgetQueue() {
+    queue = [];
+    answerQueue();
+  }
+
   /**
    * Lets a recording answer, unless the app was quicker. Returns whether it may.
    * @param {Recording} loaded
@@ -212,7 +222,13 @@ const early = (() => {
   /** Keeps the clicker's further presses and the focus for the slide of the lecture that is about to open. */
   function passOn() {
     if (owner === 'next-page') return;
+    const before = owner;
     owner = 'next-page';
+    // Nothing tells a page that the presenter has cancelled a turn that stalls.
+    setTimeout(() => {
+      owner = 'ready' in html.dataset ? 'app' : before;
+      forgetQueue();
+    }, TURN_MS_MAX);
     const focus = document.activeElement?.closest('.popup') ? 'lecture-position' : document.activeElement?.id;
     addEventListener('pagehide', () => {
       const carried = { deck: query.get('deck'), focus, queue: queue.filter(input => input.direction) };
@@ -228,6 +244,6 @@ const early = (() => {
 
   return {
     query, element, isQuestion, hasPresses, takesClicker, listen, offer, answerQueue, announce, takeOver, passOn,
-    isWaiting: () => queue.length > 0,
+    forgetQueue, isWaiting: () => queue.length > 0,
   };
 })();

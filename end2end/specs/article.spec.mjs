@@ -1,5 +1,6 @@
 // The article "How Raft works". The site generator's tests check the runs of its films.
 import AxeBuilder from '@axe-core/playwright';
+import { holdWasm } from '../support/network.mjs';
 import { Playground, overflow } from '../support/page.mjs';
 import { test, expect } from '../support/test.mjs';
 
@@ -50,8 +51,7 @@ test('the opening plays by itself, and its messages move', async ({ page }) => {
 });
 
 test('the keyboard makes a wrong choice without wasm, and opens its run', { tag: '@core' }, async ({ page }) => {
-  const requested = [];
-  page.on('request', request => requested.push(request.url()));
+  const release = await holdWasm(page);
   await page.goto('en/how-raft-works/');
   const figure = page.locator('[data-film=copies]');
   await figure.getByRole('button', { name: '1 copy' }).press('Enter');
@@ -59,7 +59,7 @@ test('the keyboard makes a wrong choice without wasm, and opens its run', { tag:
   await figure.getByRole('slider').press('ArrowRight');
   await expect(figure.getByRole('status')).toContainText('The sword is gone.');
   await expect(figure.locator('.film-picture .client.harmed')).toHaveCount(1);
-  expect(requested.filter(url => url.includes('.wasm'))).toEqual([]);
+  release();
   expect((await new AxeBuilder({ page }).exclude('svg').analyze()).violations.map(({ id }) => id)).toEqual([]);
   await figure.getByRole('link', { name: 'Run it live' }).click();
   await expect(new Playground(page).servers('down').first()).toBeVisible();

@@ -49,7 +49,7 @@ test('a further press shows that it was heard, and is carried out once', async (
   await playground.button('crashLeader').click();
   await expect(page.locator('#stage .server.down:visible')).toHaveCount(1);
   await playground.button('retry').dblclick();
-  await expect(page.locator('.dock')).toHaveCSS('cursor', 'progress');
+  await expect(playground.button('retry')).toHaveCSS('cursor', 'progress');
   release();
   await expect(page.locator('.takeaway')).toHaveText('No. He gets the saved reply.');
   await expect(playground.servers('down')).toHaveCount(1);

@@ -38,7 +38,7 @@ const PAGES = {
   lesson: { url: () => 'en/idempotent-receiver/', inputs: ['b', 'b', 'r', 'Control+z'], result: actions },
   sandbox: { url: () => 'en/sandbox/', first: [' '], inputs: SHORTCUTS, result: actions },
   slide: { url: slideUrl, inputs: [...CLICKER, 'ArrowRight', 'ArrowLeft'], result: position },
-  question: { url: () => 'en/boss/?ask=1', first: ['#try'], inputs: ['PageDown', 'PageUp'], result: position },
+  question: { url: () => 'en/boss/?ask=1', first: ['#try'], inputs: CLICKER, result: position },
   lecture: { url: page => lectureUrl(page, ['heartbeat', 'election']), inputs: [...CLICKER, '#step-forward'], result: position },
 };
 

@@ -8,7 +8,9 @@ use model::time::Time;
 use model::wire::{FromWorker, Start, ToWorker, pack, unpack};
 use player::host::incoming::{Request, SlideSignal};
 use player::host::url_params::{HOME_PARAMETERS, Page};
-use player::{Action, Hold, Input, Mode, NoticeKind, QuestionStep, Session, Source, TextFile, Visit};
+use player::{
+    Action, Early, EarlyButton, Hold, Input, Mode, NoticeKind, QuestionStep, Session, Source, TextFile, Visit,
+};
 use scene::rulebook::home_rule::WRONG_CHOICES;
 
 use crate::screen::{ONE_OF_FIVE, Screen, majority, visit, visit_with_warnings};
@@ -218,6 +220,17 @@ fn a_deck_that_speaks_decides_when_a_frame_begins() {
 }
 
 #[test]
+fn a_signal_that_the_film_has_obeyed_does_not_rewind_its_run() {
+    let answered = Some(EarlyButton::CrashLeader.id().to_string());
+    let early = Early { answered, is_started_by_deck: true, ..Early::default() };
+    let mut screen = Screen::new(Visit { early, ..visit("home?embed=1&host=slides&autoplay=1") });
+    let crashed = screen.hash();
+    screen.press(Action::Autoplay);
+    screen.press(Action::Signal(SlideSignal::Start));
+    assert_eq!(screen.hash(), crashed);
+}
+
+#[test]
 fn a_quick_clicker_loses_no_press() {
     let (mut screen, mut clicks) = (Screen::at(ELECTION), 0);
     while let Some(press) = screen.player.adjacent_press(true) {
@@ -246,7 +259,14 @@ fn only_the_first_crash_or_retry_recalls_the_lost_reply() {
 /// The parameters and their values come from the contract, so a new one is covered.
 #[test]
 fn the_film_of_the_home_page_knows_every_parameter_that_changes_its_run() {
-    let shown = |mut screen: Screen| (screen.hash(), screen.player.opening().clone(), screen.player.view());
+    let shown = |screen: Screen| {
+        (
+            screen.player.opening().clone(),
+            screen.player.mode().clone(),
+            screen.player.view(),
+            screen.player.speed(),
+        )
+    };
     let own = shown(Screen::at("home"));
     let (_, tables) = include_str!("../../docs/contract/urls.md").split_once("## Parameters").unwrap();
     let mut changing = 0;

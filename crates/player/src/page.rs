@@ -68,6 +68,8 @@ pub struct Early {
     pub press: Option<u16>,
     /// Takes the place of `autoplay`.
     pub plays: Option<bool>,
+    /// The film has obeyed the `slide:start` that the app is about to get.
+    pub is_started_by_deck: bool,
     /// The sentences that a screen reader has been told already.
     pub said: String,
 }

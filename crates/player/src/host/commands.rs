@@ -87,8 +87,12 @@ impl Player {
 
     pub(crate) fn follow_deck(&mut self, signal: SlideSignal) {
         let is_first = !std::mem::replace(&mut self.host.controls_playback, true);
+        let is_obeyed = std::mem::take(&mut self.visit.early.is_started_by_deck);
         if signal == SlideSignal::Stop {
             return self.pause();
+        }
+        if is_obeyed {
+            return;
         }
         // The deck has spoken after autoplay began, and the audience must not miss the beginning.
         let settings = &self.visit.settings;
