@@ -127,11 +127,23 @@ fn each_repeated_time_out_starts_a_term_and_a_crash_takes_none_back() {
 }
 
 #[test]
+fn each_start_with_empty_logs_is_another_race_and_starting_over_returns_to_the_shop() {
+    let mut screen = Screen::free_play(1);
+    let races = [(); 2].map(|()| {
+        screen.press(Action::StartEmpty);
+        screen.hash()
+    });
+    assert_ne!(races[0], races[1]);
+    screen.press(Action::StartOver);
+    assert_eq!(server(&screen.frame, 'C').commit_index, 3);
+}
+
+#[test]
 fn the_papers_shop_opens_with_the_same_picture_for_every_seed() {
     let picture = |seed| {
         let frame = World::start(Start::paper(seed)).frame();
         let servers = frame.servers.into_iter().map(|it| (it.role, it.term, it.commit_index, it.log));
-        (servers.collect::<Vec<_>>(), frame.packets, frame.clients[0].account.money)
+        (servers.collect::<Vec<_>>(), frame.packets, frame.step, frame.clients[0].account.money)
     };
     (0..100).for_each(|seed| assert_eq!(picture(seed), picture(1), "seed {seed}"));
 }

@@ -150,9 +150,7 @@ impl Player {
             Action::Restore(bookmark) => self.restore(bookmark),
             Action::StartOver => self.start_over(Asker::User),
             Action::SetUp { servers, is_paper } => self.set_up(servers, is_paper),
-            Action::StartEmpty => {
-                self.then_send(ToWorker::Save, Purpose::SetUp(self.opening.without_commands()))
-            }
+            Action::StartEmpty => self.start_empty(),
             Action::Command(command) => self.press_button(vec![command]),
             Action::Commands(commands) => self.press_button(commands),
             Action::BringBack => {
@@ -328,6 +326,15 @@ impl Player {
         if let Some(is_paper) = is_paper {
             start.rules.retain(|rule| PAPER.iter().all(|paper| paper.pattern() != rule.pattern()));
             start.rules.extend(PAPER.into_iter().filter(|_| is_paper));
+        }
+        self.then_send(ToWorker::Save, Purpose::SetUp(start));
+    }
+
+    fn start_empty(&mut self) {
+        let mut start = self.opening.without_commands();
+        // With the same seed, the same server would win every time.
+        if start == self.opening && self.visit.settings.seed.is_none() {
+            start.seed = start.seed.wrapping_add(1);
         }
         self.then_send(ToWorker::Save, Purpose::SetUp(start));
     }

@@ -291,8 +291,9 @@ impl Player {
 
     /// A user also gets the prepared beginning of a shared run, and on the home page another seed.
     fn users_start(&self) -> Start {
+        let has_emptied_shop = self.page() == Page::Sandbox && self.opening.commands.is_empty();
         let mut start = match self.source {
-            Source::Prepared(_) => self.bare_start(),
+            Source::Prepared(_) if !has_emptied_shop => self.bare_start(),
             _ => self.prepared_opening().unwrap_or_else(|| self.bare_start()),
         };
         let settings = &self.visit.settings;

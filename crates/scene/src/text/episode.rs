@@ -108,6 +108,10 @@ impl EpisodeView {
         }
         let Some(step) = frame.step.as_ref().filter(|step| step.line.stride <= stride) else { return self };
         let event_number = step.line.event_number;
+        // On the way to its resting place, the run may have added a line for the rest of the same step.
+        if frame.outlook.is_none() && (1..=1_000).contains(&frame.at.since(step.line.at).us()) {
+            self.lines.retain(|line| line.event_number <= event_number);
+        }
         // A decision has its own words, which go with its reasons.
         self.lines.pop_if(|last| {
             last.event_number == event_number && stride == Stride::Raft && step.explanation.is_some()
