@@ -238,17 +238,14 @@ fn starve_a_term(cluster: &mut Cluster) {
 }
 
 #[test]
-fn in_bad_networks_the_gap_is_no_longer_than_with_raft_rs() {
+fn in_bad_networks_the_gap_is_at_most_two_ticks_longer_than_with_raft_rs() {
     let gaps = |median, max| Gaps { median, max };
     let mut too_long = Vec::new();
     println!("{:>36} | a message takes | ours | raft-rs 0.7 (ticks, median / max)", "");
     for (name, fault, at_once, in_a_tick) in [
         ("leader isolated", isolate_the_leader as Fault, gaps(12, 28), gaps(17, 59)),
         ("leader can send but not receive", deafen_the_leader, gaps(26, 43), gaps(34, 95)),
-        // raft-rs has 38 / 47; allow 2 more ticks. The followers refuse the new leader's first append,
-        // and their replies arrive just as its resend timer fires. It then restarts from its first
-        // entry, which costs another round trip.
-        ("bridge", build_a_bridge, gaps(35, 42), gaps(38 + 2, 47 + 2)),
+        ("bridge", build_a_bridge, gaps(35, 42), gaps(38, 47)),
         ("one follower loses only the leader", cut_a_follower_off_from_the_leader, gaps(3, 3), gaps(1, 1)),
         ("one follower deaf", deafen_a_follower, gaps(3, 3), gaps(1, 1)),
     ] {
@@ -256,7 +253,10 @@ fn in_bad_networks_the_gap_is_no_longer_than_with_raft_rs() {
             let (ours, stuck) = measure(trials(), |seed| gap_after(fault, Rules::default(), latency, seed));
             let (Gaps { median, max }, ticks) = (ours, latency.ms() / TICK.ms());
             println!("{name:>36} | {ticks} | {median} / {max} | {} / {}", theirs.median, theirs.max);
-            if stuck > 0 || median > theirs.median || max > theirs.max {
+            // Across a slow bridge, the followers refuse the new leader's first append, and their replies arrive just
+            // as its resend timer fires. It then restarts from its first entry, which costs another round trip.
+            let tolerance = if name == "bridge" && latency == TICK { 2 } else { 0 };
+            if stuck > 0 || median > theirs.median + tolerance || max > theirs.max + tolerance {
                 too_long.push((name, ticks, ours, theirs));
             }
         }

@@ -29,6 +29,31 @@ const FLIGHT_MS_MIN: f64 = 500.0;
 const READING_MS_MIN: f64 = 1_900.0;
 const STILLNESS_MS_MAX: f64 = 3_000.0;
 
+/// Limits in seconds, at about twice the lengths that `report` prints. They only catch a regression, so hurry nothing
+/// for them.
+fn length_limit(name: &str) -> f64 {
+    match name {
+        "single-server" | "dedupe:off" | "quorum:all" => 20.0,
+        "stateless-web-servers" | "votes:many" => 30.0,
+        "write-ahead-log"
+        | "leader-and-followers"
+        | "generation-clock"
+        | "high-water-mark"
+        | "quorum:one" => 40.0,
+        "majority-quorum" | "idempotent-receiver" | "bug:fixed-election-timeout" => 65.0,
+        "heartbeat"
+        | "update-queue"
+        | "boss"
+        | "cloudflare-2020"
+        | "zeebe-5356"
+        | "log-check:length-only" => 90.0,
+        "stale-reads" | "kafka-kip-101" | "raft-2015" => 180.0,
+        "the answer of boss" | "the answer of new-machines" => 100.0,
+        _ if name.starts_with("the answer of") => 50.0,
+        _ => 120.0,
+    }
+}
+
 static WORDS: LazyLock<Words> = LazyLock::new(|| words("en"));
 
 /// The flight times and faults measured while a run plays.
@@ -150,6 +175,7 @@ impl Viewing {
         });
         let medians = medians.collect::<Vec<_>>().join(", ");
         println!("{name}: {:.0} s; {medians}", self.length_ms / 1_000.0);
+        assert!(self.length_ms < 1_000.0 * length_limit(name), "{name} has become much longer");
         assert!(self.faults.is_empty(), "{name}: {:#?}", self.faults);
     }
 }
