@@ -371,7 +371,7 @@ fn experiments(words: &Words) -> Markup {
     let text = |nth: u8, part: &str| words.text(&format!("sandbox.try.{nth}.{part}"));
     html! {
         p { (words.text("sandbox.try.before")) " " a href=(FREE_PLAY) { (words.text("sandbox.try.open")) } }
-        ol.experiments { @for nth in 1..=10 { li { b { (text(nth, "question")) } " " (text(nth, "steps")) } } }
+        ol.experiments { @for nth in 1..=10 { li { strong { (text(nth, "question")) } " " (text(nth, "steps")) } } }
     }
 }
 

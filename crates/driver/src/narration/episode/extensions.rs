@@ -1,6 +1,6 @@
 //! Notices when pre-vote or check-quorum makes a run go otherwise than the Raft paper says.
 
-use model::frame::{Extension, MessageKind};
+use model::frame::{Extension, MessageKind, Question};
 use model::ids::{Endpoint, ServerId};
 use raft::{Node, Note, Role, StepDown, VoteRefusal};
 use simulation::sim::{Detail, Sim, TraceEvent};
@@ -43,8 +43,11 @@ impl Extensions {
     }
 
     /// Keeps for the next episode only what still matters: a server that has been held back and has no leader yet.
-    pub fn after_press(mut self, sim: &Sim) -> Extensions {
-        self.decided_by.take_if(|(_, id)| sim.node(*id).is_none_or(|node| node.leader().is_some()));
+    /// A crash begins another experiment.
+    pub fn after_press(mut self, sim: &Sim, question: Question) -> Extensions {
+        let is_crash = matches!(question, Question::Takeover | Question::FollowerCrash);
+        self.decided_by
+            .take_if(|(_, id)| is_crash || sim.node(*id).is_none_or(|node| node.leader().is_some()));
         self
     }
 }

@@ -215,7 +215,7 @@ impl Episodes {
             episode,
             is_crowd,
             timed_out,
-            extensions: std::mem::take(&mut self.extensions).after_press(sim),
+            extensions: std::mem::take(&mut self.extensions).after_press(sim, question),
             pressed_at: event.at,
             since: event.number,
             ..Episodes::default()
