@@ -317,6 +317,8 @@ fn head(words: &Words, kind: PageKind) -> Markup {
         meta name="description" content=(text("description"));
         meta property="og:title" content=(text("title"));
         meta property="og:description" content=(text("description"));
+        // A slide shows nothing before the page's last element is parsed, and empty frames would delay the parser.
+        @if kind == PageKind::Sandbox { link rel="expect" href="#words" blocking="render"; }
     }
 }
 
