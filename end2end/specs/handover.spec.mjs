@@ -12,10 +12,11 @@ const CLICKER = ['PageDown', 'PageDown', 'PageDown', 'PageUp'];
 
 /** The actions of the run as its script lists them, without the time between them. */
 async function actions(page) {
-  // Playwright does not see downloads in Firefox.
+  // Playwright does not see downloads in Firefox, whose panel would also take the keyboard.
   await page.evaluate(() => {
     const { createObjectURL } = URL;
     URL.createObjectURL = blob => createObjectURL(window.saved = blob);
+    HTMLAnchorElement.prototype.click = () => {};
   });
   await page.getByRole('button', { name: 'Share', exact: true }).press('Enter');
   await page.getByRole('button', { name: /script/i }).click();
@@ -55,7 +56,9 @@ async function settle(page) {
 
 for (const [name, { url, first = [], inputs, result }] of Object.entries(PAGES)) {
   for (const seed of sampleFirst([1, 2, 3, 4])) {
-    test(`${name}: sequence ${seed} has the same effect before and after loading`, async ({ page, context }) => {
+    test(`${name}: sequence ${seed} has the same effect before and after loading`, async ({ page, context, allowed }) => {
+      // Firefox logs a download that the turn to another page interrupts, even if its failure is handled.
+      allowed.push(/Error in input stream/);
       const random = randomIntegers(seed * 7_919);
       const sequence = [...first, ...Array.from({ length: 8 }, () => inputs[random(inputs.length)])];
       const address = String(await url(page));
