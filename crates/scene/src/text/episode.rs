@@ -19,7 +19,7 @@ const CHIP_MARK: char = '\u{1}';
 pub struct EpisodeView {
     /// `None` at the arrival, which has the page's own heading.
     pub question: Option<String>,
-    /// What led to the question, for somebody who has pressed before they saw it.
+    /// A sentence that recalls the purchase, in case the user pressed a button before seeing it.
     pub recall: Option<String>,
     pub lines: Vec<LineView>,
     /// Why the server of the current step has decided so. Only the Raft view has these two.

@@ -124,7 +124,7 @@ pub(super) struct Grid {
     pub columns: Columns,
 }
 
-/// What the columns stand for.
+/// The meaning of the columns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Columns {
     /// Lesson 8 numbers the purchases, and shows no terms.
