@@ -4,7 +4,7 @@ use leptos::prelude::*;
 
 use crate::store::Store;
 use player::Action;
-use scene::panels::server_menu::MenuAction;
+use scene::selection::actions::MenuAction;
 
 /// A button for an action. An unavailable action stays focusable, and explains why it is unavailable
 /// when pressed.

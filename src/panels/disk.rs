@@ -10,9 +10,9 @@ use model::ids::ServerId;
 use model::words::plain;
 use player::Action;
 use scene::graphics::shape;
-use scene::panels::disk::{DiskView, Row, actions, disk_view};
-use scene::panels::inspector::InspectTarget;
-use scene::panels::server_menu::MenuAction;
+use scene::selection::InspectTarget;
+use scene::selection::actions::MenuAction;
+use scene::selection::disk::{DiskView, Row, actions, disk_view};
 use scene::text::labels::args;
 
 use super::command_button::CommandButton;

@@ -1,6 +1,6 @@
 //! The inspector shows details of the selected server, link, message or log index: its state with an
 //! explanation, the available actions, and its latest events. It appears above the open panel while
-//! `Store::selected` is set. `scene::panels::inspector` produces the content.
+//! `Store::selected` is set. `scene::selection` produces the content.
 
 use leptos::prelude::*;
 use leptos::web_sys::{KeyboardEvent, ScrollIntoViewOptions, ScrollLogicalPosition};
@@ -11,8 +11,8 @@ use crate::widgets::focus::{focus_server, focus_without_scroll};
 use model::frame::{Frame, Line};
 use model::ids::ServerId;
 use player::Action;
-use scene::panels::inspector::{InspectTarget, Inspection, inspect};
-use scene::panels::server_menu::MenuAction;
+use scene::selection::actions::MenuAction;
+use scene::selection::{InspectTarget, Inspection, inspect};
 use scene::text::labels;
 
 use super::command_button::CommandButton;

@@ -18,7 +18,7 @@ use player::Action;
 use scene::cluster::leader;
 use scene::graphics::icons;
 use scene::paint;
-use scene::panels::inspector::InspectTarget;
+use scene::selection::InspectTarget;
 use scene::text::labels;
 
 /// The last index of the longest log.

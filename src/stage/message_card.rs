@@ -1,4 +1,4 @@
-//! The card that opens when the user selects a message in flight. `scene::panels::message_card` supplies its
+//! The card that opens when the user selects a message in flight. `scene::selection::message` supplies its
 //! contents.
 
 use leptos::prelude::*;
@@ -8,8 +8,8 @@ use crate::store::Store;
 use crate::widgets::focus::focus_without_scroll;
 use player::Action;
 use scene::graphics::geometry::Point;
-use scene::panels::message_card::{MessageCard as Contents, message_card};
-use scene::panels::server_menu::MenuAction;
+use scene::selection::actions::MenuAction;
+use scene::selection::message::{MessageCard as Contents, message_card};
 
 #[component]
 pub fn MessageCard(

@@ -1,5 +1,5 @@
 //! Lets the user partition the network by dragging a line across the picture with a mouse or finger.
-//! This module tracks the drag and draws the line. On release, `scene::panels::server_menu::wall` turns it
+//! This module tracks the drag and draws the line. On release, `scene::selection::actions::wall` turns it
 //! into a command.
 
 use leptos::prelude::*;
@@ -11,7 +11,7 @@ use crate::store::Store;
 use player::Action;
 use scene::cluster::layout::Layout;
 use scene::graphics::geometry::Point;
-use scene::panels::server_menu;
+use scene::selection::actions;
 
 /// A line shorter than this, in picture units, is treated as an accidental drag.
 const MIN_LENGTH: f64 = 40.0;
@@ -68,7 +68,7 @@ pub fn end_drag(store: Store, layout: Memo<Layout>, drawn: RwSignal<DragLine>, e
         let units = |fraction: Point| Point::new(fraction.x * layout.width, fraction.y * layout.height);
         let (from, to) = (units(from), units(to));
         let is_line = from.distance(to) >= MIN_LENGTH;
-        (is_line, is_line.then(|| server_menu::wall(layout, &servers, from, to)).flatten())
+        (is_line, is_line.then(|| actions::wall(layout, &servers, from, to)).flatten())
     });
     if let Some(command) = wall {
         store.dispatch(Action::Command(command));

@@ -25,7 +25,7 @@ use scene::cluster::layout::Layout;
 use scene::cluster::{customer, motion};
 use scene::graphics::geometry::Point;
 use scene::graphics::shape::{Shape, circle};
-use scene::panels::inspector::InspectTarget;
+use scene::selection::InspectTarget;
 use scene::text::labels;
 use scene::{Scene, paint};
 

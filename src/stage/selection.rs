@@ -16,8 +16,8 @@ use player::Action;
 use player::host::url_params::Page;
 use scene::cluster::layout::Layout;
 use scene::graphics::geometry::Point;
-use scene::panels::inspector::{InspectTarget, inspect};
-use scene::panels::server_menu::MenuAction;
+use scene::selection::actions::MenuAction;
+use scene::selection::{InspectTarget, inspect};
 
 /// How far from a message a tap may land, in pixels. It is generous because fingers are imprecise and
 /// messages move fast.

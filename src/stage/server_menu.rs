@@ -1,4 +1,4 @@
-//! The popup menu of a server or machine on the stage. `scene::panels::server_menu` supplies the available
+//! The popup menu of a server or machine on the stage. `scene::selection::actions` supplies the available
 //! commands. This module positions the menu, handles its keyboard navigation, and dispatches the chosen
 //! command.
 
@@ -15,8 +15,8 @@ use model::ids::{Endpoint, ServerId};
 use player::Action;
 use player::host::url_params::Page;
 use scene::cluster::layout::Layout;
-use scene::panels::inspector::InspectTarget;
-use scene::panels::server_menu::{MenuAction, clock_and_stock, direct_requests, items, membership};
+use scene::selection::InspectTarget;
+use scene::selection::actions::{MenuAction, clock_and_stock, direct_requests, items, membership};
 use scene::text::labels;
 
 #[component]

@@ -6,7 +6,7 @@ use model::ids::{Endpoint, ServerId};
 use model::rules::PAPER;
 use model::wire::Start;
 use player::Action;
-use scene::panels::inspector::InspectTarget;
+use scene::selection::InspectTarget;
 use search::Rng;
 use tests::{World, sample_size};
 

@@ -4,7 +4,7 @@ use model::command::Command;
 use model::frame::MessageKind::{Answer, Append};
 use model::frame::{Extension, Fact, Frame, Role, Takeaway};
 use player::Action;
-use scene::panels::inspector::InspectTarget;
+use scene::selection::InspectTarget;
 use tests::CHEOLSU;
 
 use crate::hands::{BUY, WORDS, id, in_flight, leaders, server, terms};

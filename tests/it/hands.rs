@@ -10,9 +10,9 @@ use model::time::Span;
 use model::words::Words;
 use player::host::url_params::FREE_PLAY;
 use player::{Action, Visit};
-use scene::panels::inspector::{InspectTarget, inspect};
-use scene::panels::message_card::message_card;
-use scene::panels::server_menu::{MenuAction, direct_requests, items};
+use scene::selection::actions::{MenuAction, direct_requests, items};
+use scene::selection::message::message_card;
+use scene::selection::{InspectTarget, inspect};
 use tests::{CHEOLSU, words};
 
 use crate::screen::{Screen, visit};

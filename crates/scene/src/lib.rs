@@ -23,6 +23,7 @@ pub mod playback;
 pub mod raft_view;
 pub mod rulebook;
 pub mod sandbox;
+pub mod selection;
 pub mod slide;
 pub mod story_view;
 pub mod text;

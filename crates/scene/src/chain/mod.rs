@@ -11,8 +11,8 @@ use model::promise::PromiseId;
 use model::words::{Words, plain};
 
 use crate::cluster::partition;
-use crate::panels::message_card::rpc_name;
 use crate::raft_view::{self, Focus, Viewport};
+use crate::selection::message::rpc_name;
 use crate::text::explanation::{RuleLine, pins, rule_line};
 use crate::text::headline::{headline, of_line};
 use crate::text::labels::{self, args};

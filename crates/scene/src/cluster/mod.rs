@@ -2,6 +2,7 @@
 //! their motion. Each view assembles them into a [`Scene`](crate::Scene), which `paint.rs` turns into shapes.
 
 mod account_view;
+pub(crate) mod barriers;
 pub mod bubble;
 pub(crate) mod clock_badges;
 pub(crate) mod coasts;

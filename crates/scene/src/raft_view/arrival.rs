@@ -12,7 +12,7 @@ use crate::graphics::geometry::{Point, Rect, along};
 use crate::graphics::label::{Anchor, FONT, LINE, Label, text_width};
 use crate::graphics::shape::{Shape, group, translate, units};
 use crate::paint::SERVER_HALF_SIZE;
-use crate::panels::message_card::rpc_name;
+use crate::selection::message::rpc_name;
 
 /// The distances of a name from its arrow on the ring, towards the centre. It takes the first that is free.
 const DISTANCES: [f64; 7] = [16.0, -16.0, 28.0, 40.0, 52.0, 64.0, 76.0];

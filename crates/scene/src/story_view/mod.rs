@@ -1,7 +1,6 @@
 //! The Story view, which shows what happens to the customers. [`draw`] turns a frame and a layout into a
 //! [`Scene`]. The modules here build the parts that only this view has; the rest is in [`crate::cluster`].
 
-mod barriers;
 pub mod center;
 mod emphasis;
 pub mod episode_notes;

@@ -6,11 +6,11 @@ use model::frame::{Episode, Frame};
 use super::emphasis::Emphasis;
 use super::episode_notes::{self, Occupied};
 use super::evidence::Evidence;
-use super::{barriers, center, customers, goods, strip};
+use super::{center, customers, goods, strip};
 use crate::Scene;
 use crate::cluster::layout::{Form, Layout};
 use crate::cluster::message::Look;
-use crate::cluster::{PacketShape, Speech, floors, links, packet_shape, request_arrows};
+use crate::cluster::{PacketShape, Speech, barriers, floors, links, packet_shape, request_arrows};
 
 pub(super) fn draw(frame: &Frame, layout: &Layout) -> Scene {
     let servers = super::servers(frame, layout);

@@ -5,12 +5,13 @@ use model::ids::{Endpoint, ServerId};
 
 use super::{LessonPicture, Picture, Subject};
 use crate::Scene;
+use crate::cluster::barriers;
 use crate::cluster::customer::ClientShape;
 use crate::cluster::layout::Layout;
 use crate::cluster::message::Look;
 use crate::cluster::{PacketShape, ServerShape, leader, links, packet_shape};
 use crate::graphics::geometry::Point;
-use crate::story_view::{barriers, customers, servers};
+use crate::story_view::{customers, servers};
 
 #[derive(Clone, Copy)]
 pub(super) struct Shared<'a> {

@@ -5,7 +5,7 @@ use model::command::Command;
 use model::frame::{Entry, EntryId, EntryKind, Frame, MessageKind, Packet, ReadFields};
 use model::words::{Words, grouped, plain};
 
-use super::server_menu::MenuAction;
+use super::actions::MenuAction;
 use crate::text::labels::{self, args};
 
 #[derive(Clone, Debug, PartialEq)]

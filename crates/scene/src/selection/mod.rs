@@ -2,6 +2,11 @@
 //! and lists the available actions. The stage shows a short version when the user taps a message or a
 //! link.
 
+pub mod actions;
+pub mod disk;
+mod isolation;
+pub mod message;
+
 use model::clock::ClockRate;
 use model::command::{Command, Refusal};
 use model::frame::{Entry, Frame, Host, HostKind, Packet, Role, Server};
@@ -9,10 +14,10 @@ use model::ids::{Endpoint, ServerId};
 use model::time::Time;
 use model::words::{Words, plain, word};
 
-use super::server_menu::{self, MenuAction};
 use crate::cluster::{is_cut, is_held, servers_with_accounts};
 use crate::text::labels::{self, args};
 use crate::text::machines;
+use actions::MenuAction;
 
 /// The selected element.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -92,7 +97,7 @@ fn server(frame: &Frame, server: &Server, words: &Words) -> Inspection {
         words.fill("inspect.lease", &args([("time", plain(labels::time_short(Time::ZERO + left, words)))]))
     }));
     sentences.extend(progress(server, words));
-    let mut actions = server_menu::items(frame, id);
+    let mut actions = actions::items(frame, id);
     actions.push(pause(server));
     Inspection {
         title: words.fill("inspect.server", &args([("server", plain(id))])),
@@ -126,7 +131,7 @@ fn machine(frame: &Frame, host: &Host, words: &Words) -> Inspection {
     Inspection {
         title: labels::title(host.id, words),
         sentences,
-        actions: server_menu::items(frame, host.id),
+        actions: actions::items(frame, host.id),
         others: Vec::new(),
     }
 }
@@ -226,7 +231,7 @@ fn message(packet: &Packet, words: &Words) -> Inspection {
     Inspection {
         title: labels::packet_name(packet, words),
         sentences,
-        actions: super::message_card::faults(packet.id),
+        actions: message::faults(packet.id),
         others: Vec::new(),
     }
 }

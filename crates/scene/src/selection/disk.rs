@@ -9,7 +9,7 @@ use model::shop::Item as Goods;
 use model::time::Time;
 use model::words::{Words, plain, word};
 
-use super::server_menu::MenuAction;
+use super::actions::MenuAction;
 use crate::text::labels::{self, args};
 
 #[derive(Clone, Debug, PartialEq)]
