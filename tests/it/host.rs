@@ -118,6 +118,7 @@ fn packet() -> Packet {
         to: Endpoint::Client(CHEOLSU),
         sent: Time::from_us(12_300_000),
         due: Time::from_us(12_400_500),
+        delays: Vec::new(),
         held: false,
         cut: false,
         granted: None,

@@ -10,7 +10,7 @@ use crate::narration::ledger::Ledger;
 use crate::narration::steps::{Report, Steps};
 use crate::narration::{ChangeTracker, Focus, Logs, Status, TimelineRecorder, TraceWriter};
 use model::command::Timed;
-use model::frame::{Evaluation, Frame, Line, Mark, Stride};
+use model::frame::{Evaluation, Frame, Line, Mark, PastAction, Stride};
 use model::time::{Span, Time};
 use model::wire::{Part, Start};
 use raft::decisions::{TracedCall, trace_calls};
@@ -46,11 +46,12 @@ pub(crate) struct Run {
     last_call: Option<(TraceEvent, TracedCall, Logs)>,
 }
 
-/// The event list line and slider marks produced by one event. A refused command produces neither.
+/// The event list line and slider marks produced by one event. A refused command produces nothing.
 #[derive(Default)]
 pub(crate) struct EventOutput {
     pub(crate) line: Option<Line>,
     pub(crate) marks: Vec<Mark>,
+    pub(crate) action: Option<PastAction>,
 }
 
 impl Run {
@@ -168,7 +169,11 @@ impl Run {
         if let Some(recorder) = &mut self.recorder {
             recorder.see(&self.sim, event, line.clone());
         }
-        EventOutput { line, marks: narration::marks(event, &before, &self.status) }
+        EventOutput {
+            line,
+            marks: narration::marks(event, &before, &self.status),
+            action: narration::past_action(event),
+        }
     }
 
     /// Plays everything strictly before `time`, which must be a whole millisecond. A command can then

@@ -13,6 +13,9 @@ use crate::rules::Rule;
 use crate::shop::Item;
 use crate::time::Time;
 
+/// How long [`Command::Delay`] holds a message back unless it says otherwise.
+pub const DEFAULT_DELAY_MS: u32 = 1_000;
+
 /// Generates [`Command`] and its conversion to and from an action name with named fields. That form is
 /// used in host page messages (`{"action": "crash", "server": "A"}`) and in script lines (`crash
 /// server=A`).

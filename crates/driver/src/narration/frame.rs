@@ -60,6 +60,7 @@ pub fn frame(
         hosts: machines::machine_views(sim, &tracker.crashes),
         load: machines::load(sim),
         packets: flights.skip(older).map(|(id, flight)| packet(sim, ledger, id, flight)).collect(),
+        omitted_packets: older,
         links: sim
             .network()
             .faulty_links()
@@ -229,6 +230,7 @@ fn packet(sim: &Sim, ledger: &Ledger, id: MessageId, flight: &Flight) -> Packet 
         to: flight.to,
         sent: flight.sent,
         due: flight.due,
+        delays: Vec::new(),
         held: flight.is_held(),
         cut: matches!(flight.loss, Some(Loss::Cut | Loss::AnswerLost | Loss::Chance))
             || !sim.network().is_open(flight.from, flight.to),

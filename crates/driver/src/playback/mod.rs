@@ -10,6 +10,7 @@ mod execute;
 mod game;
 mod latency_causes;
 mod main_button;
+mod presses;
 mod rest;
 mod saving;
 mod seek;
@@ -24,8 +25,8 @@ use crate::observed_run::{COMMANDS_MAX, Run};
 use crate::script::{self, Script, Unplayable};
 use crate::slide;
 use model::chain::Chain;
-use model::command::{Command, Refusal, Timed};
-use model::frame::{Frame, GoalDone, Line, Mark, Outlook, PassedStep, Stride};
+use model::command::{Command, DEFAULT_DELAY_MS, Refusal, Timed};
+use model::frame::{Frame, GoalDone, Line, Mark, Outlook, PassedStep, PastAction, ProgressMarks, Stride};
 use model::ids::SERVERS_MAX;
 use model::lesson::LessonFocus;
 use model::promise::PromiseId;
@@ -61,9 +62,10 @@ pub struct Driver {
     /// The state of the run at the playback position.
     run: Run,
     checkpoints: Vec<Run>,
-    /// The lines of the event list and the marks on the slider, up to `end`.
+    /// The lines of the event list, the marks on the slider and the executed commands, up to `end`.
     lines: Vec<Line>,
     marks: Vec<Mark>,
+    actions: Vec<PastAction>,
     /// The earliest time at which a loaded run is shown, which is after the game's opening if it has
     /// one.
     opens_at: Time,
@@ -82,6 +84,7 @@ pub struct Driver {
     stride: Stride,
     /// Whether the run is shown press by press.
     pub(crate) is_slide: bool,
+    cited_progress: ProgressMarks,
     /// The event count at which the search for a step of this stride was given up.
     dead_end: Option<(u64, Stride)>,
     /// Known only while the run plays on undisturbed.
@@ -125,6 +128,7 @@ impl Driver {
             checkpoints: Vec::new(),
             lines: Vec::new(),
             marks,
+            actions: Vec::new(),
             end: Time::ZERO,
             undo: Vec::new(),
             redo: Vec::new(),
@@ -135,6 +139,7 @@ impl Driver {
             focus: Focus::default(),
             stride: Stride::Raft,
             is_slide: false,
+            cited_progress: ProgressMarks::default(),
             dead_end: None,
             outlook: None,
             passed_steps: Vec::new(),
@@ -213,15 +218,8 @@ impl Driver {
             ToWorker::Do(command) => refused = self.execute(command).err(),
             ToWorker::Press(commands) => refused = self.press(commands).err(),
             ToWorker::Choose { name } => refused = self.make_move(&name).err(),
-            ToWorker::LoadStep { start, stride, steps } => {
-                *self = Driver {
-                    stride,
-                    is_slide: true,
-                    has_other_engine: self.has_other_engine,
-                    ..Driver::of(&start)
-                };
-                self.seek(start.at);
-                (0..steps).for_each(|_| self.next_step(stride));
+            ToWorker::LoadStep { start, stride, steps, stops } => {
+                self.load_step(&start, stride, steps, &stops)
             }
             ToWorker::Step(Stride::Line) => self.next_step(Stride::Line),
             ToWorker::Back(Stride::Line) => self.previous_step(Stride::Line),
@@ -412,6 +410,7 @@ impl Driver {
             lines_reset: reset,
             outlook: self.outlook,
             passed_steps: self.passed_steps.clone(),
+            cited_progress: self.cited_progress,
             lesson: self.start.lesson,
             game: self.game_frame(),
             goal: self.goal(),
@@ -427,8 +426,19 @@ impl Driver {
         } else if let Some(customer) = frame.clients.first_mut() {
             customer.account.has_violation |= self.has_ended_badly();
         }
+        self.add_delays(&mut frame);
         frame.comparison = self.comparison_frame();
         frame
+    }
+
+    fn add_delays(&self, frame: &mut Frame) {
+        for Timed { at, command } in &self.commands[..self.run.commands_done] {
+            if let Command::Delay { message, ms } = command
+                && let Some(packet) = frame.packets.iter_mut().find(|packet| packet.id == *message)
+            {
+                packet.delays.push((*at, Span::from_ms(ms.unwrap_or(DEFAULT_DELAY_MS).into())));
+            }
+        }
     }
 
     /// The result of the lesson's challenge, once it has been solved.

@@ -17,6 +17,7 @@ impl Driver {
             opens_at: self.opens_at,
             stride: self.stride,
             is_slide: self.is_slide,
+            cited_progress: self.cited_progress,
             is_compared: self.comparison.is_some(),
             has_other_engine: self.has_other_engine,
         };
@@ -24,11 +25,27 @@ impl Driver {
     }
 
     pub(super) fn restored(saved: SavedRun) -> Driver {
-        let SavedRun { start, event_count, end, opens_at, stride, is_slide, is_compared, has_other_engine } =
-            saved;
+        let SavedRun {
+            start,
+            event_count,
+            end,
+            opens_at,
+            stride,
+            is_slide,
+            cited_progress,
+            is_compared,
+            has_other_engine,
+        } = saved;
         let commands = start.commands.clone();
-        let mut driver =
-            Driver { commands, opens_at, stride, is_slide, has_other_engine, ..Driver::of(&start) };
+        let mut driver = Driver {
+            commands,
+            opens_at,
+            stride,
+            is_slide,
+            cited_progress,
+            has_other_engine,
+            ..Driver::of(&start)
+        };
         if is_compared {
             driver.compare_with_correct_rules();
         }

@@ -39,6 +39,8 @@ impl Driver {
     pub(super) fn keep(&mut self, output: EventOutput) {
         let known = self.lines.last().map_or(0, |line| line.event_number);
         self.lines.extend(output.line.filter(|line| line.event_number > known));
+        let known = self.actions.last().map_or(0, |action| action.event_number);
+        self.actions.extend(output.action.filter(|action| action.event_number > known));
         let known = self.marks.last().map_or(0, |mark| mark.event_number);
         self.marks.extend(output.marks.into_iter().filter(|mark| mark.event_number > known));
     }

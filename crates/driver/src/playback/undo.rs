@@ -3,7 +3,7 @@
 
 use crate::narration;
 use model::command::Timed;
-use model::frame::{Branch, Mark, SliderTrack};
+use model::frame::{Branch, MARKS_MAX, Mark, SliderTrack};
 use model::time::Time;
 
 use super::Driver;
@@ -46,6 +46,7 @@ impl Driver {
         });
         SliderTrack {
             run: narration::thinned(&self.marks, self.end),
+            actions: self.actions[self.actions.len().saturating_sub(MARKS_MAX)..].to_vec(),
             replaced,
             diverges_at: self.diverges_at(),
         }
@@ -90,6 +91,7 @@ impl Driver {
         self.checkpoints.retain(|checkpoint| checkpoint.sim.now() < first);
         self.lines.retain(|line| line.at < first);
         self.marks.retain(|mark| mark.at < first);
+        self.actions.retain(|action| action.timed.at < first);
         self.commands = commands;
         self.latency_causes = None;
         self.rewind(|_| true);
@@ -112,6 +114,7 @@ impl Driver {
         self.checkpoints.retain(is_before);
         self.lines.retain(|line| line.event_number <= base);
         self.marks.retain(|mark| mark.event_number <= base);
+        self.actions.retain(|action| action.event_number <= base);
         outputs.into_iter().for_each(|outputs| self.keep(outputs));
         self.end = run.sim.now();
         self.run = run;

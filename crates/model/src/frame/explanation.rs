@@ -62,6 +62,26 @@ pub enum Pin {
     },
 }
 
+/// Which of a leader's two variables for each follower the logs mark.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ProgressMarks {
+    pub match_index: bool,
+    pub next_index: bool,
+}
+
+impl ProgressMarks {
+    pub const BOTH: ProgressMarks = ProgressMarks { match_index: true, next_index: true };
+
+    /// Adds the variable that a pin refers to.
+    pub fn with(self, pin: &Pin) -> ProgressMarks {
+        match pin {
+            Pin::MatchIndex { .. } => ProgressMarks { match_index: true, ..self },
+            Pin::NextIndex { .. } => ProgressMarks { next_index: true, ..self },
+            _ => self,
+        }
+    }
+}
+
 /// Where a rule is described.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Section {

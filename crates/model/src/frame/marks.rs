@@ -3,6 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::PastAction;
 use crate::ids::ServerId;
 use crate::time::Time;
 
@@ -42,6 +43,8 @@ pub enum MarkKind {
 pub struct SliderTrack {
     /// The marks of the whole run, as far as it has been simulated.
     pub run: Vec<Mark>,
+    /// The newest commands of the whole run, at most [`MARKS_MAX`].
+    pub actions: Vec<PastAction>,
     /// The part of the run that the last command discarded. Undo restores it.
     pub replaced: Option<Branch>,
     /// While two rules are compared: the time at which the two runs diverge.

@@ -15,6 +15,7 @@ mod main_button;
 mod marks;
 mod message_kind;
 mod operations;
+mod past_action;
 mod quorum;
 pub mod recording;
 mod rpc;
@@ -42,13 +43,14 @@ pub use disk::{Disk, DiskSpeed, InPlace, Record, RecordState};
 pub use episode::{Chip, Episode, EpisodeLine, Extension, Question, Suggestion, Takeaway};
 pub use evaluation::{Evaluation, ExprValue};
 pub use event_kind::EventKind;
-pub use explanation::{Document, Explanation, Ground, Pin, Section};
+pub use explanation::{Document, Explanation, Ground, Pin, ProgressMarks, Section};
 pub use fact::{Fact, Objection, Obstacle, Reach};
 pub use machines::{Crash, Host, HostKind, Load, Point, Service};
 pub use main_button::MainButton;
 pub use marks::{Branch, MARKS_MAX, Mark, MarkKind, SliderTrack};
 pub use message_kind::MessageKind;
 pub use operations::{Operation, OperationPair, OperationResult, OrderVerdict};
+pub use past_action::{ActionObject, PastAction};
 pub use quorum::{CommitQuorum, Quorum, Stuck};
 pub use rpc::{EntryId, RPC_ENTRIES_MAX, ReadFields, RpcFields, TradeFields};
 pub use sandbox::{Condition, Purchase, Region, WhatIf};
@@ -95,6 +97,8 @@ pub struct Frame {
     pub load: Option<Load>,
     /// Messages in flight, oldest first; at most [`PACKETS_MAX`].
     pub packets: Vec<Packet>,
+    /// How many older messages `packets` leaves out.
+    pub omitted_packets: usize,
     /// Links that are cut or held. All others work.
     pub links: Vec<Link>,
     pub clients: Vec<Client>,
@@ -122,6 +126,8 @@ pub struct Frame {
     pub step: Option<Step>,
     /// Oldest first.
     pub passed_steps: Vec<PassedStep>,
+    /// On a slide: the variables that any of its presses cites.
+    pub cited_progress: ProgressMarks,
     /// Present while playback is paced by the steps.
     pub outlook: Option<Outlook>,
     /// Present in every part of a lesson.
@@ -444,6 +450,8 @@ pub struct Packet {
     pub sent: Time,
     /// When it arrives. A held message arrives later than that.
     pub due: Time,
+    /// When a command has delayed it, and by how much. `due` includes these delays.
+    pub delays: Vec<(Time, Span)>,
     /// It is waiting because its link is held.
     pub held: bool,
     /// It will not arrive: its link is cut, or it was dropped by the user or by random packet loss.

@@ -156,6 +156,7 @@ fn packets(run: &Run, upto: usize, at: Time) -> Vec<Packet> {
             to: Endpoint::Server(run.shown_servers.id(message.to)?),
             sent,
             due,
+            delays: Vec::new(),
             held: false,
             cut: run.is_lost(nth),
             granted: answers.then_some(!message.is_refused),

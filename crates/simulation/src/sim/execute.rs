@@ -1,7 +1,7 @@
 //! Validates and executes commands, the external inputs to a simulation: client requests, injected
 //! faults, and changes to options and rules. A refused command changes nothing.
 
-use model::command::{Command, Refusal};
+use model::command::{Command, DEFAULT_DELAY_MS, Refusal};
 use model::frame::DiskSpeed;
 use model::ids::{Ask, ClientId, Endpoint, Index, ServerId};
 use model::rules::{Rule, Rules};
@@ -60,7 +60,7 @@ impl Sim {
             }
             Command::Delay { message, ms } => {
                 self.intercept(*message, details)?;
-                let by = Span::from_ms(u64::from(ms.unwrap_or(1_000).min(MS_MAX)));
+                let by = Span::from_ms(u64::from(ms.unwrap_or(DEFAULT_DELAY_MS).min(MS_MAX)));
                 self.network.delay(self.now, MessageId(*message), by, &mut self.event_queue);
                 Ok(())
             }
