@@ -14,49 +14,29 @@ use wasm_bindgen_futures::{JsFuture, future_to_promise};
 
 use crate::browser::start_script;
 use crate::host;
-use crate::pages::{editor, rulebook, sandbox};
+use crate::pages::{editor, rulebook};
+use crate::selection::panel::Panel;
+use crate::selection::past_actions::PastActions;
 use crate::share;
 use crate::slides::export;
 use crate::stage::chain::ChainView;
-use crate::stage::message_card::MessageCard;
 use crate::stage::raft_view::{QuestionPicture, RaftView};
-use crate::stage::selection::{LinkPopup, Selection};
 use crate::stage::{self, counterexample};
 use crate::store::Store;
 use crate::store::types::SharedRun;
 use crate::{controls, panels};
-use model::ids::ServerId;
 use model::rules::Rule;
 use model::wire::Start;
 use player::host::url_params::Settings;
 use player::{Notice, NoticeKind};
-use scene::cluster::layout::Layout;
-use scene::graphics::geometry::Point;
 
 /// Views that every page can show.
 #[derive(Clone)]
 pub enum SharedView {
-    Timeline {
-        is_upright: Signal<bool>,
-    },
+    Timeline { is_upright: Signal<bool> },
     Share(SharedRun),
     Print(Option<SharedRun>),
     OverflowMenu,
-    ServerMenu {
-        id: ServerId,
-        open: RwSignal<Option<ServerId>>,
-        layout: Memo<Layout>,
-        on_action: Option<Callback<()>>,
-    },
-    MessageCard {
-        id: u64,
-        at: Point,
-        close: Callback<()>,
-    },
-    LinkPopup {
-        selection: RwSignal<Option<Selection>>,
-        close: Callback<()>,
-    },
     Outcome,
 }
 
@@ -68,10 +48,17 @@ pub enum PageView {
     LoadControls,
 }
 
+/// The sandbox shows its actions from the start, so its panel is loaded before the first selection.
+#[derive(Clone, Copy)]
+pub enum PanelView {
+    Selection,
+    PastActions,
+}
+
 /// Views that need the Raft view.
 #[derive(Clone, Copy)]
 pub enum Raft {
-    Live { has_menus: bool },
+    Live,
     Question,
 }
 
@@ -84,9 +71,8 @@ pub fn page_view(store: Store, own: PageView) -> impl IntoView {
     when_loaded(store, move || build_own(store, own.clone()))
 }
 
-/// Renders the sandbox's "Set-up" panel.
-pub fn sandbox(store: Store) -> impl IntoView {
-    when_loaded(store, move || build_sandbox(store))
+pub fn panel_view(store: Store, part: PanelView) -> impl IntoView {
+    when_loaded(store, move || build_panel(store, part))
 }
 
 pub fn raft_view(store: Store, part: Raft) -> impl IntoView {
@@ -153,11 +139,6 @@ fn build(store: Store, part: SharedView) -> Result<AnyView, SplitLoaderError> {
         SharedView::Share(shared) => view! { <share::DialogContent store shared/> }.into_any(),
         SharedView::Print(shared) => share::footer_content(store, shared).into_any(),
         SharedView::OverflowMenu => view! { <stage::MoreOpened store/> }.into_any(),
-        SharedView::ServerMenu { id, open, layout, on_action } => {
-            view! { <stage::MenuOpened store id open layout on_action/> }.into_any()
-        }
-        SharedView::MessageCard { id, at, close } => view! { <MessageCard store id at close/> }.into_any(),
-        SharedView::LinkPopup { selection, close } => view! { <LinkPopup store selection close/> }.into_any(),
         SharedView::Outcome => view! { <counterexample::Outcome store/> }.into_any(),
     })
 }
@@ -171,21 +152,23 @@ fn build_own(store: Store, own: PageView) -> Result<AnyView, SplitLoaderError> {
     })
 }
 
-#[wasm_split(sandbox, fallible, wasm_split_path = leptos::wasm_split)]
-fn build_sandbox(store: Store) -> Result<AnyView, SplitLoaderError> {
-    Ok(view! { <sandbox::Panel store/> }.into_any())
+#[wasm_split(panel, fallible, wasm_split_path = leptos::wasm_split)]
+fn build_panel(store: Store, part: PanelView) -> Result<AnyView, SplitLoaderError> {
+    Ok(match part {
+        PanelView::Selection => view! { <Panel store/> }.into_any(),
+        PanelView::PastActions => view! { <PastActions store/> }.into_any(),
+    })
 }
 
 #[wasm_split(raft, fallible, wasm_split_path = leptos::wasm_split)]
 fn build_raft_view(store: Store, part: Raft) -> Result<AnyView, SplitLoaderError> {
-    let has_menus = match part {
-        Raft::Live { has_menus } => has_menus,
-        Raft::Question => return Ok(view! { <QuestionPicture store/> }.into_any()),
-    };
+    if let Raft::Question = part {
+        return Ok(view! { <QuestionPicture store/> }.into_any());
+    }
     let is_at_stop = Memo::new(move |_| store.stop().is_some());
     let shown = move || match is_at_stop.get() {
         true => view! { <ChainView store/> }.into_any(),
-        false => view! { <RaftView store has_menus/> }.into_any(),
+        false => view! { <RaftView store/> }.into_any(),
     };
     Ok(shown.into_any())
 }

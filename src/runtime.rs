@@ -24,6 +24,7 @@ use model::ids::ClientId;
 use model::time::Time;
 use player::host::url_params::Page;
 use player::{Effect, Input, Mode, NoticeKind, Player};
+use scene::selection::InspectTarget;
 
 /// The page keeps only the newest lines of the event list.
 const LINES_MAX: usize = 1_000;
@@ -116,11 +117,13 @@ fn keep_for_host(store: Store, effect: Effect) {
 fn publish(store: Store, player: &Player) {
     let (mode, hold) = (player.mode(), player.hold());
     set(store.playing, player.is_playing());
+    set(store.waits, player.waits());
     set(store.can_undo, player.can_undo());
     set(store.speed, player.speed());
     set(store.pace, player.pace());
     set(store.view, player.view());
     set(store.shows_raft, player.shows_raft());
+    set(store.shows_logs, player.shows_logs());
     set(store.shows_episode, player.shows_episode());
     set(store.lesson, player.opening().lesson);
     set(store.press, player.press().unwrap_or(0));
@@ -157,7 +160,10 @@ fn set<T: PartialEq + Send + Sync + 'static>(signal: RwSignal<T>, value: T) -> b
 
 /// Closes whatever was about the previous run. The editor's notices are about the code.
 fn forget_run(store: Store) {
-    store.selected.set(None);
+    store
+        .selected
+        .write()
+        .take_if(|selected| *selected != InspectTarget::Setup || store.page.get_untracked() != Page::Sandbox);
     store.shared.set(None);
     store.open_condition.set(None);
     store.condition_targets.set(Default::default());

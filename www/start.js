@@ -96,7 +96,6 @@
       controls: ['min', 'none'],
       motion: ['reduce', 'full'],
       present: ['1'],
-      paper: ['1'],
       faces: ['0', '1'],
     };
     html.classList.toggle('embed', asks || query.get('embed') === '1');

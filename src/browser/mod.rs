@@ -45,3 +45,8 @@ pub fn toggle_full_screen() {
         let _ = html.request_fullscreen();
     }
 }
+
+/// The milliseconds since the page has opened.
+pub fn real_ms() -> f64 {
+    window().performance().map_or(0.0, |performance| performance.now())
+}

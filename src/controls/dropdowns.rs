@@ -56,7 +56,7 @@ pub fn Customer(store: Store) -> impl IntoView {
 }
 
 #[component]
-pub fn ItemChoice(store: Store) -> impl IntoView {
+pub fn ItemChoice(store: Store, #[prop(default = "choice.item")] key: &'static str) -> impl IntoView {
     let options: Vec<(String, String)> =
         Item::ALL.map(|item| (item.name().to_string(), store.text(&format!("item.{}", item.name())))).into();
     let value = Signal::derive(move || store.item.get().name().to_string());
@@ -65,7 +65,7 @@ pub fn ItemChoice(store: Store) -> impl IntoView {
             store.item.set(item);
         }
     });
-    view! { <Choice store key="choice.item" options value choose/> }
+    view! { <Choice store key options value choose/> }
 }
 
 /// The value of the dropdown option that selects automatic speed.

@@ -1,46 +1,42 @@
-//! The sandbox's controls for a situation of one's own: the number of servers, the rules of the Raft paper, and
-//! the buttons "Set-up" and "Make a slide".
+//! The sandbox's own controls around the picture.
 
 use leptos::prelude::*;
 
-use super::AddServer;
-use super::dropdowns::Choice;
+use crate::selection::{PANEL_ID, toggle};
 use crate::store::Store;
 use crate::store::types::ShareTab;
-use crate::widgets::frame_memo;
-use model::ids::SERVERS_MAX;
+use crate::widgets::focus::focus_without_scroll;
+use crate::widgets::{Icon, around_target, frame_memo};
 use model::rules::PAPER;
-use model::words::plain;
 use player::Action;
-use scene::text::labels::args;
+use scene::selection::InspectTarget;
 
 #[component]
-pub fn Setup(store: Store) -> impl IntoView {
-    let servers = frame_memo(store, |frame| frame.servers.len() as u8);
+pub fn PaperSwitch(store: Store) -> impl IntoView {
     let is_paper = frame_memo(store, |frame| PAPER.iter().all(|rule| frame.rules.has(*rule)));
-    let (servers, is_paper) = (move || servers.get().unwrap_or(1), move || is_paper.get() == Some(true));
-    let option =
-        |count: u8| (count.to_string(), store.fill("setup.servers", &args([("count", plain(count))])));
-    let options: Vec<_> = (1..=SERVERS_MAX).map(option).collect();
-    let choose = Callback::new(move |count: String| {
-        if let Ok(servers) = count.parse() {
-            store.dispatch(Action::SetUp { servers, is_paper: None });
-        }
-    });
+    let switch = move |is_paper| {
+        let servers = store.frame.read_untracked().as_ref().map_or(1, |frame| frame.servers.len() as u8);
+        store.dispatch(Action::SetUp { servers, is_paper: Some(is_paper) });
+    };
     view! {
-        <div class="setup">
-            <Choice store key="setup.cluster-size" options value=Signal::derive(move || servers().to_string()) choose/>
-            <AddServer store/>
-            <button type="button" class="big" on:click=move |_| store.dispatch(Action::StartEmpty)>{store.text("setup.empty")}</button>
-            <label class="switch">
-                <input
-                    type="checkbox"
-                    prop:checked=is_paper
-                    on:change:target=move |event| store.dispatch(Action::SetUp { servers: servers(), is_paper: Some(event.target().checked()) })
-                />
-                <span>{store.text("variant.paper")}</span>
-            </label>
-        </div>
+        <label class="switch paper-switch">
+            <input type="checkbox" prop:checked=move || is_paper.get() == Some(true) on:change:target=move |event| switch(event.target().checked())/>
+            <span>{store.text("variant.paper")}</span>
+        </label>
+    }
+}
+
+#[component]
+pub fn StartEmpty(store: Store) -> impl IntoView {
+    let press = move |event: leptos::ev::MouseEvent| {
+        // Outside the panel, "Your actions" replaces this button.
+        around_target(&event, ".selection, .stage").iter().for_each(focus_without_scroll);
+        store.dispatch(Action::StartEmpty);
+    };
+    view! {
+        <button type="button" class="start-empty" on:click=press>
+            <Icon name="start-over"/>{store.text("setup.empty")}
+        </button>
     }
 }
 
@@ -53,12 +49,26 @@ pub fn MakeSlide(store: Store) -> impl IntoView {
     }
 }
 
+/// Opens a form in the panel.
 #[component]
-pub fn SetupButton(store: Store) -> impl IntoView {
-    let open = store.setup_open;
+pub fn PanelButton(
+    store: Store,
+    target: InspectTarget,
+    id: &'static str,
+    icon: &'static str,
+    key: &'static str,
+) -> impl IntoView {
+    let is_open = move || store.selected.get() == Some(target);
     view! {
-        <button type="button" id="button-setup" class="big" aria-expanded=move || open.get().to_string() on:click=move |_| open.update(|open| *open = !*open)>
-            {store.text("setup.name")}
+        <button
+            type="button"
+            id=id
+            class="big"
+            aria-expanded=move || is_open().to_string()
+            aria-controls=move || is_open().then_some(PANEL_ID)
+            on:click=move |_| toggle(store, target)
+        >
+            <Icon name=icon/><span>{store.text(key)}</span>
         </button>
     }
 }

@@ -75,7 +75,7 @@ pub fn listen_without_focus(store: Store, stage: NodeRef<Div>) {
 }
 
 /// Whether the focused element needs this key. Form fields and dialogs need every key; sliders and
-/// buttons need only those that move or press them.
+/// buttons need only those that move or press them. In a menu, "c" would be meant for its item "Crash".
 pub fn is_needed_by_target(event: &KeyboardEvent) -> bool {
     const MOVE: [&str; 8] =
         ["ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown", "Home", "End", "PageUp", "PageDown"];
@@ -86,6 +86,8 @@ pub fn is_needed_by_target(event: &KeyboardEvent) -> bool {
     };
     is_in("dialog, select, input:not([type=range])")
         || is_in("input") && MOVE.contains(&key.as_str())
+        || is_in(".details") && ["Home", "End", " "].contains(&key.as_str())
+        || is_in("[role=menu]") && key.len() == 1 && !event.ctrl_key() && !event.meta_key()
         || is_in("button, summary") && [" ", "Enter"].contains(&key.as_str())
 }
 
@@ -136,6 +138,9 @@ fn plain_shortcut(store: Store, key: &str) -> Shortcut {
         "Escape" if store.overflow_open.get_untracked() => {
             Some(Box::new(move || store.overflow_open.set(false)))
         }
+        "Escape" if store.selected.get_untracked().is_some() => {
+            Some(Box::new(move || store.selected.set(None)))
+        }
         digit => {
             let index = digit.parse::<usize>().ok().filter(|index| (1..=9).contains(index))?;
             Some(Box::new(move || focus_nth(store, index - 1)))
@@ -171,7 +176,7 @@ fn has_cluster(store: Store) -> bool {
 }
 
 pub fn play_pause_action(store: Store) -> Action {
-    if store.playing.get_untracked() { Action::Pause } else { Action::Play }
+    if untrack(|| store.is_moving()) { Action::Pause } else { Action::Play }
 }
 
 /// The next faster or slower preset speed, or the current speed if there is none. Automatic speed counts

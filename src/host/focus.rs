@@ -11,6 +11,7 @@ use web_sys::{HtmlElement, KeyboardEvent, PointerEvent};
 use crate::controls::shortcuts::is_needed_by_target;
 use crate::slides::clicker::{self, must_keep_focus};
 use crate::store::Store;
+use scene::selection::InspectTarget;
 
 /// In a slide deck the arrow keys must change slides, so return the focus to the deck after each
 /// mouse, pen or touch interaction with this iframe.
@@ -87,8 +88,10 @@ fn forward_clicker_key(method: &str) {
 /// Whether the page must keep the focus. An open menu, dialog or select needs the keyboard, and so
 /// does a text field. A slide with a question or with steps needs the clicker.
 fn needs_keys(store: Store) -> bool {
-    let open = "[role=menu], dialog[open], select:focus, input:not([type=range], [type=checkbox]):focus";
-    document().query_selector(open).is_ok_and(|found| found.is_some()) || must_keep_focus(store)
+    let open = "dialog[open], select:focus, input:not([type=range], [type=checkbox]):focus";
+    document().query_selector(open).is_ok_and(|found| found.is_some())
+        || matches!(store.selected.get_untracked(), Some(InspectTarget::Server(_)))
+        || must_keep_focus(store)
 }
 
 /// Returns the focus to the host. Does nothing if the focus is elsewhere, such as in a speaker view.

@@ -7,6 +7,5 @@ pub mod lesson;
 mod mounting;
 pub mod recording;
 pub mod rulebook;
-pub mod sandbox;
 
 pub use mounting::mount_page;

@@ -7,6 +7,7 @@ use leptos::prelude::*;
 use crate::browser::page_config::matches_media;
 use crate::controls::shortcuts;
 use crate::lazy;
+use crate::selection::Selection;
 use crate::stage::playback::Playback;
 use crate::stage::timeline::Timeline;
 use crate::stage::view_switch::{ViewSwitch, mark_raft_view};
@@ -31,7 +32,7 @@ pub fn RecordingStage(store: Store) -> impl IntoView {
         <div class="stage recorded" tabindex="-1" on:keydown=move |event| shortcuts::on_key(store, &event)>
             <MainFinding store/>
             {move || match store.shows_raft() {
-                true => lazy::raft_view(store, lazy::Raft::Live { has_menus: false }).into_any(),
+                true => lazy::raft_view(store, lazy::Raft::Live).into_any(),
                 false => view! { <Ring store/> }.into_any(),
             }}
             <ViewSwitch store views=&[StageView::Ring, StageView::Raft]/>
@@ -44,6 +45,7 @@ pub fn RecordingStage(store: Store) -> impl IntoView {
             <div class="history">
                 <Show when=move || has_history.get()><Timeline store is_upright/></Show>
             </div>
+            <Selection store/>
             <Playback store/>
         </div>
     }

@@ -184,6 +184,7 @@ fn on_key(store: Store, event: &KeyboardEvent) {
         ("ArrowLeft", Some(index)) => index.saturating_sub(1).max(1),
         ("ArrowRight", Some(index)) => (index + 1).min(last),
         ("ArrowLeft" | "ArrowRight" | "Enter", None) => last,
+        ("Escape", Some(_)) => return store.selected.set(None),
         _ => return,
     };
     event.prevent_default();

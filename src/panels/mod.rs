@@ -3,11 +3,8 @@
 //! tables for screen readers are there.
 
 pub mod accounts;
-mod command_button;
 mod commit_rule;
-pub mod disk;
 pub mod events;
-pub mod inspector;
 pub mod logs;
 pub mod machine_load;
 pub mod promises;
@@ -23,7 +20,6 @@ use crate::store::types::Panel;
 use crate::widgets::{frame_memo, reading_moment};
 use accounts::Accounts;
 use events::Events;
-use inspector::Inspector;
 use logs::Logs;
 use machine_load::Machines;
 use model::frame::Frame;
@@ -85,7 +81,6 @@ fn calm_store(store: Store, is_near: RwSignal<bool>) -> Store {
 
 #[component]
 pub fn Panels(store: Store) -> impl IntoView {
-    disk::request_selected_disk(store);
     let lesson = store.settings.with_value(|settings| settings.lesson);
     let has_cluster = frame_memo(store, Frame::has_cluster);
     let all =
@@ -124,7 +119,6 @@ pub fn Panels(store: Store) -> impl IntoView {
             <div class="tabs" role="group" aria-label=store.text("table.inside")>
                 <For each=move || all.get() key=|panel| *panel as u8 children=tab/>
             </div>
-            <Inspector store/>
             {content}
             // Screen readers need these tables in every view, because they cannot read the picture.
             <Show when=move || has_cluster.get() != Some(false)>

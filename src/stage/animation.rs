@@ -1,9 +1,12 @@
 //! Animates the timers and messages of a picture. The player moves them on every animation frame, so they are
 //! kept outside the reactive graph, and only the attributes that have changed are written.
 
+use std::collections::VecDeque;
+
 use leptos::prelude::*;
 use leptos::svg;
 
+use crate::browser::real_ms;
 use crate::store::Store;
 use crate::widgets::shapes::repaint;
 use model::time::Time;
@@ -11,17 +14,41 @@ use scene::Scene;
 use scene::cluster::motion::{self, Moment, Pose};
 use scene::graphics::shape::Shape;
 
-/// Keeps `layer` in step with the scene and with the player. Returns the moment that is drawn.
-pub fn animate(store: Store, scene: Memo<Option<Scene>>, layer: NodeRef<svg::G>) -> StoredValue<Moment> {
+/// A press is aimed at what was on the screen up to this many milliseconds ago.
+const REACTION_MS: f64 = 350.0;
+
+/// What the picture shows, and has just shown.
+pub struct Drawn {
+    pub moment: Moment,
+    /// The real time at which each earlier simulated time has left the screen.
+    recent: VecDeque<(f64, Time)>,
+}
+
+impl Drawn {
+    fn show(&mut self, now: Time) {
+        let real_ms = real_ms();
+        self.recent.retain(|(ms, _)| real_ms - ms <= REACTION_MS);
+        self.recent.push_back((real_ms, std::mem::replace(&mut self.moment.now, now)));
+    }
+
+    /// The earliest time that a press may be aimed at.
+    pub fn aimed_at(&self) -> Time {
+        let real_ms = real_ms();
+        self.recent.iter().find(|(ms, _)| real_ms - ms <= REACTION_MS).map_or(self.moment.now, |(_, at)| *at)
+    }
+}
+
+/// Keeps `layer` in step with the scene and with the player.
+pub fn animate(store: Store, scene: Memo<Option<Scene>>, layer: NodeRef<svg::G>) -> StoredValue<Drawn> {
     let now = store.frame.with_untracked(|frame| frame.as_ref().map_or(Time::ZERO, |frame| frame.at));
     let reduced_motion = store.settings.with_value(|settings| settings.reduced_motion);
-    let (moment, poses) =
-        (StoredValue::new(Moment { now, reduced_motion }), StoredValue::new(Vec::<Pose>::new()));
+    let drawn = StoredValue::new(Drawn { moment: Moment { now, reduced_motion }, recent: VecDeque::new() });
+    let poses = StoredValue::new(Vec::<Pose>::new());
     let draw = move |now: Time| {
-        moment.set_value(Moment { now, reduced_motion });
+        drawn.write_value().show(now);
         let Some(children) = layer.get_untracked().map(|layer| layer.children()) else { return };
         let new: Vec<Pose> = scene.with_untracked(|scene| {
-            scene.iter().flat_map(|scene| motion::poses(scene, moment.get_value())).collect()
+            scene.iter().flat_map(|scene| motion::poses(scene, Moment { now, reduced_motion })).collect()
         });
         poses.update_value(|old| {
             for (nth, pose) in new.iter().enumerate().filter(|(nth, pose)| old.get(*nth) != Some(pose)) {
@@ -45,9 +72,9 @@ pub fn animate(store: Store, scene: Memo<Option<Scene>>, layer: NodeRef<svg::G>)
             let kept = shown.iter().zip(&shapes).take_while(|(old, new)| old.tag == new.tag).count();
             poses.update_value(|poses| poses.truncate(kept));
             repaint(&layer, &mut shown, shapes);
-            draw(moment.get_value().now);
+            draw(drawn.with_value(|drawn| drawn.moment.now));
         }
         shown
     });
-    moment
+    drawn
 }

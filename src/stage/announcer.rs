@@ -19,6 +19,7 @@ pub enum Speaker {
     Episode,
     Step,
     Headline,
+    Clock,
 }
 
 pub type Spoken = BTreeMap<Speaker, Vec<Sentence>>;

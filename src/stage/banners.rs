@@ -51,7 +51,7 @@ pub fn WrongRules(store: Store) -> impl IntoView {
     move || {
         note.get()
             .flatten()
-            .map(|note| view! { <p class=note.class() role="note" prop:textContent=note.text.clone()></p> })
+            .map(|note| view! { <p class=note.class() class:paper={note.text == store.text("variant.paper")} role="note" prop:textContent=note.text.clone()></p> })
     }
 }
 

@@ -47,6 +47,9 @@ pub fn Question(store: Store) -> impl IntoView {
     let recall = Memo::new(move |_| episode.with(|it| it.recall.clone()));
     let own =
         move || store.text(if store.is_full(Page::Sandbox) { "what-if.heading" } else { "home.heading" });
+    let question = Memo::new(move |_| {
+        question.get().or_else(|| store.is_full(Page::Sandbox).then(|| store.text("what-if.invitation")))
+    });
     view! {
         <p class="slogan" prop:textContent=move || question.get().map(|_| recall.get().unwrap_or_else(own)).unwrap_or_default()></p>
         <h1 id="heading" prop:textContent=move || question.get().unwrap_or_else(own)></h1>
@@ -123,7 +126,14 @@ pub fn Episode(store: Store) -> impl IntoView {
         move || store.lesson.get().and_then(|_| episode.with(|it| it.question.clone())).unwrap_or_default();
     let takeaway = Memo::new(move |_| episode.with(|it| it.takeaway.clone()));
     let hint = Memo::new(move |_| match store.lesson.get() {
-        _ if store.is_full(Page::Sandbox) => store.text("what-if.press"),
+        _ if store.is_full(Page::Sandbox) => {
+            let keys = if store.shows_raft() {
+                ["queue.hint-press", "queue.hint-marks"]
+            } else {
+                ["queue.hint-press", "queue.hint-drag"]
+            };
+            keys.map(|key| store.text(key)).join("\n")
+        }
         Some(_) => String::new(),
         None => episode.with(|it| it.hint.clone()),
     });

@@ -4,7 +4,7 @@
 use leptos::prelude::*;
 use leptos::web_sys::{KeyboardEvent, MouseEvent, PointerEvent};
 
-use super::partition::{is_pressed, pointer_position};
+use super::pointer::{is_pressed, pointer_position};
 use crate::store::Store;
 use crate::widgets::frame_memo;
 use crate::widgets::shapes::ShapeGroup;

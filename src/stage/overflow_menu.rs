@@ -94,9 +94,9 @@ pub fn Opened(store: Store) -> impl IntoView {
                     <IconButton store key="button.step" icon="step" action=|_| Action::Step/>
                 })}
                 {store.abilities().act.then(|| view! {
-                    <IconButton store key="button.undo" icon="undo" action=|_| Action::Undo possible=|store, _| store.can_undo.get()/>
+                    <IconButton store key="button.undo" icon="undo" action=|_| Action::Undo possible=|store, _| store.can_undo.get() class:undo=true/>
                     <IconButton store key="button.redo" icon="redo" action=|_| Action::Redo possible=|_, frame| frame.can_redo/>
-                    <IconButton store key="button.start-over" icon="start-over" action=|_| Action::StartOver/>
+                    <IconButton store key="button.start-over" icon="start-over" action=|_| Action::StartOver class:start-over=true/>
                 })}
                 <FullScreen store/>
                 {(store.shows_episode() && store.page() == Page::Home).then(|| view! { <Clock store/> })}
@@ -104,7 +104,7 @@ pub fn Opened(store: Store) -> impl IntoView {
             // Where the switch beside the picture has no room for it.
             {store.abilities().act.then(|| view! { <ViewSwitch store views=&[StageView::Timeline]/> })}
             {(!is_sandbox || !store.shows_episode()).then(|| view! { <AddServer store/> })}
-            // Where the row of actions has no room for it.
+            // Where the playback bar has no room for it.
             {is_sandbox.then(|| view! { <MakeSlide store/> })}
             <SymbolKey store/>
             <Speed store/>

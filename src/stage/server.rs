@@ -2,32 +2,26 @@
 //! server. All of them share one tab stop. In the second picture of a comparison, it is only an image.
 
 use leptos::prelude::*;
-use leptos::web_sys::{KeyboardEvent, PointerEvent};
-use wasm_bindgen::JsCast;
+use leptos::web_sys::KeyboardEvent;
 
+use crate::selection::{PANEL_ID, toggle};
 use crate::store::Store;
 use crate::widgets::focus::{focus_server, server_element_id};
 use crate::widgets::frame_memo;
 use crate::widgets::shapes::ShapeGroup;
 use model::command::Command;
-use model::frame::Role;
 use model::ids::ServerId;
 use model::words::Words;
 use player::Action;
 use player::host::url_params::Page;
 use scene::Scene;
 use scene::cluster::focus_target::{self, Target, neighbour};
+use scene::cluster::is_down;
 use scene::graphics::shape;
+use scene::selection::InspectTarget;
 
 #[component]
-pub fn Servers(
-    store: Store,
-    scene: Memo<Option<Scene>>,
-    /// The server whose menu is open.
-    menu: Option<RwSignal<Option<ServerId>>>,
-    /// Set to a server that is pressed, whether or not it has a menu.
-    selected: Option<RwSignal<Option<ServerId>>>,
-) -> impl IntoView {
+pub fn Servers(store: Store, scene: Memo<Option<Scene>>) -> impl IntoView {
     let ids = frame_memo(store, |frame| frame.operations.is_none().then(|| focus_target::ids(frame)));
     let ids = Memo::new(move |_| ids.get().flatten().unwrap_or_default());
     let focused = RwSignal::new(None);
@@ -36,7 +30,7 @@ pub fn Servers(
         let last = focused.get();
         ids.with(|ids| last.filter(|last| ids.contains(last)).or_else(|| ids.first().copied()))
     });
-    let server = move |id| view! { <Server store id ids scene tab_stop focused menu selected/> };
+    let server = move |id| view! { <Server store id ids scene tab_stop focused/> };
     view! {
         <g class="servers">
             <For each=move || ids.get() key=|id| *id children=server/>
@@ -55,10 +49,8 @@ fn Server(
     tab_stop: Memo<Option<ServerId>>,
     /// Set to the server that gets the focus.
     focused: RwSignal<Option<ServerId>>,
-    menu: Option<RwSignal<Option<ServerId>>>,
-    selected: Option<RwSignal<Option<ServerId>>>,
 ) -> impl IntoView {
-    let is_button = menu.or(selected).is_some();
+    let is_button = store.has_menus() || store.shows_logs.get_untracked();
     let target = Memo::new(move |_| scene.with(|scene| Target::find(scene.as_ref()?, id)));
     let of = move |select: fn(&Target) -> String| {
         target.with(|target| target.as_ref().map(select).unwrap_or_default())
@@ -71,31 +63,16 @@ fn Server(
     let game = frame_memo(store, move |frame| {
         let game = frame.game.as_ref().filter(|game| !game.touch.is_empty())?;
         let asked = game.touch.iter().find(|(server, _)| *server == id);
-        Some(asked.map(|(_, name)| (game.text_key(&format!("move-{name}")), name.clone())))
+        Some(asked.map(|(_, name)| game.text_key(&format!("move-{name}"))))
     });
     let game = move || game.get().flatten();
-    let touch_move = move || game().flatten().filter(|_| menu.is_some());
+    let touch_move = move || game().flatten().filter(|_| store.has_menus());
     let name = move || match (describe(Target::name), touch_move()) {
-        (Some(name), Some((label, _))) => Some(format!("{name}. {}", store.text(&label))),
+        (Some(name), Some(label)) => Some(format!("{name}. {}", store.text(&label))),
         (name, _) => name,
     };
-    let is_down = move || {
-        target.with(|target| matches!(target, Some(Target::Server(server)) if server.role == Role::Down))
-    };
-    let press = move |is_touch: bool| match (untrack(game), menu) {
-        (Some(answer), _) => answer.into_iter().for_each(|(_, name)| store.dispatch(Action::MakeMove(name))),
-        // On the home page, a touch skips the menu and crashes or restarts the server directly.
-        (None, Some(_)) if is_touch && store.is_full(Page::Home) => {
-            store.dispatch(Action::Command(match untrack(is_down) {
-                true => Command::Restart { server: id },
-                false => Command::Crash { server: id },
-            }))
-        }
-        (None, menu) => {
-            selected.inspect(|selected| selected.set(Some(id)));
-            menu.into_iter().for_each(|menu| toggle(menu, id));
-        }
-    };
+    let has_menu = move || is_button && game().is_none();
+    let is_open = move || store.selected.get() == Some(InspectTarget::Server(id));
     let shapes = Memo::new(move |_| {
         let shapes = |target: &Target| store.words.with_value(|words| target.shapes(words));
         target.with(|target| target.as_ref().map(shapes).unwrap_or_default())
@@ -107,12 +84,13 @@ fn Server(
             transform=move || of(|target| shape::translate(target.at()))
             role=if is_button { "button" } else { "img" }
             tabindex=move || is_button.then(|| if tab_stop.get() == Some(id) { "0" } else { "-1" })
-            aria-haspopup=move || menu.filter(|_| game().is_none()).map(|_| "menu")
-            aria-expanded=move || menu.filter(|_| game().is_none()).map(|menu| (menu.get() == Some(id)).to_string())
+            data-button-of=is_button.then(|| id.to_string())
+            aria-haspopup=move || has_menu().then_some("menu")
+            aria-expanded=move || has_menu().then(|| is_open().to_string())
+            aria-controls=move || is_open().then_some(PANEL_ID)
             aria-label=name
             on:focus=move |_| focused.set(Some(id))
-            on:click=move |event| press(event.dyn_ref::<PointerEvent>().is_some_and(|event| event.pointer_type() == "touch"))
-            on:keydown=move |event| if is_button { on_key(&event, id, ids, || press(false)) }
+            on:keydown=move |event| if is_button { on_key(&event, id, ids, || press(store, id, false)) }
         >
             <title>{name}</title>
             <ShapeGroup class="looks" shapes=shapes/>
@@ -120,8 +98,33 @@ fn Server(
     }
 }
 
-fn toggle(menu: RwSignal<Option<ServerId>>, id: ServerId) {
-    menu.update(|open| *open = (*open != Some(id)).then_some(id));
+/// Whether a lesson is asking for a server.
+pub fn is_asked(store: Store) -> bool {
+    store
+        .frame
+        .read_untracked()
+        .as_ref()
+        .and_then(|frame| frame.game.as_ref())
+        .is_some_and(|game| !game.touch.is_empty())
+}
+
+/// On the home page, a touch skips the menu and crashes or restarts the server directly.
+pub fn opens_panel(store: Store, is_touch: bool) -> bool {
+    !(is_asked(store) || is_touch && untrack(|| store.is_full(Page::Home)))
+}
+
+pub fn press(store: Store, server: ServerId, is_touch: bool) {
+    if opens_panel(store, is_touch) {
+        return toggle(store, InspectTarget::Server(server));
+    }
+    let action = store.frame.read_untracked().as_ref().and_then(|frame| match &frame.game {
+        Some(game) => {
+            game.touch.iter().find(|(id, _)| *id == server).map(|(_, name)| Action::MakeMove(name.clone()))
+        }
+        None if is_down(frame, server) => Some(Action::Command(Command::Restart { server })),
+        None => Some(Action::Command(Command::Crash { server })),
+    });
+    action.into_iter().for_each(|action| store.dispatch(action));
 }
 
 /// Enter and Space press the server, and arrows move around the ring. All other keys, and arrows with

@@ -43,3 +43,9 @@ pub enum Panel {
     Machines,
     Promises,
 }
+
+/// The user points at the list of messages, has a finger on a message, or drags a wall.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Aim {
+    pub message: Option<u64>,
+}

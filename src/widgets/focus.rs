@@ -1,7 +1,7 @@
 //! Helpers that move the keyboard focus, used by shortcuts, menus and dialogs.
 
 use leptos::prelude::*;
-use leptos::web_sys::{Element, FocusOptions, HtmlElement};
+use leptos::web_sys::{Element, FocusOptions, HtmlElement, KeyboardEvent};
 use model::ids::ServerId;
 use wasm_bindgen::JsCast;
 
@@ -16,12 +16,15 @@ pub fn focus_server(id: ServerId) {
     focus_without_scroll(&element.unchecked_into::<HtmlElement>());
 }
 
+/// Whether no element has the focus. In a slide deck it may be with the deck, and is then not lost.
+pub fn is_focus_lost() -> bool {
+    document().has_focus().unwrap_or_default()
+        && document().active_element().is_none_or(|active| active.tag_name() == "BODY")
+}
+
 /// Focuses the stage if no element has the focus, so that the shortcuts keep working.
 pub fn focus_stage_if_lost() {
-    // When embedded in a slide deck, do not steal the focus from the deck.
-    let is_lost = document().has_focus().unwrap_or_default()
-        && document().active_element().is_none_or(|active| active.tag_name() == "BODY");
-    if let Some(stage) = document().query_selector(".stage").ok().flatten().filter(|_| is_lost) {
+    if let Some(stage) = document().query_selector(".stage").ok().flatten().filter(|_| is_focus_lost()) {
         focus_without_scroll(&stage);
     }
 }
@@ -46,4 +49,29 @@ pub fn focus(element: &Element) {
     if let Some(element) = element.dyn_ref::<HtmlElement>() {
         let _ = element.focus();
     }
+}
+
+pub fn elements(selector: &str) -> Vec<Element> {
+    let Ok(found) = document().query_selector_all(selector) else { return Vec::new() };
+    (0..found.length()).filter_map(|nth| found.item(nth)?.dyn_into().ok()).collect()
+}
+
+/// Moves the focus to the previous or the next of these items, or with Home and End to the first or the last. An item
+/// that is no button stands for its first one.
+pub fn move_among(items: &[Element], event: &KeyboardEvent, previous: &[&str], next: &[&str]) {
+    let Some(last) = items.len().checked_sub(1).filter(|_| !event.default_prevented() && !event.shift_key())
+    else {
+        return;
+    };
+    let current = items.iter().position(|item| item.contains(document().active_element().as_deref()));
+    let nth = match event.key().as_str() {
+        "Home" => 0,
+        "End" => last,
+        key if previous.contains(&key) => current.and_then(|nth| nth.checked_sub(1)).unwrap_or(last),
+        key if next.contains(&key) => current.map_or(0, |nth| (nth + 1) % items.len()),
+        _ => return,
+    };
+    event.prevent_default();
+    event.stop_propagation();
+    focus(items[nth].query_selector("button").ok().flatten().as_ref().unwrap_or(&items[nth]));
 }

@@ -9,6 +9,8 @@ use leptos::leptos_dom::helpers::TimeoutHandle;
 use leptos::prelude::*;
 use leptos::web_sys::MouseEvent;
 
+use crate::browser::real_ms;
+
 /// A new button is enabled once this many milliseconds have passed without a press.
 const GUARD_MS: f64 = 1_000.0;
 
@@ -20,13 +22,9 @@ thread_local! {
     static LAST_PRESS_MS: Cell<f64> = const { Cell::new(f64::NEG_INFINITY) };
 }
 
-fn now() -> f64 {
-    window().performance().map_or(0.0, |performance| performance.now())
-}
-
 /// Starts recording the time of each press. Call this once at startup.
 pub fn track_presses() {
-    window_event_listener_untyped("pointerdown", |_| LAST_PRESS_MS.set(now()));
+    window_event_listener_untyped("pointerdown", |_| LAST_PRESS_MS.set(real_ms()));
 }
 
 /// Keeps one new button disabled until the user pauses between presses.
@@ -44,7 +42,7 @@ impl TapGuard {
 
     pub fn new() -> TapGuard {
         let guard = TapGuard::open();
-        let remaining_ms = GUARD_MS - (now() - LAST_PRESS_MS.get());
+        let remaining_ms = GUARD_MS - (real_ms() - LAST_PRESS_MS.get());
         if remaining_ms > 0.0 {
             guard.disable_for(remaining_ms);
         }
@@ -54,7 +52,7 @@ impl TapGuard {
 
     /// Call this when the button has become another one.
     pub fn renew(&self) {
-        self.disable_for((GUARD_MS - (now() - LAST_PRESS_MS.get())).max(REACTION_MS));
+        self.disable_for((GUARD_MS - (real_ms() - LAST_PRESS_MS.get())).max(REACTION_MS));
     }
 
     fn cancel_timer(&self) {
@@ -83,5 +81,24 @@ impl TapGuard {
             self.disable_for(GUARD_MS);
         }
         is_accepted
+    }
+}
+
+/// The first half of a double click can open or close the panel, and so put another button under the pointer.
+#[derive(Clone, Copy)]
+pub struct ClickSeries {
+    /// The number, within its series, of the last click that this button has accepted.
+    accepted: StoredValue<i32>,
+}
+
+impl ClickSeries {
+    pub fn new() -> ClickSeries {
+        ClickSeries { accepted: StoredValue::new(0) }
+    }
+
+    pub fn began_here(self, click: &MouseEvent) -> bool {
+        let began_here = click.detail() <= self.accepted.get_value() + 1;
+        self.accepted.set_value(if began_here { click.detail() } else { 0 });
+        began_here
     }
 }

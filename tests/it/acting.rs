@@ -13,11 +13,11 @@ use tests::{World, sample_size};
 use crate::hands::{BUY, WORDS, offered, server};
 use crate::screen::Screen;
 
-fn pick<T: Clone>(rng: &mut Rng, items: &[T]) -> T {
+pub fn pick<T: Clone>(rng: &mut Rng, items: &[T]) -> T {
     items[rng.below(items.len() as u64) as usize].clone()
 }
 
-fn random_target(rng: &mut Rng, frame: &Frame) -> InspectTarget {
+pub fn random_target(rng: &mut Rng, frame: &Frame) -> InspectTarget {
     let one = rng.below(5) as u8;
     match rng.below(4) {
         0 => InspectTarget::Link(ServerId::new(one), ServerId::new((one + 1 + rng.below(4) as u8) % 5)),
@@ -56,10 +56,10 @@ fn a_paused_action_is_accepted_and_changes_only_its_target() {
                 3 | 4 => {
                     screen.press(Action::Play);
                     (0..rng.below(20)).for_each(|_| _ = screen.tick());
-                    // A press on a moving message pauses too.
+                    // A press on a moving message stops time too.
                     let pressed = *target.insert(random_target(&mut rng, &screen.frame));
                     let keeps = if let InspectTarget::Message(id) = pressed { Some(id) } else { None };
-                    screen.press(Action::Rest { keeps });
+                    screen.press(Action::Wait { keeps });
                 }
                 _ => {}
             }
@@ -75,7 +75,7 @@ fn a_paused_action_is_accepted_and_changes_only_its_target() {
                 it.at == before.at && matches!(it.command, Command::TimeOut { .. })
             };
             let follows_time_out = screen.driver.commands().iter().any(is_time_out);
-            assert!(screen.press(Action::Commands(action.commands)), "{case}");
+            assert!(screen.press(Action::Commands(action.1)), "{case}");
             let (messages, links) = others(&before, target);
             let (messages_after, links_after) = others(&screen.frame, target);
             assert_eq!(links, links_after, "{case}");

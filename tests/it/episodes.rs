@@ -405,7 +405,7 @@ fn answers_its_question(episode: &EpisodeView) -> bool {
         .any(|pattern| matches(pattern, &episode.takeaway).is_some())
 }
 
-/// The actions of the server menu, the message card and the sandbox's conditions, apart from those of `click`.
+/// The actions of a server, a message and the sandbox's conditions, apart from those of `click`.
 fn other_actions(frame: &Frame, server: ServerId, other: ServerId) -> Vec<Command> {
     let (client, item, message) =
         (CHEOLSU, Item::LegendarySword, frame.packets.last().map_or(0, |packet| packet.id));
@@ -449,7 +449,7 @@ fn every_action_of_the_sandbox_gets_an_answer() {
     {
         let open = || {
             let mut world = World::start(Start { rules: rules.clone(), ..Start::sandbox(1) });
-            // The message card needs a message.
+            // These actions need a message.
             if server == ServerId::new(1) {
                 world.act(RETRY);
                 assert!(!world.frame().packets.is_empty());

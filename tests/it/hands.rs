@@ -10,9 +10,7 @@ use model::time::Span;
 use model::words::Words;
 use player::host::url_params::FREE_PLAY;
 use player::{Action, Visit};
-use scene::selection::actions::{MenuAction, direct_requests, items};
-use scene::selection::message::message_card;
-use scene::selection::{InspectTarget, inspect};
+use scene::selection::{InspectTarget, Inspection, Press, Viewer, inspect};
 use tests::{CHEOLSU, words};
 
 use crate::screen::{Screen, visit};
@@ -43,18 +41,19 @@ pub fn in_flight(frame: &Frame, kind: MessageKind) -> Vec<u64> {
 }
 
 /// The actions that are possible after a press on something in the picture.
-pub fn offered(frame: &Frame, target: InspectTarget) -> Vec<MenuAction> {
-    let mut actions = match target {
-        InspectTarget::Server(id) => {
-            [items(frame, id), direct_requests(id, CHEOLSU, Item::LegendarySword)].concat()
-        }
-        InspectTarget::Message(id) => {
-            message_card(frame, id, &WORDS).map(|it| it.actions).unwrap_or_default()
-        }
-        _ => inspect(frame, target, &WORDS).map(|it| it.actions).unwrap_or_default(),
+pub fn offered(frame: &Frame, target: InspectTarget) -> Vec<(String, Vec<Command>)> {
+    let viewer = Viewer {
+        client: CHEOLSU,
+        item: Item::LegendarySword,
+        shows_raft: true,
+        is_sandbox: true,
+        can_act: true,
     };
-    actions.retain(|action| action.disabled_reason.is_none());
-    actions
+    let Inspection { main, minor, rows, .. } = inspect(frame, target, viewer, &WORDS).unwrap_or_default();
+    let buttons = main.into_iter().chain(minor).chain(rows.into_iter().flat_map(|row| row.buttons));
+    buttons
+        .filter_map(|it| if let Press::Runs(commands) = it.press { Some((it.label, commands)) } else { None })
+        .collect()
 }
 
 impl Screen {
@@ -79,9 +78,9 @@ impl Screen {
     }
 
     pub fn choose(&mut self, target: InspectTarget, label: &str) -> Option<()> {
-        let action =
-            offered(&self.frame, target).into_iter().find(|it| it.label(&WORDS).starts_with(label))?;
-        self.push(Action::Commands(action.commands))
+        let (_, commands) =
+            offered(&self.frame, target).into_iter().find(|(name, _)| name.starts_with(label))?;
+        self.push(Action::Commands(commands))
     }
 
     pub fn on(&mut self, server: char, label: &str) -> Option<()> {

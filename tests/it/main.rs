@@ -37,6 +37,7 @@ mod released;
 mod sandbox_latency;
 mod screen;
 mod scripts;
+mod selecting;
 mod sentences;
 mod share;
 mod shrink;

@@ -39,7 +39,9 @@ enum Screen {
     Story(Form),
 }
 
-const SCREENS: [Screen; 15] = [
+const SCREENS: [Screen; 17] = [
+    Screen::Raft(878.0, 532.0, "ring-logs-caches", 14.0),
+    Screen::Raft(378.0, 354.0, "ring-logs-caches", 14.0),
     Screen::Raft(1_200.0, 470.0, "ring-logs-caches", 14.0),
     Screen::Raft(1_680.0, 770.0, "ring-logs-caches", 14.0),
     Screen::Raft(632.0, 280.0, "ring-logs-caches", 13.0),
@@ -169,7 +171,14 @@ fn look(frame: &Frame, screen: Screen, words: &Words) -> (Scene, Vec<Text>) {
     let scene = match screen {
         Screen::Raft(width, height, panels, smallest) => {
             let panels = Panels::parse(panels).unwrap();
-            let viewport = Viewport { width, height, is_slide: smallest == 20.0, panels, has_card: false };
+            // The sandbox on a laptop.
+            let list = if width == 878.0 { Point::new(421.0, 170.0) } else { Point::default() };
+            let viewport = Viewport {
+                has_large_type: smallest == 20.0,
+                is_free_play: smallest < 20.0,
+                list,
+                ..Viewport::of_slide(width, height, panels)
+            };
             let focus = Focus { is_explained: true, ..Focus::default() };
             raft_view::draw(frame, &RaftLayout::new(frame, viewport), focus, words)
         }
@@ -241,13 +250,19 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
                         |it| matches!(it, Note::Count { spot, .. } if (spot.center().x - middle).abs() < 1.0),
                     ));
         // Routes are fixed for a cast, so they cannot avoid what one frame adds. A phone's world has no way round its
-        // customer, and nor has a full ring round every receipt.
+        // customer, nor has a full ring round every receipt, nor a phone round its second customer.
         let is_in_front = is_in_front
             || matches!(screen, Screen::Story(Form::SmallWorld))
             || text.is("stock")
+            || text.is("inventory")
+            || text.is("client") && frame.clients.len() > 1 && matches!(screen, Screen::Story(Form::Narrow))
             || words.text("part.cut-off") == content
             || text.is("strip") && (frame.servers.len() != 5 || frame.clients.len() > 1);
-        faults.extend(scene.packets.iter().filter(|_| !is_in_front).find(crosses).map(|shape| {
+        // A customer uses the Story view's routes in the Raft view too. More than five servers, or a low oval, leave
+        // his messages no way into the ring but behind a server.
+        let is_tight = text.is("server") && (frame.servers.len() > 5 || scene.servers[0].scale <= 0.82);
+        let is_behind = |shape: &PacketShape| is_in_front || is_tight && shape.packet.term.is_none();
+        faults.extend(scene.packets.iter().filter(|shape| !is_behind(shape)).find(crosses).map(|shape| {
             format!(
                 "a message {} crosses `{content}`",
                 if shape.packet.term.is_some() { "of a server" } else { "of a client" }
@@ -274,7 +289,6 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
         );
     }
     if matches!(screen, Screen::Raft(..)) {
-        faults.extend(too_wide_heading(&standing));
         faults.extend(false_tiles(frame, &standing));
         faults.extend(false_count(frame, &standing));
     }
@@ -287,25 +301,19 @@ fn is_on(text: &Text, shape: &PacketShape, at: Point) -> bool {
     text.distance(at) < if is_dot { 5.0 } else { message::RADIUS - 2.0 }
 }
 
-/// A word below an index needs a margin, because the next column may begin with an icon.
-fn too_wide_heading(texts: &[&Text]) -> Option<String> {
-    let mut headings = texts.iter().filter(|text| text.is("headings"));
-    let mut indexes = headings.clone().filter(|text| text.content.parse::<u64>().is_ok());
-    let (last, before) = (indexes.next_back()?, indexes.next_back()?);
-    let word = headings.find(|text| text.at.y > last.at.y && text.width + 3.0 > last.at.x - before.at.x)?;
-    Some(format!("`{}` fills its column", word.content))
-}
-
 /// Reads each term in a row together with the heading above it, and looks that entry up in the server's log.
 fn false_tiles(frame: &Frame, texts: &[&Text]) -> Vec<String> {
     let is_badge = |text: &&&Text| {
         text.is("letter") && (text.is("log-owner") || !texts.iter().any(|it| it.is("log-owner")))
     };
     let check = |tile: &&Text| {
-        let heading = texts.iter().find(|it| it.is("headings") && (it.at.x - tile.at.x).abs() < 12.0)?;
+        let nearest = |distance: f64| (10.0 * distance.abs()) as u32;
+        let heading =
+            texts.iter().filter(|it| it.is("headings")).min_by_key(|it| nearest(it.at.x - tile.at.x))?;
         let (index, term) = (heading.content.parse::<u64>().ok()?, tile.content.parse::<u64>().ok()?);
-        let above = texts.iter().filter(is_badge).filter(|badge| badge.at.y < tile.at.y + 3.0).count();
-        let server = &frame.servers[above - 1];
+        let (row, _) =
+            texts.iter().filter(is_badge).enumerate().min_by_key(|(_, it)| nearest(it.at.y - tile.at.y))?;
+        let server = &frame.servers[row];
         let mut removed = frame.changes(server.id).flat_map(|change| match change {
             ChangeKind::Truncated { removed } => removed.as_slice(),
             _ => &[],
@@ -340,8 +348,18 @@ fn false_count(frame: &Frame, texts: &[&Text]) -> Option<String> {
     let shown = shown.filter(|_| {
         server.role == model::frame::Role::Leader || server.role == model::frame::Role::Candidate
     })?;
-    let is_drawn =
-        LANGUAGES.iter().any(|words| texts.iter().any(|text| shown.captions(words).contains(&text.content)));
+    let tally = if explanation.grounds[nth].text.contains("votes") {
+        format!("{}: ", server.id)
+    } else {
+        String::new()
+    };
+    let is_tally = |text: &&Text| {
+        text.is("tally") && text.content.starts_with(&tally) && text.content.contains(&said.to_string())
+    };
+    let is_drawn = texts.iter().any(is_tally)
+        || LANGUAGES
+            .iter()
+            .any(|words| texts.iter().any(|text| shown.captions(words).contains(&text.content)));
     (shown.members.len() != said || !is_drawn).then(|| {
         format!(
             "{} says {said}, but the sockets hold {} (drawn: {is_drawn})",

@@ -47,7 +47,12 @@ pub enum Action {
     /// Plays the run again, with its commands.
     PlayFromStart,
     Pause,
-    /// Pauses where a command can act on the picture, and where this message is still in flight.
+    /// Stops time while the user chooses something, such as this message. The run still counts as playing.
+    Wait {
+        keeps: Option<u64>,
+    },
+    EndWait,
+    /// Moves a run that has just stopped to where a command can act on the picture, and this message is in flight.
     Rest {
         keeps: Option<u64>,
     },
@@ -126,9 +131,12 @@ impl Player {
                 return self.keep_session();
             }
             // The page shows a pause at once. It also waits its turn, because an earlier action may start playback.
-            Action::Pause if self.is_animating() => return self.accept(Action::Rest { keeps: None }),
-            Action::Rest { .. } if !self.is_animating() => return self.accept(Action::Pause),
-            Action::Pause | Action::Rest { .. } => self.pause(),
+            Action::Pause | Action::Wait { .. } => {
+                let keeps = if let Action::Wait { keeps } = action { keeps } else { None };
+                let rest = self.is_animating().then_some(Action::Rest { keeps });
+                self.begin(action.clone());
+                return self.actions.extend(std::iter::once(action).chain(rest));
+            }
             // A dragged slider moves faster than a long run can be replayed.
             Action::Seek(_) => drop(self.actions.pop_back_if(|last| matches!(last, Action::Seek(_)))),
             // A lesson's button stays until the worker has loaded, but its move can be made only once.
@@ -167,16 +175,19 @@ impl Player {
                 ]);
             }
 
-            Action::Play => self.play(),
+            Action::Play => self.play_at_once(),
             Action::Autoplay if self.host.controls_playback => {}
             Action::Autoplay => self.play_unless_waiting(),
             Action::PlayFromStart => {
                 self.play_from(self.counterexample().map_or(Time::ZERO, |found| found.start.at))
             }
             Action::Rest { keeps } if self.opening.is_for_experiments() && self.hold.is_none() => {
-                self.pause_and_move(ToWorker::Rest { keeps })
+                self.then_move(ToWorker::Rest { keeps })
             }
-            Action::Pause | Action::Rest { .. } => self.pause(),
+            Action::Rest { .. } => {}
+            Action::Pause => self.pause(),
+            Action::Wait { .. } => self.clock.waits = true,
+            Action::EndWait => self.clock.waits = false,
             Action::SetSpeed(speed) => self.clock.speed = speed,
             Action::Seek(at) => self.then_move(ToWorker::Seek { at }),
             Action::Step => self.step(true),

@@ -37,6 +37,7 @@ pub struct Clock {
     /// The time at which the run opened or was restored.
     pub opened_at: Time,
     is_playing: bool,
+    pub waits: bool,
     /// How far the worker has come, and the playback time, which runs slightly ahead of it.
     reached: Time,
     wanted: Time,
@@ -68,13 +69,18 @@ impl Player {
         self.clock.reached
     }
 
-    /// It stays true while the page is hidden.
+    /// It stays true while the page is hidden, and while time waits.
     pub fn is_playing(&self) -> bool {
         self.clock.is_playing
     }
 
+    /// Whether time waits for the user's choice.
+    pub fn waits(&self) -> bool {
+        self.clock.waits
+    }
+
     pub fn is_animating(&self) -> bool {
-        (self.clock.is_playing || self.clock.glide.is_some()) && self.clock.is_visible
+        (self.clock.is_playing && !self.clock.waits || self.clock.glide.is_some()) && self.clock.is_visible
     }
 
     pub fn speed(&self) -> Option<f64> {
@@ -93,6 +99,12 @@ impl Player {
         }
     }
 
+    /// Plays although the user may be choosing something.
+    pub(crate) fn play_at_once(&mut self) {
+        self.clock.waits = false;
+        self.play();
+    }
+
     pub(crate) fn play_from(&mut self, at: Time) {
         self.then_move(ToWorker::Seek { at });
         self.then_do(Action::Play);
@@ -107,7 +119,7 @@ impl Player {
     }
 
     pub(crate) fn pause(&mut self) {
-        (self.clock.is_playing, self.clock.glide) = (false, None);
+        (self.clock.is_playing, self.clock.waits, self.clock.glide) = (false, false, None);
     }
 
     pub(crate) fn come_to_rest(&mut self) {

@@ -118,6 +118,12 @@ impl Player {
         self.view == StageView::Raft && !self.frame.servers.is_empty()
     }
 
+    /// Whether the picture has the logs beside its ring: in the Raft view, and in the Story view of the sandbox's page.
+    pub fn shows_logs(&self) -> bool {
+        self.shows_raft()
+            || self.page() == Page::Sandbox && self.view == StageView::Ring && self.shows_episode()
+    }
+
     /// Whether the page lists the lines of the episode, instead of a single headline.
     pub fn shows_episode(&self) -> bool {
         let is_stepped = matches!(self.mode, Mode::Slide { .. }) || matches!(self.hold, Some(Hold::Stop(..)));

@@ -151,10 +151,19 @@ pub fn floors(scene: &Scene, words: &Words) -> Vec<Shape> {
     scene.floors.iter().flat_map(|shape| floor::paint(shape, words)).chain(scene.bands.clone()).collect()
 }
 
-/// The term in the centre of the ring, the counts, and the names of parts.
+/// The term in the centre of the ring, the counts, the names of parts, and the scissors.
 pub fn counts(scene: &Scene, words: &Words) -> Vec<Shape> {
     let notes = scene.notes.iter().map(|note| note.paint(words));
-    scene.center.iter().map(|shape| center::paint(shape, words)).chain(notes).collect()
+    let crosses = scene.dropped.iter().map(|(_, at)| path_shape("cross", "M-8 -8 L8 8 M8 -8 L-8 8").at(*at));
+    let scissors = scene.scissors.iter().map(|scissors| scissors.paint(words));
+    scene
+        .center
+        .iter()
+        .map(|shape| center::paint(shape, words))
+        .chain(notes)
+        .chain(crosses)
+        .chain(scissors)
+        .collect()
 }
 
 /// Draws what lies on the floor: the strips, the goods and the arrows of requests, or a lesson's own picture or the
@@ -196,11 +205,10 @@ fn link(link: &LinkShape, scale: f64) -> Vec<Shape> {
             let bricks = "M-4 -15 H4 V15 H-4 Z M-4 -5 H4 M-4 5 H4 M0 -15 V-5 M0 5 V15";
             vec![line("link cut"), barrier("wall", &link.route, motion::WALL, scale, bricks)]
         }
-        LinkKind::Held => {
-            vec![
-                line("link held"),
-                barrier("gate", &link.route, motion::GATE, scale, "M-3 -10 V10 M3 -10 V10"),
-            ]
+        LinkKind::Severed => vec![line("link cut")],
+        LinkKind::Held | LinkKind::Queue => {
+            let gate = if link.kind == LinkKind::Held { motion::GATE } else { motion::QUEUE_GATE };
+            vec![line("link held"), barrier("gate", &link.route, gate, scale, "M-3 -10 V10 M3 -10 V10")]
         }
     }
 }

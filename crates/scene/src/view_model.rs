@@ -7,7 +7,9 @@ use crate::cluster::customer::ClientShape;
 use crate::cluster::layout::Layout;
 use crate::cluster::{Floor, LinkShape, PacketShape, ServerShape};
 use crate::graphics::arrow::Arrow;
+use crate::graphics::geometry::Point;
 use crate::graphics::shape::Shape;
+use crate::raft_view::Scissors;
 use crate::story_view::center::Center;
 use crate::story_view::episode_notes::Note;
 use crate::story_view::goods::{PriceList, Shelf};
@@ -25,7 +27,7 @@ pub struct Scene {
     pub height: f64,
     /// One per region. Empty unless the cluster has at least two servers.
     pub floors: Vec<Floor>,
-    /// The sets of servers that the evidence of an ending marks on the floor.
+    /// What is drawn on the floor, such as the sets of servers that the evidence of an ending marks.
     pub bands: Vec<Shape>,
     pub center: Option<Center>,
     /// In alphabetical order.
@@ -46,7 +48,10 @@ pub struct Scene {
     pub operations: Option<OperationTimeline>,
     pub clients: Vec<ClientShape>,
     pub links: Vec<LinkShape>,
+    pub scissors: Vec<Scissors>,
     pub packets: Vec<PacketShape>,
+    /// The messages that have just been dropped, and where they were.
+    pub dropped: Vec<(u64, Point)>,
     /// The names of the messages that the current step explains.
     pub names: Vec<Shape>,
     /// Everything else that a view draws beneath the servers.

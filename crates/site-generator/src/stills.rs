@@ -12,8 +12,11 @@ use model::wire::{FromWorker, PrecomputedReplies, Start, ToWorker};
 use model::words::Words;
 use scene::cluster::layout::{Form, Layout};
 use scene::export::svg;
+use scene::graphics::geometry::Point;
 use scene::graphics::icons;
+use scene::raft_view::{self, Focus, Viewport};
 use scene::rulebook::note::{RuleNote, unnamed_note};
+use scene::slide::panels::Panels;
 use scene::story_view::{draw, draw_at_rest};
 use scene::text::episode::EpisodeView;
 
@@ -68,19 +71,27 @@ pub fn still(kind: PageKind, words: &Words) -> Result<Markup> {
         return arrival(words);
     }
     if kind == PageKind::Sandbox {
-        // The style sheet shows the one that the URL asks for.
-        return Ok(
-            html! { (stage(start(kind), "plain-shop", words)?) (stage(Start::paper(SEED), "paper-shop", words)?) },
-        );
+        return sandbox(words);
     }
-    stage(start(kind), "", words)
+    let frame = first_frame(start(kind))?;
+    Ok(html! { div.stage tabindex="-1" { (banner(unnamed_note(&frame, words))) (pictures(&frame, words)) } })
 }
 
-fn stage(start: Start, class: &str, words: &Words) -> Result<Markup> {
-    let frame = first_frame(start)?;
-    Ok(
-        html! { div.stage.(class) tabindex="-1" { (banner(unnamed_note(&frame, words))) (pictures(&frame, words)) } },
-    )
+/// The sandbox's page has the logs in its Story view, and a frame does not. The style sheet shows the right one.
+fn sandbox(words: &Words) -> Result<Markup> {
+    let frame = Frame { packets: Vec::new(), ..first_frame(start(PageKind::Sandbox))? };
+    let with_logs = |width, height, list| {
+        let viewport =
+            Viewport { width, height, has_large_type: false, is_free_play: true, panels: Panels::ALL, list };
+        PreEscaped(raft_view::picture(&frame, viewport, Focus { is_story: true, ..Focus::default() }, words))
+    };
+    Ok(html! {
+        div.stage.of-page tabindex="-1" {
+            div.pictures { (with_logs(878.0, 536.0, Point::new(421.0, 172.0))) }
+            div.pictures.for-phones { (with_logs(378.0, 350.0, Point::default())) }
+        }
+        div.stage.of-frame tabindex="-1" { (pictures(&frame, words)) }
+    })
 }
 
 fn pictures(frame: &Frame, words: &Words) -> Markup {

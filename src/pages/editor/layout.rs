@@ -8,6 +8,7 @@ use super::task_bar::{SidePanel, TaskBar};
 use super::{Buttons, CodePanel, Completion, EditorState, Heading, Outcome, RunCrowd, Snippets};
 use crate::controls::shortcuts;
 use crate::lazy;
+use crate::selection::Selection;
 use crate::share::ShareDialog;
 use crate::stage::playback::Playback;
 use crate::stage::view_switch::{ViewSwitch, mark_raft_view};
@@ -52,7 +53,7 @@ pub fn EditorLayout(editor: EditorState) -> impl IntoView {
         <div class="stage" tabindex="-1" on:keydown=press>
             <Show when=move || !store.shows_raft()><TaskBar editor open/></Show>
             {move || match store.shows_raft() {
-                true => lazy::raft_view(store, lazy::Raft::Live { has_menus: false }).into_any(),
+                true => lazy::raft_view(store, lazy::Raft::Live).into_any(),
                 false => view! { <CodeAndRun editor is_hidden/> }.into_any(),
             }}
             <Show when=move || is_hidden.get()>
@@ -66,6 +67,7 @@ pub fn EditorLayout(editor: EditorState) -> impl IntoView {
                 <Show when=move || !is_hidden.get()><Snippets editor/></Show>
             </Show>
             <Buttons editor/>
+            <Selection store/>
             <Playback store/>
             <Show when=move || !is_hidden.get()><ViewSwitch store views=&[StageView::Ring, StageView::Raft]/></Show>
             <Notice store/>

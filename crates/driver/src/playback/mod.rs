@@ -159,6 +159,11 @@ impl Driver {
         &self.commands
     }
 
+    /// The simulation at the playback position.
+    pub fn sim(&self) -> &simulation::sim::Sim {
+        &self.run.sim
+    }
+
     pub fn receive(&mut self, request: ToWorker) -> FromWorker {
         let mut refused = None;
         self.note_stride(&request);
@@ -218,8 +223,8 @@ impl Driver {
             ToWorker::Do(command) => refused = self.execute(command).err(),
             ToWorker::Press(commands) => refused = self.press(commands).err(),
             ToWorker::Choose { name } => refused = self.make_move(&name).err(),
-            ToWorker::LoadStep { start, stride, steps, stops } => {
-                self.load_step(&start, stride, steps, &stops)
+            ToWorker::LoadStep { start, stride, steps, total } => {
+                self.load_step(&start, stride, steps, total)
             }
             ToWorker::Step(Stride::Line) => self.next_step(Stride::Line),
             ToWorker::Back(Stride::Line) => self.previous_step(Stride::Line),
@@ -426,13 +431,18 @@ impl Driver {
         } else if let Some(customer) = frame.clients.first_mut() {
             customer.account.has_violation |= self.has_ended_badly();
         }
-        self.add_delays(&mut frame);
+        self.add_message_faults(&mut frame);
         frame.comparison = self.comparison_frame();
         frame
     }
 
-    fn add_delays(&self, frame: &mut Frame) {
+    fn add_message_faults(&self, frame: &mut Frame) {
         for Timed { at, command } in &self.commands[..self.run.commands_done] {
+            if let Command::Drop { message } = command
+                && frame.at.since(*at) <= Span::from_ms(1)
+            {
+                frame.dropped.push(*message);
+            }
             if let Command::Delay { message, ms } = command
                 && let Some(packet) = frame.packets.iter_mut().find(|packet| packet.id == *message)
             {

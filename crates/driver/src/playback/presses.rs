@@ -6,10 +6,10 @@ use model::wire::Start;
 use super::Driver;
 
 impl Driver {
-    pub(super) fn load_step(&mut self, start: &Start, stride: Stride, steps: u16, stops: &[u16]) {
+    pub(super) fn load_step(&mut self, start: &Start, stride: Stride, steps: u16, total: u16) {
         *self = Driver {
             has_other_engine: self.has_other_engine,
-            cited_progress: Driver::at_first_picture(start, stride).progress_cited_at(stops),
+            cited_progress: Driver::at_first_picture(start, stride).progress_cited_in(total),
             ..Driver::at_first_picture(start, stride)
         };
         (0..steps).for_each(|_| self.next_step(stride));
@@ -22,13 +22,11 @@ impl Driver {
     }
 
     /// Plays the whole slide, so that a mark can be drawn from its first picture on.
-    fn progress_cited_at(mut self, stops: &[u16]) -> ProgressMarks {
+    fn progress_cited_in(mut self, total: u16) -> ProgressMarks {
         let mut cited = ProgressMarks::default();
-        for nth in 1..=stops.last().copied().unwrap_or(0) {
+        for _ in 0..total {
             self.next_step(self.stride);
-            if stops.contains(&nth)
-                && let Some(explanation) = self.run.steps.step(self.stride).and_then(|step| step.explanation)
-            {
+            if let Some(explanation) = self.run.steps.step(self.stride).and_then(|step| step.explanation) {
                 cited = explanation
                     .grounds
                     .iter()

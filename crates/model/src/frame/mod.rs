@@ -99,6 +99,8 @@ pub struct Frame {
     pub packets: Vec<Packet>,
     /// How many older messages `packets` leaves out.
     pub omitted_packets: usize,
+    /// The messages that commands have dropped within the last millisecond.
+    pub dropped: Vec<u64>,
     /// Links that are cut or held. All others work.
     pub links: Vec<Link>,
     pub clients: Vec<Client>,
@@ -126,7 +128,7 @@ pub struct Frame {
     pub step: Option<Step>,
     /// Oldest first.
     pub passed_steps: Vec<PassedStep>,
-    /// On a slide: the variables that any of its presses cites.
+    /// On a slide: the variables that any of its steps cites.
     pub cited_progress: ProgressMarks,
     /// Present while playback is paced by the steps.
     pub outlook: Option<Outlook>,

@@ -17,11 +17,12 @@ pub type Result<T> = std::result::Result<T, String>;
 const DEFAULT: &str = "en";
 
 /// The files that do not belong to a lesson.
-const FILES: [&str; 19] = [
+const FILES: [&str; 20] = [
     "article.toml",
     "slides.toml",
     "episodes.toml",
     "raft-view.toml",
+    "selection.toml",
     "glossary.toml",
     "invariants.toml",
     "bugs.toml",
@@ -52,7 +53,7 @@ fn is_needed_at_runtime(file: &str, key: &str) -> bool {
         "article.toml" | "bugs.toml" | "evidence.toml" | "path.toml" | "your-raft.toml" | "write.toml" => {
             false
         }
-        "invariants.toml" => true,
+        "invariants.toml" | "selection.toml" => true,
         "glossary.toml" => key.starts_with("concept."),
         "site.toml" => SHARED.iter().any(|start| key.starts_with(start)),
         // From a lesson's file, the browser needs only the title, an incident's source, the question and the game texts.

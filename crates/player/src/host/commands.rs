@@ -35,7 +35,7 @@ impl Player {
         match request {
             // The page sets the theme and draws the pictures.
             Request::State | Request::Theme { .. } | Request::Pictures => {}
-            Request::Play => self.play(),
+            Request::Play => self.play_at_once(),
             Request::Pause => self.pause(),
             Request::Speed { value } => self.clock.speed = Some(value),
             Request::Step => self.pause_and_move(ToWorker::Step(Stride::Line)),
@@ -100,6 +100,7 @@ impl Player {
         if is_first && self.is_playing() && (settings.is_in_silent_deck() || is_arrival) {
             self.then_move(ToWorker::Seek { at: self.clock.opened_at });
         }
+        self.clock.waits = false;
         self.then(Task::PlayUnlessWaiting);
     }
 }

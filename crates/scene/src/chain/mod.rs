@@ -108,7 +108,8 @@ pub fn picture(
     (width, height): (f64, f64),
     words: &Words,
 ) -> String {
-    let viewport = Viewport { width, height, is_slide: false, panels: panels(chain, nth), has_card: false };
+    let viewport =
+        Viewport { has_large_type: false, ..Viewport::of_slide(width, height, panels(chain, nth)) };
     raft_view::picture(frame, viewport, Focus { is_explained: true, ..Focus::default() }, words)
 }
 

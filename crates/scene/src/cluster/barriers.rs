@@ -14,13 +14,18 @@ const AT_OUTLINE: f64 = 0.12;
 /// Routes and walls are compared at this many points each.
 const SAMPLES: u8 = 40;
 
-pub(crate) fn stopped(shape: PacketShape, frame: &Frame, links: &[LinkShape]) -> PacketShape {
-    let barrier = match shape.packet.from {
+/// The fraction of its path at which a message meets an outline or a wall.
+pub(crate) fn barrier(shape: &PacketShape, frame: &Frame, links: &[LinkShape]) -> Option<f64> {
+    match shape.packet.from {
         _ if !is_blocked(&shape.packet, frame) => None,
         Endpoint::Server(sender) if is_isolated(frame, sender) => Some(AT_OUTLINE),
         _ => fractions().find(|fraction| touches_wall(along(&shape.path, *fraction), links)),
-    };
-    let Some(barrier) = barrier else { return shape };
+    }
+}
+
+/// Slows a message down, so that it takes most of its time to reach the barrier.
+pub(crate) fn stopped(shape: PacketShape, frame: &Frame, links: &[LinkShape]) -> PacketShape {
+    let Some(barrier) = barrier(&shape, frame, links) else { return shape };
     // A lost message always stops at the same fraction of its path, so the path is shortened to match.
     let kept = barrier / motion::WALL;
     PacketShape { path: fractions().map(|fraction| along(&shape.path, kept * fraction)).collect(), ..shape }

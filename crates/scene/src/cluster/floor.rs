@@ -8,9 +8,10 @@ use model::words::Words;
 use super::coasts;
 use super::layout::Layout;
 use super::queries::leader;
-use crate::graphics::geometry::{Point, Rect};
+use crate::graphics::geometry::{Point, Rect, Route};
 use crate::graphics::label::Label;
-use crate::graphics::shape::{Shape, circle, rectangle, term_class};
+use crate::graphics::ring::{Ring, direction};
+use crate::graphics::shape::{Shape, circle, line, path_shape, rectangle, term_class};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Floor {
@@ -21,10 +22,9 @@ pub struct Floor {
 
 #[derive(Clone, Debug, PartialEq)]
 enum Outline {
-    Disc {
-        middle: Point,
-        radius: f64,
-    },
+    Disc(Ring),
+    /// The part of the disc on one side of a wall.
+    Side(Vec<Point>),
     Region {
         area: Rect,
         /// The text key of its name, if it has one.
@@ -36,7 +36,7 @@ pub fn floors(frame: &Frame, layout: &Layout) -> Vec<Floor> {
     let can_decide = frame.quorum.as_ref().is_some_and(|quorum| quorum.stuck.is_none());
     let term = leader(frame).filter(|_| can_decide).map(|leader| leader.term);
     if let Some(ring) = layout.ring {
-        return vec![Floor { outline: Outline::Disc { middle: ring.middle, radius: ring.radius }, term }];
+        return vec![Floor { outline: Outline::Disc(ring), term }];
     }
     let floor = |(area, name): (Rect, &'static str)| {
         // While each region has a leader, it has that leader's colour.
@@ -48,10 +48,33 @@ pub fn floors(frame: &Frame, layout: &Layout) -> Vec<Floor> {
     layout.regions.into_iter().flatten().zip(coasts::NAMES).map(floor).collect()
 }
 
+/// The two parts into which a straight wall divides the disc. Each has the colour of its own leader.
+pub(crate) fn sides(frame: &Frame, ring: Ring, wall: Route) -> Vec<Floor> {
+    let across = wall.start.direction_to(wall.end).perpendicular();
+    let side = |sign: f64| {
+        let depth = |at: Point| sign * (across.x * (at.x - wall.start.x) + across.y * (at.y - wall.start.y));
+        let own = frame
+            .servers
+            .iter()
+            .enumerate()
+            .filter(|(nth, it)| it.role == Role::Leader && depth(ring.seat(*nth)) > 0.0);
+        let points = rim(ring).filter(|at| depth(*at) > 7.0).collect();
+        Floor { outline: Outline::Side(points), term: own.map(|(_, leader)| leader.term).max() }
+    };
+    vec![side(1.0), side(-1.0)]
+}
+
+fn rim(ring: Ring) -> impl Iterator<Item = Point> {
+    const POINTS: usize = 120;
+    (0..POINTS).map(move |nth| ring.edge(direction(nth, POINTS)))
+}
+
 pub(crate) fn paint(floor: &Floor, words: &Words) -> Vec<Shape> {
     let class = format!("floor {}", floor.term.map_or("dark".to_string(), term_class));
     match floor.outline {
-        Outline::Disc { middle, radius } => vec![circle(&class, radius).at(middle)],
+        Outline::Disc(ring) if ring.stretch == 1.0 => vec![circle(&class, ring.radius).at(ring.middle)],
+        Outline::Disc(ring) => vec![path_shape(&class, &line(&Vec::from_iter(rim(ring))))],
+        Outline::Side(ref points) => vec![path_shape(&class, &line(points))],
         Outline::Region { area, name } => {
             let label = |key| Label::new(words.text(key), area.center().x, area.bottom() + 15.0).size(18.0);
             let name = name.map(|key| label(key).bold().shape());

@@ -17,14 +17,14 @@ pub const WALL: f64 = 0.74;
 /// Held messages wait at the gate, at this fraction of their route.
 pub const GATE: f64 = 0.5;
 
+/// Where held messages line up, the gate stands here.
+pub const QUEUE_GATE: f64 = 0.97;
+
 /// With reduced motion, heartbeats stand at this fraction of their route, apart from the other messages.
 const STILL_HEARTBEAT: f64 = 0.26;
 
 /// With reduced motion, a timer advances in this many steps.
 const REDUCED_MOTION_STEPS: f64 = 8.0;
-
-/// A press also hits where a message was this many microseconds ago, to allow for the user's reaction time.
-const REACTION_US: i64 = 50_000;
 
 /// The time at which a scene is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -94,7 +94,8 @@ pub fn poses(scene: &Scene, moment: Moment) -> impl Iterator<Item = Pose> {
     let packets = scene.packets.iter().map(move |shape| {
         let packet = &shape.packet;
         let colour = packet.term.map_or_else(|| "gen-none".to_string(), term_class);
-        let lost = if packet.cut && fraction(packet, moment) >= WALL { " lost" } else { "" };
+        let lost =
+            if packet.cut && fraction(shape, moment) >= shape.stop.unwrap_or(WALL) { " lost" } else { "" };
         let class = format!("packet {} {colour}{lost}", packet.kind.name());
         Pose { class, place: Place::at(position(shape, moment)) }
     });
@@ -115,33 +116,49 @@ pub fn still(scene: &Scene, words: &Words) -> Shape {
 }
 
 pub fn position(shape: &PacketShape, moment: Moment) -> Point {
-    let fraction = fraction(&shape.packet, moment);
+    let fraction = fraction(shape, moment);
     match shape.shift {
         Some(shift) if !moment.reduced_motion => along(&shape.path, shift.apply(fraction)),
         _ => along(&shape.path, fraction),
     }
 }
 
-/// The id of the message closest to a point, if it is within `reach`.
-pub fn message_near(scene: &Scene, at: Point, reach: f64, moment: Moment) -> Option<u64> {
-    let earlier = Moment { now: Time::from_us(moment.now.us() - REACTION_US), ..moment };
+/// The id of the message that has come closest to a point `since` that time, if it was within `reach`.
+pub fn message_near(scene: &Scene, at: Point, reach: f64, moment: Moment, since: Time) -> Option<u64> {
+    const SAMPLES: i64 = 12;
     let distance = |shape: &PacketShape| {
-        let [now, before] = [moment, earlier].map(|moment| position(shape, moment).distance(at));
-        (now.min(before), shape.packet.id)
+        let span = moment.now.since(since.max(shape.packet.sent)).us() as i64;
+        let times = (0..=SAMPLES).map(|nth| Time::from_us(moment.now.us() - span * nth / SAMPLES));
+        let distances = times.map(|now| position(shape, Moment { now, ..moment }).distance(at));
+        (distances.fold(f64::INFINITY, f64::min), shape.packet.id)
     };
     let near = scene.packets.iter().map(distance).filter(|(distance, _)| *distance <= reach);
     near.min_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, id)| id)
 }
 
 /// The part of its route that a message has covered, from 0 to 1.
-fn fraction(packet: &Packet, moment: Moment) -> f64 {
+fn fraction(shape: &PacketShape, moment: Moment) -> f64 {
+    let packet = &shape.packet;
     let (stop, still) = match packet {
+        _ if let Some(stop) = shape.stop => (stop, stop),
         Packet { cut: true, .. } => (WALL, WALL),
         Packet { held: true, .. } => (GATE, GATE),
         _ if packet.kind.is_heartbeat() => (1.0, STILL_HEARTBEAT),
         _ => (1.0, GATE),
     };
-    if moment.reduced_motion { still } else { passed(packet.sent, packet.due, moment.now).min(stop) }
+    if moment.reduced_motion { still } else { covered(packet, moment.now).min(stop) }
+}
+
+/// A delayed message goes on from where it was, only more slowly.
+pub(super) fn covered(packet: &Packet, now: Time) -> f64 {
+    let mut due = packet.delays.iter().fold(packet.due, |due, (_, delay)| due - *delay);
+    let mut since = packet.sent;
+    let mut done = 0.0;
+    for (at, delay) in packet.delays.iter().filter(|(at, _)| *at <= now) {
+        done += (1.0 - done) * passed(since, due, *at);
+        (since, due) = (*at, due + *delay);
+    }
+    done + (1.0 - done) * passed(since, due, now)
 }
 
 /// The remaining fraction of a timeout, from 1 to 0.
@@ -151,7 +168,7 @@ fn time_left(timer: &Timer, Moment { now, reduced_motion }: Moment) -> f64 {
 }
 
 /// The fraction of the time between `from` and `to` that has passed, from 0 to 1.
-pub(super) fn passed(from: Time, to: Time, now: Time) -> f64 {
+fn passed(from: Time, to: Time, now: Time) -> f64 {
     let whole = to.since(from).us();
     if whole == 0 {
         return 1.0;
@@ -178,25 +195,41 @@ mod tests {
     }
 
     #[test]
+    fn a_delay_slows_a_message_down_where_it_is() {
+        let mut shape = packet(0, 2_100);
+        shape.packet.delays =
+            [50, 575].map(|ms| (Time::from_ms(ms), model::time::Span::from_ms(1_000))).into();
+        assert_eq!([25, 50, 575, 2_100].map(|ms| fraction(&shape, at(ms))), [0.25, 0.5, 0.75, 1.0]);
+    }
+
+    #[test]
+    fn a_press_hits_where_a_message_has_just_been() {
+        let shape = PacketShape { path: vec![Point::new(0.0, 0.0), Point::new(400.0, 0.0)], ..packet(0, 4) };
+        let scene = Scene { packets: vec![shape], ..Scene::default() };
+        let hits = |x| message_near(&scene, Point::new(x, 0.0), 20.0, at(3), Time::from_ms(1)).is_some();
+        assert_eq!([50.0, 100.0, 210.0, 300.0, 350.0].map(hits), [false, true, true, true, false]);
+    }
+
+    #[test]
     fn walls_and_gates_stop_a_message() {
-        let mut packet = packet(1_000, 2_000).packet;
-        packet.held = true;
+        let mut packet = packet(1_000, 2_000);
+        packet.packet.held = true;
         assert_eq!(fraction(&packet, at(1_990)), GATE);
-        packet.cut = true;
+        packet.packet.cut = true;
         assert_eq!(fraction(&packet, at(1_990)), WALL);
     }
 
     #[test]
     fn still_messages_do_not_overlap() {
-        let (mut packet, still) = (packet(1_000, 2_000).packet, Moment { reduced_motion: true, ..at(0) });
+        let (mut packet, still) = (packet(1_000, 2_000), Moment { reduced_motion: true, ..at(0) });
         assert_eq!(fraction(&packet, still), STILL_HEARTBEAT);
-        assert_eq!(fraction(&request_to(0, 1_000, 2_000).packet, still), GATE);
-        packet.cut = true;
+        assert_eq!(fraction(&request_to(0, 1_000, 2_000), still), GATE);
+        packet.packet.cut = true;
         assert_eq!(fraction(&packet, still), WALL);
     }
 
     #[test]
     fn a_message_without_delay_has_arrived() {
-        assert_eq!(fraction(&request_to(0, 700, 700).packet, at(700)), 1.0);
+        assert_eq!(fraction(&request_to(0, 700, 700), at(700)), 1.0);
     }
 }

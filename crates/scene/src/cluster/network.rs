@@ -26,10 +26,14 @@ pub enum LinkKind {
     Working,
     /// Messages in this direction are lost. A wall marks the link.
     Cut,
+    /// Messages in both directions are lost, at the scissors in the middle.
+    Severed,
     /// Not a link, but the single wall between the two sides of a partition.
     Wall,
     /// Messages in this direction are delayed until the link is released. A gate marks the link.
     Held,
+    /// The same with the gate near the receiver, so that the messages can line up.
+    Queue,
 }
 
 /// A message in flight.
@@ -40,6 +44,14 @@ pub struct PacketShape {
     /// Centred on the origin.
     pub symbol: Vec<Shape>,
     pub shift: Option<Shift>,
+    /// The fraction of its path at which it is lost or waits, if that is not the usual one.
+    pub stop: Option<f64>,
+}
+
+impl PacketShape {
+    pub fn new(packet: &frame::Packet, path: Vec<Point>, symbol: Vec<Shape>) -> PacketShape {
+        PacketShape { packet: packet.clone(), path, symbol, shift: None, stop: None }
+    }
 }
 
 /// Adds the route to a message. `None` if the layout does not contain both of its endpoints.
@@ -54,7 +66,7 @@ pub fn packet_shape(packet: &frame::Packet, layout: &Layout, look: Look) -> Opti
         *end = end.plus(end.direction_to(*before), overhang.min(end.distance(*before)));
     }
     let symbol = message::symbol(packet, Some(path.first()?.heading_to(*path.last()?)), look);
-    Some(PacketShape { packet: packet.clone(), path, symbol, shift: None })
+    Some(PacketShape::new(packet, path, symbol))
 }
 
 fn lane_of(kind: MessageKind) -> Lane {

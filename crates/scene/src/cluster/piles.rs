@@ -61,7 +61,7 @@ pub fn pulled_apart(scene: &Scene) -> Vec<PacketShape> {
             1 => ALONE,
             count => FIRST - (FIRST - LAST) * nth as f64 / (count - 1) as f64,
         };
-        let from = motion::passed(shape.packet.sent, shape.packet.due, scene.at);
+        let from = motion::covered(&shape.packet, scene.at);
         (is_fan && shape.packet.term.is_some()
             || is_behind_sender(shape) && from < ALONE
             || on_route.iter().any(|other| is_piled(other)))

@@ -73,6 +73,12 @@ pub fn is_held(frame: &Frame, from: ServerId, to: ServerId) -> bool {
     frame.links.iter().any(|link| link.held && link.from == from && link.to == to)
 }
 
+/// True if a message is held, or is on its way to the gate of a held link.
+pub fn will_wait(frame: &Frame, packet: &frame::Packet) -> bool {
+    packet.held
+        || frame.links.iter().any(|link| link.held && (link.from, link.to) == (packet.from, packet.to))
+}
+
 /// True if no purchase can succeed in lessons 1 and 2, because the machines that it needs are down.
 pub fn is_closed(frame: &Frame) -> bool {
     let is_up = |kind| frame.hosts.iter().any(|host| host.kind == kind && host.up);

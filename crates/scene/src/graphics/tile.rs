@@ -47,9 +47,13 @@ impl Tile {
 
     /// A rectangle around the origin.
     pub fn with_content(self, width: f64, height: f64, mut content: Vec<Shape>) -> Shape {
+        content.extend(self.is_committed.then(|| seal(Rect::around(Point::default(), width, height))));
+        self.without_tick(width, height, content)
+    }
+
+    pub fn without_tick(self, width: f64, height: f64, mut content: Vec<Shape>) -> Shape {
         let paper = Rect::around(Point::default(), width, height);
         content.insert(0, rectangle("paper", paper, 0.24 * width.min(height)));
-        content.extend(self.is_committed.then(|| seal(paper)));
         let colour = term_class(self.term.unwrap_or(0));
         let committed = if self.is_committed { " committed" } else { "" };
         let unsynced = if self.is_unsynced { " unsynced" } else { "" };

@@ -23,8 +23,11 @@ pub fn draw(canvas: &Canvas, packets: &[PacketShape]) -> (Vec<Shape>, Vec<Shape>
     let moment = Moment { now: frame.at, reduced_motion: canvas.focus.reduced_motion };
     let tokens: Vec<Point> = packets.iter().map(|shape| motion::position(shape, moment)).collect();
     let (mut arrows, mut names) = (Vec::new(), Vec::new());
+    // In free play, the list names the messages, and a solid arrow belongs to the selected one.
+    let is_listed = canvas.layout.is_free_play && canvas.layout.panels.ring;
     let mut add = |kind, from: Endpoint, to: Endpoint, name: Option<String>| {
         let (path, place): (_, Placement) = match (clients::path(canvas, from, to), from, to) {
+            (Some(path), ..) if canvas.layout.panels.ring => (path, inside_ring),
             (Some(path), Endpoint::Client(_), _) => (path, above_path),
             (Some(path), ..) => (path, below_path),
             (None, Endpoint::Server(_), Endpoint::Server(_)) if canvas.layout.panels.ring => {
@@ -36,7 +39,8 @@ pub fn draw(canvas: &Canvas, packets: &[PacketShape]) -> (Vec<Shape>, Vec<Shape>
             (None, ..) => return None,
         };
         names.extend(
-            name.filter(|_| canvas.focus.is_explained).and_then(|name| place(canvas, &name, &path, &tokens)),
+            name.filter(|_| canvas.focus.is_explained && !is_listed)
+                .and_then(|name| place(canvas, &name, &path, &tokens)),
         );
         arrows.push(Arrow { kind, path }.shape());
         Some(())
@@ -50,7 +54,9 @@ pub fn draw(canvas: &Canvas, packets: &[PacketShape]) -> (Vec<Shape>, Vec<Shape>
     };
     if let Some(arrival) = arrival.filter(is_clear) {
         let kind = if arrival.is_lost { ArrowKind::Missed } else { ArrowKind::Solid };
-        add(kind, arrival.from, arrival.to, name(canvas, arrival));
+        if !is_listed {
+            add(kind, arrival.from, arrival.to, name(canvas, arrival));
+        }
         // A reply from the cache is part of the same step.
         let mut replies =
             frame.packets.iter().filter(|it| it.is_saved && (it.to, it.from) == (arrival.from, arrival.to));
@@ -66,7 +72,7 @@ pub fn draw(canvas: &Canvas, packets: &[PacketShape]) -> (Vec<Shape>, Vec<Shape>
 }
 
 /// The message that a step's sentence names. If the server answers, that is the answer and not its cause.
-fn named_message(step: &Step) -> Option<Arrival> {
+pub fn named_message(step: &Step) -> Option<Arrival> {
     let arrival = step.arrival?;
     let decision = step.explanation.as_ref().and_then(|it| it.decision.strip_prefix("explain.decision."));
     let (kind, is_refusal) = match decision.unwrap_or_default() {
@@ -96,10 +102,15 @@ fn name(canvas: &Canvas, Arrival { kind, from, to, is_refusal, .. }: Arrival) ->
     let verdict =
         |what: &str| canvas.text(&format!("{what}-{}", if is_refusal { "refused" } else { "granted" }));
     let appended = |server| {
-        canvas.frame.changes(server).find_map(|change| match *change {
-            ChangeKind::Appended { first, last } if first == last => Some(canvas.fill("one-entry", last)),
-            ChangeKind::Appended { first, last } => Some(canvas.fill("entries", format!("{first}–{last}"))),
+        let arrived = canvas.frame.changes(server).find_map(|change| match *change {
+            ChangeKind::Appended { first, last } => Some((first, last)),
             _ => None,
+        });
+        let sent = canvas.frame.packets.iter().rfind(|it| (it.kind, it.from, it.to) == (kind, from, to));
+        let sent = sent.filter(|_| canvas.acting().is_some_and(|it| Endpoint::Server(it.id) == from));
+        Some(match arrived.or_else(|| Some((sent?.rpc.prev?.index + 1, messages::last_carried(sent?)?)))? {
+            (first, last) if first == last => canvas.fill("one-entry", last),
+            (first, last) => canvas.fill("entries", format!("{first}–{last}")),
         })
     };
     Some(match (kind, to) {
@@ -192,7 +203,7 @@ fn beside_arc(canvas: &Canvas, name: &str, path: &[Point], tokens: &[Point]) -> 
     let (apex, words) = (along(path, 0.5), name.split(' '));
     let dots =
         tokens.iter().filter(|at| at.x < canvas.layout.gutter_end && (at.y - apex.y).abs() < 2.0 * LINE);
-    let x = dots.map(|at| at.x + 4.0).fold(apex.x, f64::max) + 8.0;
+    let x = dots.map(|at| at.x + message::RADIUS).fold(apex.x, f64::max) + 8.0;
     let top = apex.y - LINE * (words.clone().count() - 1) as f64 / 2.0;
     let line = |(nth, word): (usize, &str)| {
         let label = Label::fitting(

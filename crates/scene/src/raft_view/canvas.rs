@@ -1,16 +1,15 @@
 //! The facts that the parts of the Raft view share while they draw one frame: the columns, the cited values,
 //! and the positions of the rows.
 
-use model::frame::{ChangeKind, Frame, Pin, Role, Server};
+use model::frame::{ChangeKind, Frame, Pin, ProgressMarks, Role, Server};
 use model::ids::{ClientId, ServerId};
 use model::words::{Words, plain};
 
 use super::columns::Columns;
 use super::layout::RaftLayout;
-use super::notes::{self, Note};
 use crate::cluster::leader;
 use crate::graphics::geometry::{Point, Rect};
-use crate::graphics::label::LINE;
+use crate::selection::InspectTarget;
 use crate::text::explanation;
 
 /// The state of the page that affects the picture.
@@ -18,7 +17,11 @@ use crate::text::explanation;
 pub struct Focus {
     /// The rule line gives the step's reasons, so the picture marks the values that they cite.
     pub is_explained: bool,
-    pub selected: Option<ServerId>,
+    /// The sandbox's Story view has faces and purchases instead of terms, indexes and marks.
+    pub is_story: bool,
+    /// Whether the links have scissors.
+    pub can_act: bool,
+    pub selected: Option<InspectTarget>,
     pub reduced_motion: bool,
 }
 
@@ -29,25 +32,29 @@ pub struct Canvas<'a> {
     pub words: &'a Words,
     pub columns: Columns,
     pub pins: Vec<Pin>,
-    /// The notes under each row that has any.
-    pub notes: Vec<(ServerId, Vec<Note>)>,
+    pub marks: ProgressMarks,
 }
 
 impl<'a> Canvas<'a> {
     pub fn new(frame: &'a Frame, layout: &'a RaftLayout, focus: Focus, words: &'a Words) -> Canvas<'a> {
         let pins: Vec<Pin> = explanation::pins(frame).filter(|_| focus.is_explained).collect();
-        let mut canvas =
-            Canvas { frame, layout, focus, words, columns: Columns::default(), pins, notes: Vec::new() };
-        if layout.panels.logs {
+        let marks = match layout.is_free_play {
+            _ if focus.is_story || !layout.panels.logs => ProgressMarks::default(),
+            true => ProgressMarks::BOTH,
+            false => pins.iter().fold(frame.cited_progress, ProgressMarks::with),
+        };
+        let mut canvas = Canvas { frame, layout, focus, words, columns: Columns::default(), pins, marks };
+        if focus.is_story {
+            canvas.columns = Columns::of_orders(frame, layout);
+        } else if layout.panels.logs {
             let commits = frame
                 .servers
                 .iter()
                 .filter(|server| canvas.shows_commit_index(server.id))
                 .map(|server| server.commit_index);
             let cited: Vec<u64> = canvas.cited_cells().map(|(_, index)| index).chain(commits).collect();
-            canvas.columns = Columns::new(frame, layout, &cited);
+            canvas.columns = Columns::new(frame, layout, &cited, marks);
         }
-        canvas.notes = notes::choose(&canvas);
         canvas
     }
 
@@ -66,9 +73,19 @@ impl<'a> Canvas<'a> {
     }
 
     pub fn shows_commit_index(&self, id: ServerId) -> bool {
-        self.is_cited(Pin::CommitIndex(id))
-            || self.is_cited(Pin::LastApplied(id))
-            || self.focus.selected == Some(id)
+        self.is_cited(Pin::CommitIndex(id)) || self.is_cited(Pin::LastApplied(id))
+    }
+
+    pub fn selected_server(&self) -> Option<ServerId> {
+        self.focus.selected?.server()
+    }
+
+    /// The leader to whom the marks belong: the selected one, or else the newest.
+    pub fn marked_leader(&self) -> Option<&'a Server> {
+        let is_selected =
+            |server: &&Server| Some(server.id) == self.selected_server() && server.role == Role::Leader;
+        let otherwise = if self.layout.is_free_play { leader(self.frame) } else { self.deciding_leader() };
+        self.frame.servers.iter().find(is_selected).or(otherwise)
     }
 
     /// False for a server that has left the cluster. Its last messages may still be in flight.
@@ -109,12 +126,11 @@ impl<'a> Canvas<'a> {
         self.acting().filter(|server| server.role == Role::Leader).or_else(|| leader(self.frame))
     }
 
-    /// The height of the centre of a server's row. Where rows are tight, a note moves the later ones down.
+    /// The height of the centre of a server's row.
     pub fn row_y(&self, id: ServerId) -> f64 {
         let RaftLayout { rows, pitch, tile_height, .. } = *self.layout;
         let nth = self.frame.servers.iter().position(|server| server.id == id).unwrap_or(0);
-        let is_moved = self.layout.is_tight() && self.notes.iter().any(|(open, _)| *open < id);
-        rows.top + pitch * nth as f64 + 2.0 + tile_height / 2.0 + if is_moved { LINE } else { 0.0 }
+        rows.top + pitch * nth as f64 + 2.0 + tile_height / 2.0
     }
 
     /// The place of an entry, whether or not the server has it.

@@ -5,20 +5,19 @@ use model::ids::{ClientId, Endpoint};
 use model::shop::Item;
 
 use super::canvas::Canvas;
+use super::seats::{Seat, seated};
 use crate::cluster::customer::{self, Mood};
+use crate::cluster::layout::Lane;
 use crate::graphics::geometry::Point;
-use crate::graphics::label::{Anchor, LINE, Label};
+use crate::graphics::items::draw_item;
+use crate::graphics::label::{Anchor, FONT, LINE, Label, text_width};
 use crate::graphics::shape::{Shape, group, translate};
-
-const FACE_SCALE: f64 = 0.56;
-
-/// The width of a client's name and status.
-const TEXT_WIDTH: f64 = 108.0;
+use crate::text::labels;
 
 /// The distance of a request's path, and of a reply's, from the line between them.
 const LANE: f64 = 7.0;
 
-/// The distance of a path's end from the reply cache and from the client.
+/// The distance of a path's end from the reply cache.
 const MARGIN: f64 = 19.0;
 
 /// A client's head, `size` wide, as an icon for its requests.
@@ -28,66 +27,62 @@ pub fn head(id: ClientId, at: Point, size: f64) -> Shape {
 }
 
 pub fn draw(canvas: &Canvas) -> Vec<Shape> {
-    let (frame, layout) = (canvas.frame, canvas.layout);
-    if !layout.panels.caches {
-        return Vec::new();
-    }
+    let Canvas { frame, layout, .. } = *canvas;
     let mut shapes: Vec<Shape> =
-        seated(canvas).map(|(client, at)| group("", portrait(canvas, client, at))).collect();
-    let others = frame.clients.len() - layout.seats.len();
-    if others > 0 && !layout.is_client_below {
+        seated(frame, layout).into_iter().map(|(id, seat)| portrait(canvas, id, seat)).collect();
+    let others = frame.clients.len().saturating_sub(layout.seats.len());
+    if others > 0 && layout.panels.caches && !layout.panels.ring {
         let Point { x, y } = other_clients(canvas);
         shapes.push(Label::new(canvas.fill("more-clients", others), x, y).stress(false).shape());
     }
     shapes
 }
 
-fn as_client(endpoint: Endpoint) -> Option<ClientId> {
-    match endpoint {
-        Endpoint::Client(id) => Some(id),
-        Endpoint::Server(_) => None,
-    }
-}
-
-/// The client that the step is about.
-fn of_step(canvas: &Canvas) -> Option<ClientId> {
-    let step = canvas.frame.step.as_ref()?;
-    step.arrival.and_then(|it| as_client(it.from).or(as_client(it.to))).or(step.line.client)
-}
-
-/// The first clients with their seats. The client of the step takes the last seat if it has none.
-fn seated<'a>(canvas: &Canvas<'a>) -> impl Iterator<Item = (&'a Client, Point)> + use<'a> {
-    let (clients, seats) = (&canvas.frame.clients, &canvas.layout.seats);
-    let involved = clients.iter().skip(seats.len()).find(|client| Some(client.id) == of_step(canvas));
-    let first = clients.iter().take(seats.len().saturating_sub(usize::from(involved.is_some())));
-    first.chain(involved).zip(seats.iter().copied())
-}
-
 /// The place that stands for all clients without a seat.
 fn other_clients(canvas: &Canvas) -> Point {
-    let first = canvas.layout.seats[0];
-    Point::new(first.x, first.y - 34.0 - LINE / 2.0)
+    let first = canvas.layout.seats[0].area;
+    Point::new(first.center().x, first.top - LINE / 2.0)
 }
 
-fn portrait(canvas: &Canvas, client: &Client, at: Point) -> Vec<Shape> {
-    let (anchor, first) = match canvas.layout.is_client_below {
-        true => (Anchor::End, Point::new(at.x - 34.0, at.y - LINE / 2.0)),
-        false => (Anchor::Middle, Point::new(at.x, at.y + 43.0)),
-    };
-    let name = Label::new(canvas.words.name(&client.name), first.x, first.y).bold();
-    let status = client.requests.first().and_then(|request| {
-        let texts = [status(canvas, client, request), format!("#{}", request.number)];
-        Some(Label::fitting(texts, Point::new(first.x, first.y + LINE), TEXT_WIDTH)?.stress(false))
-    });
-    let stock =
-        client.last_stock.as_ref().map(|view| canvas.fill("in-stock", view.items[&Item::LegendarySword]));
-    let status = status.or_else(|| Label::fitting(stock, Point::new(first.x, first.y + LINE), TEXT_WIDTH));
-    let corner = Point::new(at.x - 52.0 * FACE_SCALE, at.y - 56.0 * FACE_SCALE);
-    let face =
-        group("", vec![customer::face(client.id, Mood::of(canvas.frame, client), FACE_SCALE)]).at(corner);
-    std::iter::once(face)
-        .chain([name].into_iter().chain(status).map(|label| label.anchor(anchor).shape()))
-        .collect()
+fn portrait(canvas: &Canvas, id: ClientId, seat: Seat) -> Shape {
+    let client = canvas.frame.clients.iter().find(|client| client.id == id);
+    let mood = client.map_or(Mood::Calm, |client| Mood::of(canvas.frame, client));
+    let scale = (seat.face.height / 1.12).floor() / 100.0;
+    let corner = Point::new(seat.face.center().x - 52.0 * scale, seat.face.top);
+    let mut shapes = vec![group("", vec![customer::face(id, mood, scale)]).at(corner)];
+    if let Some(line) = seat.name {
+        let is_below = line.top > seat.face.bottom();
+        let (anchor, x) =
+            if is_below { (Anchor::Middle, line.center().x) } else { (Anchor::Start, line.left) };
+        let name = Label::new(canvas.words.name(&id.owner().name()), x, line.center().y).bold();
+        let texts = client.map(|client| states(canvas, client)).unwrap_or_default();
+        let text = texts.into_iter().find(|text| text_width(text, FONT, false) <= line.width);
+        let class = if mood == Mood::Shocked { "alarm" } else { "faint" };
+        let state = text.map(|text| Label::new(text, x, line.center().y + LINE).class(class));
+        shapes.extend(std::iter::once(name).chain(state).map(|label| label.anchor(anchor).shape()));
+        if canvas.focus.is_story && is_below {
+            let owned =
+                client.into_iter().flat_map(|client| &client.account.items).filter(|(_, count)| **count > 0);
+            let at = |nth: usize| {
+                Point::new(seat.face.right() + 6.0, seat.face.bottom() - 22.0 - 26.0 * nth as f64)
+            };
+            shapes.extend(owned.enumerate().map(|(nth, (item, _))| draw_item(*item, at(nth), 26.0)));
+        }
+    }
+    group("", shapes)
+}
+
+/// The line below a name, and shorter versions of it.
+fn states(canvas: &Canvas, client: &Client) -> Vec<String> {
+    let mut texts =
+        Vec::from_iter(canvas.focus.is_story.then(|| labels::money(client.account.money, canvas.words)));
+    if let Some(request) = client.requests.first() {
+        texts.extend([status(canvas, client, request), format!("#{}", request.number)]);
+    }
+    texts.extend(
+        client.last_stock.as_ref().map(|view| canvas.fill("in-stock", view.items[&Item::LegendarySword])),
+    );
+    texts
 }
 
 fn status(canvas: &Canvas, client: &Client, request: &Request) -> String {
@@ -136,8 +131,8 @@ pub fn reply_name(answer: Answer, kind: Option<EntryKind>) -> &'static str {
     }
 }
 
-/// The path between a client and a server's reply cache, which is the first thing that a request meets.
-/// `None` for other messages, and if the caches are not shown.
+/// The path between a client and a server. Without a ring, it ends at the reply cache, which is the first thing that
+/// a request meets. `None` for other messages, and if the caches are not shown.
 pub fn path(canvas: &Canvas, from: Endpoint, to: Endpoint) -> Option<Vec<Point>> {
     let layout = Some(canvas.layout).filter(|layout| layout.panels.caches)?;
     let (client, server, lane) = match (from, to) {
@@ -146,21 +141,15 @@ pub fn path(canvas: &Canvas, from: Endpoint, to: Endpoint) -> Option<Vec<Point>>
         _ => return None,
     };
     canvas.has_row(server).then_some(())?;
-    let seat = seated(canvas).find(|(it, _)| it.id == client).map(|(_, at)| at);
-    let (end, y) = (layout.rows.right() + MARGIN, canvas.row_y(server));
-    let mut path = match seat {
-        _ if !layout.is_client_below => {
-            let seat = seat.unwrap_or_else(|| other_clients(canvas));
-            vec![Point::new(layout.clients_left() - MARGIN, seat.y + lane), Point::new(end, y + lane)]
-        }
-        seat => {
-            let (seat, corner) = (seat?, end + 7.0 + 0.7 * lane);
-            let [low, high] = [seat.y + lane, y - lane];
-            [(seat.x + 30.0 + MARGIN, low), (corner, low), (corner, high), (end - 8.0, high)]
-                .map(|(x, y)| Point::new(x, y))
-                .into()
-        }
-    };
+    if layout.panels.ring {
+        return layout.stage.path(from, to, Lane::Outer);
+    }
+    let seat = seated(canvas.frame, layout).into_iter().find(|(id, _)| *id == client);
+    let y = seat.map_or_else(|| other_clients(canvas).y, |(_, seat)| seat.hand.y);
+    let mut path = vec![
+        Point::new(layout.seats[0].hand.x, y + lane),
+        Point::new(layout.rows.right() + MARGIN, canvas.row_y(server) + lane),
+    ];
     if lane > 0.0 {
         path.reverse();
     }

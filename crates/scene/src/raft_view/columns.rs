@@ -5,20 +5,23 @@
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-use model::frame::{ChangeKind, Entry, Frame, Server};
+use model::frame::{ChangeKind, Entry, Frame, ProgressMarks, Server};
 
 use super::layout::RaftLayout;
-use crate::cluster::leader;
+use crate::cluster::{is_refused, leader};
 use crate::graphics::label::{FONT, text_width};
 
 /// The limits of a column's width, and the space between two tiles.
-const STEPS: (f64, f64) = (34.0, 62.0);
+const STEPS: (f64, f64) = (32.0, 62.0);
 const LABELLED_STEP: f64 = 98.0;
-const GAP: f64 = 6.0;
+const GAP: f64 = 5.0;
+
+/// In free play, the logs begin with the first number of columns, and narrow to the second before they fold.
+const COUNTS: (usize, usize) = (7, 10);
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Columns {
-    /// The indexes in each column, from left to right and without gaps.
+    /// The indexes in each column, from left to right. Only the Story view skips any.
     pub indexes: Vec<RangeInclusive<u64>>,
     left: f64,
     /// The width of one column.
@@ -26,7 +29,7 @@ pub struct Columns {
 }
 
 impl Columns {
-    pub fn new(frame: &Frame, layout: &RaftLayout, cited: &[u64]) -> Columns {
+    pub fn new(frame: &Frame, layout: &RaftLayout, cited: &[u64], marks: ProgressMarks) -> Columns {
         let ends = frame.servers.iter().map(|server| server.last_index);
         let removed =
             frame.servers.iter().flat_map(|server| frame.changes(server.id)).flat_map(
@@ -36,23 +39,68 @@ impl Columns {
                 },
             );
         let conflicts = frame.servers.iter().filter_map(|server| first_conflict(frame, server));
+        let leaders = || frame.servers.iter().filter(|server| !server.progress.is_empty());
+        let reserved = leaders().filter(|_| marks.next_index).map(|leader| leader.last_index + 1);
+        let marked = leaders().flat_map(|leader| &leader.progress).flat_map(|progress| {
+            [marks.next_index.then_some(progress.next), marks.match_index.then_some(progress.matched)]
+        });
         let important: Vec<u64> = cited
             .iter()
             .copied()
             .chain(removed.map(|entry| entry.index))
+            .chain(reserved)
             .chain(ends)
             .chain(frame.servers.iter().map(|server| server.snapshot))
             .chain(conflicts)
+            .chain(marked.flatten())
             .collect();
         let newest = important.iter().copied().max().unwrap_or(0).max(1);
         let widest = frame.servers.iter().map(|server| server.term).fold(newest, u64::max);
         let (left, width) = layout.columns;
         let least = STEPS.0.max(text_width(&widest.to_string(), FONT, true) + 2.0 * GAP);
-        let indexes = fold(newest, &important, ((width / least) as usize).max(2));
+        let count = ((width / least) as usize).max(2);
+        if layout.is_free_play {
+            let count = if layout.panels.ring { count.min(COUNTS.1) } else { count };
+            return Columns::filling(layout, fold(newest, &important, count), count);
+        }
+        let indexes = fold(newest, &important, count);
         // Short logs leave room to grow, so that their tiles keep their size.
-        let most = if layout.labels_tiles { LABELLED_STEP } else { STEPS.1 };
+        let most = if frame.recorded.is_none() { LABELLED_STEP } else { STEPS.1 };
         let step = (width / indexes.len().max(4) as f64).clamp(least, most.max(least));
         Columns { left, step, indexes }
+    }
+
+    /// One column for each index at which a log holds an order. The oldest are folded into the first column.
+    pub fn of_orders(frame: &Frame, layout: &RaftLayout) -> Columns {
+        let mut orders = BTreeSet::new();
+        for server in &frame.servers {
+            orders
+                .extend(server.log.iter().filter_map(|entry| Some(order(frame, server, entry.index)?.index)));
+        }
+        let count = ((layout.columns.1 / STEPS.0) as usize).clamp(2, COUNTS.1);
+        let mut indexes: Vec<_> = orders.iter().map(|index| *index..=*index).collect();
+        let is_partial = frame.servers.iter().any(|server| server.last_index > server.log.len() as u64);
+        if indexes.len() > count || is_partial {
+            indexes.drain(..indexes.len().saturating_sub(count - 1));
+            let newest = frame.servers.iter().map(|server| server.last_index).max().unwrap_or(0);
+            indexes.insert(0, 1..=indexes.first().map_or(newest, |first| first.start() - 1));
+        }
+        Columns::filling(layout, indexes, count)
+    }
+
+    /// Adds empty columns to a short log, and spreads all of them over the width.
+    fn filling(layout: &RaftLayout, mut indexes: Vec<RangeInclusive<u64>>, count_max: usize) -> Columns {
+        while indexes.len() < COUNTS.0.min(count_max) {
+            let next = indexes.last().map_or(1, |last| last.end() + 1);
+            indexes.push(next..=next);
+        }
+        let (left, width) = layout.columns;
+        Columns { left, step: (width / indexes.len() as f64).min(LABELLED_STEP), indexes }
+    }
+
+    /// Whether this index has a column to itself.
+    pub fn has_own(&self, index: u64) -> bool {
+        self.indexes.contains(&(index..=index))
     }
 
     /// The centre of the column that holds an index. Later indexes count as the last column.
@@ -80,7 +128,12 @@ impl Columns {
     }
 }
 
-/// The entry that the heading of a column describes: the leader's, or else that of the first server with one.
+/// The entry at this index, if it is a trade that the shop has not refused.
+pub fn order<'a>(frame: &Frame, server: &'a Server, index: u64) -> Option<&'a Entry> {
+    server.entry(index).filter(|entry| entry.item.is_some() && !is_refused(frame, server, entry))
+}
+
+/// The entry with which the others of a column are compared: the leader's, or else that of the first server with one.
 pub fn reference_entry(frame: &Frame, index: u64) -> Option<&Entry> {
     leader(frame).into_iter().chain(&frame.servers).find_map(|server| server.entry(index))
 }
@@ -132,11 +185,8 @@ mod tests {
     #[test]
     fn a_small_laptop_has_room_for_ten_entries_beside_the_ring_and_the_caches() {
         let viewport = super::super::Viewport {
-            width: 820.0,
-            height: 480.0,
-            is_slide: false,
-            panels: Panels::ALL,
-            has_card: false,
+            has_large_type: false,
+            ..super::super::Viewport::of_slide(820.0, 480.0, Panels::ALL)
         };
         let layout = RaftLayout::new(&crate::cluster::tests::frame(), viewport);
         assert!(layout.panels == Panels::ALL && layout.columns.1 >= 10.0 * STEPS.0, "{:?}", layout.columns);

@@ -1,154 +1,136 @@
-//! Divides the Raft view into the ring, the logs, the reply caches and the clients. The result depends only
-//! on the space, the panels, and the servers and clients that exist.
+//! Divides the picture into the ring, the logs, the reply caches and the customers. The places of the ring and the
+//! logs depend only on the space, the panels and the number of servers.
 
-use crate::slide::panels::Panels;
 use model::frame::Frame;
+use model::ids::ClientId;
 
-use super::viewport::Viewport;
+use super::ring_place;
+use super::seats::{self, Seat};
+use super::viewport::{RING_HEIGHT_MIN, Viewport};
 use crate::cluster::layout::Layout;
 use crate::cluster::majority;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::LINE;
-use crate::graphics::ring::Ring;
 use crate::paint::SERVER_HALF_SIZE;
-
-/// The scales at which a server has room for its letter with a number, with "term 2", and with "term 12".
-const SERVER_SCALES: [f64; 3] = [0.62, 0.82, 0.96];
-const CROWN_SAVING: f64 = 8.0;
+use crate::slide::panels::Panels;
 
 const BADGE_WIDTH: f64 = 52.0;
-const CLIENT_WIDTH: f64 = 104.0;
-const SEAT_HEIGHT: f64 = 108.0;
-const FOOTER_HEIGHT: f64 = majority::HEIGHT + 6.0;
-const CARD_WIDTH: f64 = 262.0;
-/// On a phone, the card lies below the picture.
-const UPRIGHT_CARD_HEIGHT: f64 = 186.0;
-/// A client below the rows takes this height, and the path of its messages this width.
-const CLIENT_BELOW: Point = Point::new(46.0, 80.0);
+const HEADING_HEIGHT: f64 = LINE + 5.0;
+/// The footer holds a count and the legend, or only the legend.
+pub(super) const FOOTER_HEIGHT: f64 = majority::HEIGHT + 6.0;
+const LEGEND_HEIGHT: f64 = LINE + 9.0;
+const RING_GAP: f64 = 14.0;
 
-/// Room for ten entries, and for the arcs after them.
-const LOGS_WIDTH: f64 = 342.0;
-const GUTTER: f64 = 34.0;
-const RING_WIDTHS: (f64, f64) = (320.0, 460.0);
-const RING_GAP: f64 = 10.0;
-
-/// From this distance between rows on, a note fits under each of them.
+/// The limits of the distance between two rows.
+const PITCHES: (f64, f64) = (21.0, 64.0);
+/// From this distance on, a slide has room for a note under each row.
 const PITCH_WITH_NOTES: f64 = 54.0;
-/// Below this height, the servers of the ring are drawn smaller.
-const LOW_RING: f64 = 320.0;
 
-/// The distances between two rows. The largest leaves room for a note under every row.
-const PITCHES: (f64, f64) = (26.0, 64.0);
+/// A phone is lower than this, and has no room for a legend.
+const UPRIGHT_HEIGHT_WITH_LEGEND: f64 = 470.0;
+
+/// A reply cache that is this wide gives the reply in words.
+pub(super) const WIDE_CACHE: f64 = 108.0;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct RaftLayout {
     /// The size of the view box, the positions of the servers and the routes between them.
     pub stage: Layout,
     pub panels: Panels,
-    /// The place of a selected server's card.
-    pub card: Rect,
-    /// Whether one client sits below the rows, instead of several beside them.
-    pub(super) is_client_below: bool,
+    pub(super) is_free_play: bool,
+    pub(super) is_upright: bool,
+    /// The corners above the ring that are free for counts, from left to right.
+    pub(super) count_corners: Vec<Rect>,
     /// The area of the rows, from the small servers to the reply caches, without the headings.
     pub(super) rows: Rect,
     pub(super) pitch: f64,
     pub(super) tile_height: f64,
-    /// The left edge and the width of the columns. Arcs use the space after them, up to `gutter_end`.
+    /// The left edge and the width of the columns. Without a ring, messages use the space after them, up to
+    /// `gutter_end`.
     pub(super) columns: (f64, f64),
     pub(super) gutter_end: f64,
-    /// Whether a second heading says what each entry holds.
-    pub(super) describes_entries: bool,
-    /// Whether each tile says that itself, as on a slide, which has room only for wider tiles.
-    pub(super) labels_tiles: bool,
     /// The width of the reply caches, at the right end of the rows.
     pub(super) cache_width: f64,
-    /// The centres of the faces of the clients that fit.
-    pub(super) seats: Vec<Point>,
-    /// The line for the legend and the sockets. A phone that shows the ring has none.
+    pub(super) seats: Vec<Seat>,
+    /// The customer for whom the buttons act. He has a seat even before his first request.
+    pub(super) customer: ClientId,
     pub(super) footer: Option<Rect>,
 }
 
 impl RaftLayout {
     pub fn new(frame: &Frame, viewport: Viewport) -> RaftLayout {
+        RaftLayout::for_customer(frame, viewport, ClientId::of_customer(1))
+    }
+
+    pub fn for_customer(frame: &Frame, viewport: Viewport, customer: ClientId) -> RaftLayout {
+        let count = frame.servers.len();
+        let panels = viewport.panels_for(frame);
         let is_upright = viewport.is_upright();
-        let count = frame.servers.len() as f64;
-        let mut panels = viewport.panels_for(frame);
-        let mut size = viewport.size();
-        let card_width =
-            if viewport.has_card && !is_upright && size.x > 3.0 * CARD_WIDTH { CARD_WIDTH } else { 0.0 };
-        panels.caches &= card_width == 0.0 || !panels.ring && !panels.logs;
-        let describes_entries = panels.logs
-            && !viewport.is_slide
-            && !is_upright
-            && frame.recorded.is_none()
-            && size.y > height_for_descriptions(count);
-        let heading = if describes_entries { 2.0 * LINE + 12.0 } else { LINE + 9.0 };
-        let footer = if is_upright && panels.ring { 0.0 } else { FOOTER_HEIGHT };
-        // The logs come first: the client moves below them if that gives them their width.
-        let for_rows = BADGE_WIDTH + LOGS_WIDTH + GUTTER + cache_width(frame.clients.len());
-        let is_crowded = panels == Panels::ALL
-            && !viewport.is_slide
-            && size.x < RING_WIDTHS.0 + RING_GAP + for_rows + width_beside_rows(panels, viewport);
-        let has_height = size.y >= heading + footer + CLIENT_BELOW.y + LINE + PITCHES.0 * count;
-        let is_client_below = panels.caches && (is_upright || is_crowded && has_height);
-        let beside = if is_client_below { CLIENT_BELOW.x } else { width_beside_rows(panels, viewport) };
-        let around_rows = heading + footer + if is_client_below { CLIENT_BELOW.y } else { 0.0 };
-        // If even the lowest rows do not fit, the whole picture has to shrink.
-        size.y = size.y.max(if panels.has_rows() { around_rows + LINE + PITCHES.0 * count } else { 0.0 });
-        let whole = Rect { left: 0.0, top: 0.0, width: size.x - card_width, height: size.y };
-        let others = match panels == Panels::ALL {
-            true if viewport.is_slide => 0.6 * whole.width,
-            true => RING_GAP + for_rows + beside,
-            false => 380.0,
+        let zoom = viewport.zoom(count);
+        let size = Point::new((viewport.width / zoom).floor(), (viewport.height / zoom).floor());
+        let footer = match panels.ring {
+            true if is_upright && size.y < UPRIGHT_HEIGHT_WITH_LEGEND => 0.0,
+            true if viewport.is_free_play => LEGEND_HEIGHT,
+            _ => FOOTER_HEIGHT,
         };
-        let (ring_area, area) =
-            divide(whole, panels, is_upright, Point::new(others, around_rows + LINE), count);
-
-        let room = area.height - around_rows;
-        let (pitch, gap, spare) = match room / count {
-            pitch if pitch >= PITCH_WITH_NOTES => (pitch.min(PITCHES.1), LINE + 7.0, 0.0),
-            _ => ((room - LINE) / count, 5.0, LINE),
+        let (ring_area, area) = divide(size, panels, viewport, count, footer);
+        let beside = match panels.caches && !panels.ring {
+            true => seats::WIDTH + if is_upright { 46.0 } else { 150.0 },
+            false => 0.0,
         };
-        let (tile_height, height) = ((pitch - gap).floor(), pitch * count + spare);
-        let top = area.top + heading + if is_upright { 0.0 } else { (room - height) / 2.0 };
-        let rows = Rect { left: area.left, top, width: area.width - beside, height };
-        let cache_width = if panels.caches { cache_width(frame.clients.len()) } else { 0.0 };
+        let for_rows = Rect { width: area.width - beside, height: area.height - footer, ..area };
+        let (rows, pitch, tile_height) = fit_rows(for_rows, count, panels, viewport);
+        let cache_width = cache_width(panels, is_upright, frame.clients.len());
         let gutter_end = rows.right() - cache_width;
-        let gutter = if panels.ring || panels.caches || is_upright { GUTTER } else { 130.0 };
-
-        let ring = panels.ring.then(|| fit_ring(frame.servers.len(), ring_area));
-        let in_row = |nth: usize| {
-            Point::new(rows.left + BADGE_WIDTH / 2.0, top + pitch * nth as f64 + 2.0 + tile_height / 2.0)
+        let gutter = match panels {
+            Panels { ring: true, .. } => 2.0,
+            _ if panels.caches || is_upright => 38.0,
+            _ => 130.0,
         };
-        let position = |nth: usize| ring.map_or(in_row(nth), |ring| ring.seat(nth));
-        let servers =
-            frame.servers.iter().enumerate().map(|(nth, server)| (server.id, position(nth))).collect();
+
+        let is_waiting_to_join = frame.clients.iter().all(|client| client.id != customer);
+        let customers = if panels.caches { frame.clients.len() + usize::from(is_waiting_to_join) } else { 0 };
+        let ids = frame.servers.iter().map(|server| server.id);
+        let (stage, seats, count_corners) = if panels.ring {
+            let (ring, [left, right]) = ring_place::fit(count, ring_area, panels.caches);
+            let seats = seats::in_corner(left, customers);
+            let hands: Vec<Point> = seats.iter().map(|seat| seat.hand).collect();
+            let taken =
+                seats.last().map_or(left, |seat| Rect { width: seat.area.right() - left.left, ..left });
+            let servers = ids.enumerate().map(|(nth, id)| (id, ring.seat(nth))).collect();
+            let stage = Layout::of_servers(size, ring.scale, servers).on_ring(ring, [taken, right], &hands);
+            (stage, seats, if panels.caches { vec![right] } else { vec![left, right] })
+        } else {
+            let at = |nth: usize| {
+                Point::new(
+                    rows.left + BADGE_WIDTH / 2.0,
+                    rows.top + pitch * nth as f64 + 2.0 + tile_height / 2.0,
+                )
+            };
+            let servers = ids.enumerate().map(|(nth, id)| (id, at(nth))).collect();
+            (
+                Layout::of_servers(size, badge_scale(tile_height), servers),
+                seats::in_column(area, customers),
+                Vec::new(),
+            )
+        };
         RaftLayout {
-            stage: Layout::of_servers(
-                size,
-                ring,
-                ring.map_or(badge_scale(tile_height), |ring| ring.scale),
-                servers,
-            ),
+            stage,
             panels,
-            card: card(size, is_upright),
-            is_client_below,
+            is_free_play: viewport.is_free_play,
+            is_upright,
+            count_corners,
             rows,
             pitch,
             tile_height,
             columns: (rows.left + BADGE_WIDTH, gutter_end - gutter - rows.left - BADGE_WIDTH),
             gutter_end,
-            describes_entries,
-            labels_tiles: viewport.is_slide && frame.recorded.is_none(),
             cache_width,
-            seats: if panels.caches {
-                seats(area, rows, is_client_below, frame.clients.len())
-            } else {
-                Vec::new()
-            },
+            seats,
+            customer,
             footer: (footer > 0.0 && panels.has_rows()).then(|| Rect {
-                top: rows.bottom() + 4.0,
-                height: majority::HEIGHT,
+                top: rows.bottom() + 3.0,
+                height: footer - 6.0,
                 ..rows
             }),
         }
@@ -158,93 +140,77 @@ impl RaftLayout {
         self.rows.left + BADGE_WIDTH / 2.0
     }
 
-    /// Whether a row must open to make room for a note.
-    pub(super) fn is_tight(&self) -> bool {
-        self.pitch - self.tile_height < LINE
+    /// The space between the tiles of two rows.
+    pub(super) fn gap(&self) -> f64 {
+        self.pitch - self.tile_height
     }
 
-    /// The left edge of the clients' texts.
-    pub(super) fn clients_left(&self) -> f64 {
-        self.stage.width - CLIENT_WIDTH
+    /// Low rows leave out some details.
+    pub(super) fn has_low_rows(&self) -> bool {
+        self.tile_height < 28.0
     }
-}
 
-/// The least height at which a second heading leaves enough room for the rows.
-fn height_for_descriptions(servers: f64) -> f64 {
-    (130.0 + 32.0 * servers).min(380.0)
-}
-
-/// The clients' messages travel beside the reply caches. Without the ring, there is room for their names.
-fn width_beside_rows(panels: Panels, viewport: Viewport) -> f64 {
-    match panels {
-        Panels { caches: false, .. } => 0.0,
-        Panels { ring: true, logs: true, .. } => CLIENT_WIDTH + if viewport.is_slide { 52.0 } else { 76.0 },
-        _ => CLIENT_WIDTH + 150.0,
+    pub(super) fn heading_y(&self) -> f64 {
+        self.rows.top - LINE / 2.0 - if self.has_low_rows() { 3.0 } else { 7.0 }
     }
 }
 
-fn cache_width(clients: usize) -> f64 {
-    if clients == 1 { 108.0 } else { 130.0 }
-}
-
-fn fit_ring(servers: usize, area: Rect) -> Ring {
-    // A leader does not grow here, so its crown needs less room than the ring leaves for it.
-    let saving = if servers <= 5 { CROWN_SAVING } else { 0.0 };
-    let area = Rect { top: -saving, height: area.height + saving, ..area };
-    let [smallest, medium, largest] = SERVER_SCALES;
-    Ring::fit(servers, area, 0.0, (smallest, if area.height < LOW_RING { medium } else { largest }), true)
-}
-
-fn card(size: Point, is_upright: bool) -> Rect {
-    if is_upright {
-        return Rect {
-            left: 0.0,
-            top: size.y - UPRIGHT_CARD_HEIGHT,
-            width: size.x,
-            height: UPRIGHT_CARD_HEIGHT,
-        };
-    }
-    let width = CARD_WIDTH - 6.0;
-    Rect { left: size.x - width, top: 0.0, width, height: size.y }
+pub(super) fn least_height_of_rows(servers: usize) -> f64 {
+    HEADING_HEIGHT + PITCHES.0 * servers as f64 + 4.0
 }
 
 /// The scale of the small server in front of a row.
 pub(super) fn badge_scale(tile_height: f64) -> f64 {
-    (50.0 * tile_height.min(34.0) / SERVER_HALF_SIZE).floor() / 100.0
+    (50.0 * tile_height.clamp(20.0, 34.0) / SERVER_HALF_SIZE).floor() / 100.0
 }
 
-/// The areas of the ring and of everything else, which wants this width, and this height apart from the rows.
-fn divide(whole: Rect, panels: Panels, is_upright: bool, wanted: Point, count: f64) -> (Rect, Rect) {
-    let Point { x: others, y: around_rows } = wanted;
-    match (panels.ring && panels.has_rows(), is_upright) {
-        (false, _) => (whole, whole),
-        (true, true) => {
-            let pitch = ((whole.height - 0.8 * whole.width - around_rows) / count).clamp(28.0, 44.0);
-            let top = whole.height - around_rows - pitch * count;
-            (Rect { height: top, ..whole }, Rect { top, height: whole.height - top, ..whole })
-        }
-        (true, false) => {
-            let width = (1.08 * whole.height).min(whole.width - others).clamp(RING_WIDTHS.0, RING_WIDTHS.1);
-            (
-                Rect { width, ..whole },
-                Rect { left: width + RING_GAP, width: whole.width - width - RING_GAP, ..whole },
-            )
-        }
+/// The area of the ring, and that of the rows with their headings and their footer.
+fn divide(size: Point, panels: Panels, viewport: Viewport, servers: usize, footer: f64) -> (Rect, Rect) {
+    let whole = Rect { left: 0.0, top: 0.0, width: size.x, height: size.y };
+    let list = Point::default().plus(viewport.list, 1.0 / viewport.zoom(servers));
+    let above_list = Rect { height: size.y - list.y, ..whole };
+    if !panels.ring || !panels.has_rows() {
+        return (above_list, above_list);
     }
+    if viewport.is_upright() {
+        let least = least_height_of_rows(servers) + footer;
+        let wanted = (0.43 * size.y).min(least + 26.0 * servers as f64);
+        let height = wanted.min(size.y - RING_HEIGHT_MIN).max(least);
+        return (Rect { height: size.y - height, ..whole }, Rect { top: size.y - height, height, ..whole });
+    }
+    let left = match list.x > 0.0 {
+        true => size.x - list.x,
+        false if panels.caches => (0.47 * size.x).min(size.x - 340.0),
+        false => (1.08 * size.y).min(size.x - 380.0).clamp(320.0, 460.0) + RING_GAP,
+    };
+    (
+        Rect { left: 2.0, width: left - RING_GAP - 2.0, ..whole },
+        Rect { left, width: size.x - left, ..above_list },
+    )
 }
 
-/// One seat below the rows, or a column of them at the right edge.
-fn seats(area: Rect, rows: Rect, is_below: bool, clients: usize) -> Vec<Point> {
-    if is_below {
-        return vec![Point::new(
-            area.left + CLIENT_WIDTH + 44.0,
-            area.bottom().min(rows.bottom() + FOOTER_HEIGHT + CLIENT_BELOW.y) - 40.0,
-        )];
+/// The rows below their headings, their distance, and the height of a tile.
+fn fit_rows(area: Rect, servers: usize, panels: Panels, viewport: Viewport) -> (Rect, f64, f64) {
+    let count = servers as f64;
+    let is_roomy = area.height >= least_height_of_rows(servers) + 30.0 * count;
+    // "reply cache" takes two lines above a narrow column.
+    let heading = HEADING_HEIGHT + if is_roomy && panels.ring && panels.caches { LINE } else { 2.0 };
+    let has_last_note =
+        !panels.ring && !is_roomy && area.height >= least_height_of_rows(servers) + 2.0 * LINE;
+    let spare = if has_last_note { LINE } else { 2.0 };
+    let room = area.height - heading - spare;
+    let pitch = (room / count).min(PITCHES.1);
+    let gap =
+        if pitch >= PITCH_WITH_NOTES && !viewport.is_free_play { LINE + 7.0 } else { 0.38 * pitch - 4.0 };
+    let top = area.top + heading + (room - pitch * count) / 2.0;
+    (Rect { top, height: pitch * count + spare, ..area }, pitch, (pitch - gap).floor())
+}
+
+fn cache_width(panels: Panels, is_upright: bool, clients: usize) -> f64 {
+    let head = if clients > 1 { 22.0 } else { 0.0 };
+    match panels {
+        Panels { caches: false, .. } => 0.0,
+        Panels { logs: true, ring, .. } if ring || is_upright => 50.0 + head,
+        _ => WIDE_CACHE + head,
     }
-    let count = clients.min(((area.height - 2.0 * LINE) / SEAT_HEIGHT) as usize).max(1);
-    let middle = if count == 1 { rows.center().y + 12.0 } else { area.center().y + LINE / 2.0 };
-    let top = middle - SEAT_HEIGHT * count as f64 / 2.0;
-    (0..count)
-        .map(|nth| Point::new(area.right() - CLIENT_WIDTH / 2.0, top + SEAT_HEIGHT * nth as f64 + 34.0))
-        .collect()
 }

@@ -1,116 +1,93 @@
-//! The line under a row. It is empty unless the step cites one of the server's variables, or has removed
-//! entries.
+//! What a step adds to a row: the variables that it cites, where they fit, and the terms that it has removed.
 
 use model::frame::{ChangeKind, Entry, Pin, Server};
-use model::ids::ServerId;
 
 use super::canvas::Canvas;
-use crate::graphics::geometry::Point;
-use crate::graphics::label::{Anchor, FONT, LINE, Label, text_width};
-use crate::graphics::shape::{Shape, group, path_shape};
+use super::{logs, marks};
+use crate::graphics::geometry::{Point, Rect};
+use crate::graphics::label::{Anchor, LINE, Label};
+use crate::graphics::shape::{Shape, group, path_shape, rectangle};
 
-/// The smallest distance between two notes.
-const GAP: f64 = 14.0;
-
-#[derive(Clone, Debug, PartialEq)]
-pub struct Note {
-    text: String,
-    /// The centre of the text.
-    x: f64,
-    kind: Kind,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Kind {
-    Variable,
-    /// The term of an entry that another has replaced.
-    Struck,
-    /// The word before such terms.
-    Removal,
-}
-
-impl Note {
-    fn half_width(&self) -> f64 {
-        text_width(&self.text, FONT, true) / 2.0
-    }
-
-    pub fn right(&self) -> f64 {
-        self.x + self.half_width()
-    }
-}
-
-/// The notes of each row. Where rows are tight, only one has room to open.
-pub fn choose(canvas: &Canvas) -> Vec<(ServerId, Vec<Note>)> {
-    let of = |server: &Server| {
-        let struck = replaced_entries(canvas, server);
-        let notes = if struck.is_empty() { spread(canvas, variables(canvas, server)) } else { struck };
-        (!notes.is_empty()).then_some((server.id, notes))
+/// The cited variables of a server. They stand after its last entry, or else below its row.
+pub fn of_row(canvas: &Canvas, server: &Server) -> Option<Label> {
+    let Canvas { layout, columns, .. } = canvas;
+    let texts = variables(canvas, server);
+    let starting_at = |x: f64, y: f64| {
+        let shortened = (1..=texts.len()).rev().map(|count| texts[..count].join(", "));
+        Some(Label::fitting(shortened, Point::new(x, y), row_end(canvas) - x)?.anchor(Anchor::Start).bold())
     };
-    let mut rows: Vec<_> =
-        canvas.frame.servers.iter().filter(|_| canvas.layout.panels.has_rows()).filter_map(of).collect();
-    if canvas.layout.is_tight() {
-        // A follower's progress is cited before the leader's own values.
-        let is_follower = |follower| {
-            canvas.is_cited(Pin::MatchIndex { follower }) || canvas.is_cited(Pin::NextIndex { follower })
+    let y = canvas.row_y(server.id);
+    let cited = canvas.cited_cells().filter(|(id, _)| *id == server.id).map(|(_, index)| index);
+    let last =
+        removed(canvas, server).map(|entry| entry.index).chain(cited).fold(server.last_index, u64::max);
+    let end_of_log = match logs::no_new_entry(canvas, server) {
+        Some((slot, Some(_))) => slot.right(),
+        _ if last == 0 || !layout.panels.logs => layout.columns.0,
+        _ => columns.x(last) + columns.step / 2.0,
+    };
+    starting_at(end_of_log + 6.0, y).or_else(|| {
+        let bottom = y + layout.tile_height / 2.0;
+        let is_last = canvas.frame.servers.last().is_some_and(|last| last.id == server.id);
+        let room = if is_last { layout.rows.bottom() - bottom } else { layout.gap() };
+        let x = match marks::progress(canvas, server) {
+            Some(progress) if canvas.marks.next_index => columns.x(progress.next) + 12.0,
+            Some(progress) if canvas.marks.match_index => columns.x(progress.matched) + 12.0,
+            _ => layout.columns.0 + 4.0,
         };
-        let acting = canvas.acting().map(|server| server.id);
-        rows.sort_by_key(|(id, notes)| {
-            (notes[0].kind == Kind::Variable, !is_follower(*id), Some(*id) != acting)
-        });
-        rows.truncate(1);
-    }
-    rows
+        starting_at(x, bottom + LINE / 2.0 + 2.5).filter(|_| room >= LINE + 4.0)
+    })
 }
 
-/// The cited variables of a server, each with the position that it refers to.
-fn variables(canvas: &Canvas, server: &Server) -> Vec<(String, f64)> {
-    let (id, columns, start) = (server.id, &canvas.columns, canvas.layout.rows.left);
-    let progress =
-        canvas.deciding_leader().and_then(|leader| leader.progress.iter().find(|it| it.server == id));
-    let at_index = |name: &str, index: u64| {
-        Some((format!("{name} {index}"), if index == 0 { start } else { columns.x(index) }))
-    };
+/// Without a ring, messages pass after this.
+pub fn row_end(canvas: &Canvas) -> f64 {
+    canvas.layout.columns.0 + canvas.layout.columns.1
+}
+
+fn variables(canvas: &Canvas, server: &Server) -> Vec<String> {
+    let id = server.id;
+    // In free play, the marks say it.
+    let progress = marks::progress(canvas, server).filter(|_| !canvas.layout.is_free_play);
     let note = |pin: &Pin| match *pin {
-        Pin::VotedFor(of) if of == id => Some((voted_for(canvas, server), start)),
-        Pin::Term(of) if of == id && !canvas.layout.panels.ring => {
-            Some((canvas.fill("term", server.term), start))
-        }
+        Pin::VotedFor(of) if of == id => Some(voted_for(canvas, server)),
+        Pin::Term(of) if of == id && !canvas.layout.panels.ring => Some(canvas.fill("term", server.term)),
         _ if !canvas.layout.panels.logs => None,
-        Pin::MatchIndex { follower } if follower == id => at_index("matchIndex", progress?.matched),
-        Pin::NextIndex { follower } if follower == id => at_index("nextIndex", progress?.next),
-        Pin::CommitIndex(of) if of == id => at_index("commitIndex", server.commit_index),
-        Pin::LastApplied(of) if of == id => at_index("lastApplied", server.applied),
+        Pin::MatchIndex { follower } if follower == id => Some(format!("matchIndex {}", progress?.matched)),
+        Pin::NextIndex { follower } if follower == id => Some(next_index(canvas, progress?.next)),
+        Pin::CommitIndex(of) if of == id => Some(format!("commitIndex {}", server.commit_index)),
+        Pin::LastApplied(of) if of == id => Some(format!("lastApplied {}", server.applied)),
         Pin::Durable(of) if of == id && server.durable_index < server.last_index => {
-            Some((canvas.text("not-on-disk"), columns.x(server.last_index)))
+            Some(canvas.text("not-on-disk"))
         }
         _ => None,
     };
-    let mut notes: Vec<(String, f64)> = canvas.pins.iter().filter_map(note).collect();
-    let no_new_entry = super::logs::no_new_entry(canvas, server).filter(|(_, label)| label.is_none());
-    notes.extend(no_new_entry.map(|(slot, _)| (canvas.text("no-new-entry"), slot.center().x)));
-    notes.sort_by(|one, other| one.1.total_cmp(&other.1));
+    let mut notes: Vec<String> = canvas.pins.iter().filter_map(note).collect();
+    if matches!(logs::no_new_entry(canvas, server), Some((_, None))) {
+        notes.push(canvas.text("no-new-entry"));
+    }
     notes.dedup();
     notes
 }
 
-fn voted_for(canvas: &Canvas, server: &Server) -> String {
-    format!(
-        "{}: votedFor {}",
-        server.id,
-        server.voted_for.map_or_else(|| canvas.text("none"), |id| id.to_string())
-    )
+fn next_index(canvas: &Canvas, next: u64) -> String {
+    match canvas.frame.explanation().filter(|explanation| explanation.args.contains_key("old-next")) {
+        Some(explanation) => canvas.words.fill("raft.next-index-moves", &explanation.args),
+        None => format!("nextIndex {next}"),
+    }
 }
 
-/// Centres each text on its position, as far as the ends of the line and the text before it allow.
-fn spread(canvas: &Canvas, texts: Vec<(String, f64)>) -> Vec<Note> {
-    let (mut start, end) = (canvas.layout.rows.left + 6.0, canvas.layout.gutter_end - 24.0);
-    let place = |(text, x): (String, f64)| {
-        let mut note = Note { text, x, kind: Kind::Variable };
-        note.x = x.min(end - note.half_width()).max(start + note.half_width());
-        start = note.right() + GAP;
-        (note.right() <= end + 0.5).then_some(note)
-    };
-    texts.into_iter().filter_map(place).collect()
+fn voted_for(canvas: &Canvas, server: &Server) -> String {
+    format!("votedFor {}", server.voted_for.map_or_else(|| canvas.text("none"), |id| id.to_string()))
+}
+
+/// The ring alone has no rows, so a cited vote stands in its lower corner.
+pub fn beside_ring(canvas: &Canvas) -> Option<Shape> {
+    let stage = &canvas.layout.stage;
+    let voter = canvas
+        .acting()
+        .filter(|it| !canvas.layout.panels.has_rows() && canvas.is_cited(Pin::VotedFor(it.id)))?;
+    let text = format!("{}: {}", voter.id, voted_for(canvas, voter));
+    let x = (stage.middle.x + 320.0).min(stage.width - 2.0);
+    Some(Label::new(text, x, stage.height - LINE / 2.0).anchor(Anchor::End).bold().shape())
 }
 
 /// The entries that a server has removed in this step and that have a column of their own.
@@ -119,50 +96,18 @@ pub fn removed<'a>(canvas: &'a Canvas, server: &Server) -> impl Iterator<Item = 
         ChangeKind::Truncated { removed } => removed.as_slice(),
         _ => &[],
     });
-    removed.filter(|entry| canvas.columns.indexes.contains(&(entry.index..=entry.index)))
+    removed.filter(|entry| canvas.columns.has_own(entry.index) && !canvas.focus.is_story)
 }
 
-fn replaced_entries(canvas: &Canvas, server: &Server) -> Vec<Note> {
-    let note = |entry: &Entry| Note {
-        text: entry.term.to_string(),
-        x: canvas.columns.x(entry.index),
-        kind: Kind::Struck,
+/// Their terms as red tags: in the empty cell, or at the corner of the entry that has taken it.
+pub fn removed_terms(canvas: &Canvas, server: &Server) -> Vec<Shape> {
+    let tag = |entry: &Entry| {
+        let cell = canvas.cell(server.id, entry.index);
+        let term = Label::new(entry.term, 0.0, 0.0).bold();
+        let paper = Rect::around(Point::default(), term.width() + 7.0, 17.0);
+        let is_replaced = entry.index <= server.last_index;
+        let at = if is_replaced { Point::new(cell.right() - 3.0, cell.top + 2.0) } else { cell.center() };
+        group("removed", vec![rectangle("", paper, 5.0), term.shape(), path_shape("", "M-9 4 L9 -4")]).at(at)
     };
-    let mut notes: Vec<Note> =
-        removed(canvas, server).filter(|entry| entry.index <= server.last_index).map(note).collect();
-    let Some(first) = notes.first() else { return notes };
-    let mut word = Note { text: canvas.text("removed"), x: 0.0, kind: Kind::Removal };
-    word.x = first.x - GAP - word.half_width();
-    notes.extend((word.x - word.half_width() >= canvas.layout.rows.left).then_some(word));
-    notes
-}
-
-/// The term of a removed entry, struck out.
-pub fn struck(term: impl ToString, at: Point) -> Shape {
-    group("removed", vec![Label::new(term, 0.0, 0.0).bold().shape(), path_shape("", "M-11 5 L11 -5")]).at(at)
-}
-
-pub fn draw(canvas: &Canvas) -> Vec<Shape> {
-    let stage = &canvas.layout.stage;
-    if !canvas.layout.panels.has_rows() {
-        // The ring alone has no rows, so a cited vote stands in its lower corner.
-        let voter = canvas.acting().filter(|server| canvas.is_cited(Pin::VotedFor(server.id)));
-        let text = voter.map(|server| voted_for(canvas, server));
-        let x = (stage.middle.x + 320.0).min(stage.width - 2.0);
-        return Vec::from_iter(
-            text.map(|text| {
-                Label::new(text, x, stage.height - LINE / 2.0).anchor(Anchor::End).bold().shape()
-            }),
-        );
-    }
-    let mut shapes = Vec::new();
-    for (id, notes) in &canvas.notes {
-        let y = canvas.row_y(*id) + (canvas.layout.tile_height + LINE) / 2.0 + 2.5;
-        shapes.extend(notes.iter().map(|note| match note.kind {
-            Kind::Variable => Label::new(&note.text, note.x, y).bold().shape(),
-            Kind::Struck => struck(&note.text, Point::new(note.x, y)),
-            Kind::Removal => Label::new(&note.text, note.x, y).bold().class("alarm").shape(),
-        }));
-    }
-    shapes
+    removed(canvas, server).map(tag).collect()
 }

@@ -5,6 +5,7 @@ use model::frame::{Pin, Role, Server};
 
 use super::canvas::Canvas;
 use super::layout::badge_scale;
+use super::ring_place::SCALE_FOR_NUMBER;
 use crate::cluster::{Face, ServerShape, server_shape};
 use crate::graphics::geometry::Point;
 use crate::graphics::label::{FONT, text_width};
@@ -13,10 +14,8 @@ use crate::paint::{self, SERVER_HALF_SIZE};
 
 /// The servers that can be pressed. Without the ring, they stand in front of their rows.
 pub fn shapes(canvas: &Canvas) -> Vec<ServerShape> {
-    let shape = |server: &Server| {
-        let shape = if canvas.layout.panels.ring { on_ring(canvas, server) } else { in_row(canvas, server) }?;
-        Some(ServerShape { is_selected: canvas.focus.selected == Some(server.id), ..shape })
-    };
+    let shape =
+        |server| if canvas.layout.panels.ring { on_ring(canvas, server) } else { in_row(canvas, server) };
     canvas.frame.servers.iter().filter_map(shape).collect()
 }
 
@@ -38,6 +37,9 @@ pub fn badge(canvas: &Canvas, server: &Server) -> Option<Shape> {
 
 fn on_ring(canvas: &Canvas, server: &Server) -> Option<ServerShape> {
     let shape = server_shape(canvas.frame, server, &canvas.layout.stage)?;
+    if canvas.focus.is_story {
+        return Some(ServerShape { pile: Vec::new(), ..shape });
+    }
     let is_cited = canvas.is_cited(Pin::Term(server.id));
     let state = match server.role {
         Role::Down => Some("role.down"),
@@ -47,16 +49,15 @@ fn on_ring(canvas: &Canvas, server: &Server) -> Option<ServerShape> {
     let state = state.map(|key| canvas.words.text(key).to_string());
     let captions = state.into_iter().chain([canvas.fill("term", server.term), server.term.to_string()]);
     let fits = |text: &String| text_width(text, FONT, false) <= 2.0 * SERVER_HALF_SIZE * shape.scale - 5.0;
-    let caption = captions.into_iter().find(fits).filter(|_| server.role != Role::Unknown);
+    let caption = captions
+        .into_iter()
+        .find(fits)
+        .filter(|_| server.role != Role::Unknown && shape.scale >= SCALE_FOR_NUMBER);
+    // Where no body has room for a term, those who lead or campaign wear theirs as a badge.
+    let shown_term =
+        (caption.is_none() && matches!(server.role, Role::Leader | Role::Candidate)).then_some(server.term);
     let face = caption.map_or(Face::Plain, |text| Face::Caption { text, is_cited });
-    Some(ServerShape {
-        face,
-        speech: None,
-        shown_term: None,
-        pile: Vec::new(),
-        has_room_below: false,
-        ..shape
-    })
+    Some(ServerShape { face, speech: None, shown_term, pile: Vec::new(), has_room_below: false, ..shape })
 }
 
 fn in_row(canvas: &Canvas, server: &Server) -> Option<ServerShape> {
@@ -68,6 +69,8 @@ fn in_row(canvas: &Canvas, server: &Server) -> Option<ServerShape> {
         scale,
         face: Face::Plain,
         timer: None,
+        speech: None,
+        shown_term: None,
         lease_left: None,
         disk_hangs: false,
         clock_rate: Default::default(),

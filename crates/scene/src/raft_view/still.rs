@@ -35,7 +35,7 @@ pub fn still(frame: &Frame, caption: &Caption, panels: Panels, words: &Words) ->
     let (mut shapes, top) = heading(line);
     let (footer, bottom) = footer(frame, caption, words);
     let top = top.max(PICTURE_TOP);
-    let viewport = Viewport { width: WIDTH, height: bottom - top, is_slide: true, panels, has_card: false };
+    let viewport = Viewport::of_slide(WIDTH, bottom - top, panels);
     let scene = draw(frame, &RaftLayout::new(frame, viewport), focus, words);
     let zoom = (WIDTH / scene.width).min(viewport.height / scene.height);
     let transform = format!("translate({MARGIN} {}) scale({zoom:.3})", units(top));
@@ -52,7 +52,7 @@ pub fn still(frame: &Frame, caption: &Caption, panels: Panels, words: &Words) ->
 /// The picture alone, as an inline `<svg>` element for the page.
 pub fn picture(frame: &Frame, viewport: Viewport, focus: Focus, words: &Words) -> String {
     let scene = draw(frame, &RaftLayout::new(frame, viewport), focus, words);
-    let picture = svg::still("cluster still raft")
+    let picture = svg::still(if focus.is_story { "cluster still orders" } else { "cluster still raft" })
         .with("viewBox", format!("0 0 {} {}", scene.width, scene.height))
         .with("role", "img")
         .with("aria-label", description(frame, words));

@@ -1,76 +1,78 @@
 //! Chooses the size of the type and the panels that fit into the space on the screen.
 
-use crate::slide::panels::Panels;
-use model::frame::{ChangeKind, Fact, Frame, Pin, Role};
+use model::frame::{ChangeKind, Frame, Role};
 
+use super::layout::{FOOTER_HEIGHT, least_height_of_rows};
 use crate::graphics::geometry::Point;
 use crate::graphics::label::FONT;
-use crate::text::explanation::pins;
+use crate::slide::panels::Panels;
 
-/// The smallest type, in pixels.
-const FONT_PX_MIN: f64 = 14.0;
+/// The pixels per unit at which the type has 14 px.
+const ZOOM_MIN: f64 = 14.0 / FONT;
 
 /// A space that is no wider and no lower than this has the layout of a phone, even if it is wider than high.
 const PHONE_PX: (f64, f64) = (440.0, 220.0);
+/// From this width on, a page stacks the ring and the logs only if it is higher than wide.
+const LAPTOP_PX: f64 = 810.0;
 
-/// The widths that two and three panels need side by side, and the height that the ring needs above the logs.
-const WIDTH_FOR_TWO: f64 = 700.0;
-const WIDTH_FOR_ALL: f64 = 930.0;
-const HEIGHT_FOR_TWO: f64 = 410.0;
-
-/// With more servers than this, a phone has no room for both the ring and the logs.
-const STACKED_SERVERS_MAX: usize = 5;
+/// The width that the ring and the logs need side by side, and the height that the ring needs above the logs.
+const WIDTH_FOR_BOTH: f64 = 660.0;
+pub(super) const RING_HEIGHT_MIN: f64 = 170.0;
 
 /// The space for the picture, in pixels, and what it should show.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Viewport {
     pub width: f64,
     pub height: f64,
-    /// A slide has larger type.
-    pub is_slide: bool,
+    /// As on a slide or in a frame.
+    pub has_large_type: bool,
+    /// Whether the run plays freely. A picture that illustrates one step has wider tiles, trails and named arrows.
+    pub is_free_play: bool,
     pub panels: Panels,
-    /// The card of a selected server takes the place of the reply caches.
-    pub has_card: bool,
+    /// The size of the lower right corner that the list of messages takes. The logs stand above it, and are as wide.
+    pub list: Point,
 }
 
 impl Viewport {
+    pub fn of_slide(width: f64, height: f64, panels: Panels) -> Viewport {
+        Viewport { width, height, has_large_type: true, is_free_play: false, panels, list: Point::default() }
+    }
+
     pub(super) fn is_upright(&self) -> bool {
-        let fits_all = !self.is_slide && self.width >= WIDTH_FOR_ALL * FONT_PX_MIN / FONT;
-        let ratio = if fits_all { 1.0 } else { 1.35 };
-        self.width < ratio * self.height || self.width <= PHONE_PX.0 && self.height >= PHONE_PX.1
+        let ratio = if !self.has_large_type && self.width >= LAPTOP_PX { 1.0 } else { 1.35 };
+        let is_phone = self.width <= PHONE_PX.0 && self.height >= PHONE_PX.1;
+        self.list.x == 0.0 && (self.width < ratio * self.height || is_phone)
     }
 
-    /// The size of the space in the units of the picture.
-    pub(super) fn size(&self) -> Point {
-        let (columns, lines) = match self.is_slide {
-            _ if self.is_upright() => (27.0, 28.5),
-            true if self.panels == Panels::ALL => (60.0, 20.0),
-            true => (55.0, 20.0),
-            false => (66.0, 24.0),
+    /// The pixels per unit of the picture.
+    pub(super) fn zoom(&self, servers: usize) -> f64 {
+        let (columns, lines) = match (self.is_upright(), self.has_large_type) {
+            (true, true) => (27.0, 28.5),
+            (true, false) => (27.0, 44.0),
+            (false, true) if self.panels == Panels::ALL => (60.0, 20.0),
+            (false, true) => (55.0, 20.0),
+            (false, false) => (66.0, 24.0),
         };
-        let zoom = (self.width / columns).min(self.height / lines).max(FONT_PX_MIN) / FONT;
+        let legible = ((self.width / columns).min(self.height / lines) / FONT).max(ZOOM_MIN);
         // In a tiny frame, not even one panel fits at that size.
-        let least = if self.is_upright() { Point::new(340.0, 260.0) } else { Point::new(600.0, 260.0) };
-        let zoom = zoom.min(self.width / least.x).min(self.height / least.y);
-        Point::new((self.width / zoom).floor(), (self.height / zoom).floor())
+        let least_width = if self.is_upright() { 340.0 } else { 600.0 };
+        let least_height = least_height_of_rows(servers.max(5)) + FOOTER_HEIGHT;
+        legible.min(self.width / least_width).min((self.height - self.list.y).max(1.0) / least_height)
     }
 
-    /// The panels to draw. If not all of them fit, the reply caches appear while a client is served, and the
-    /// ring otherwise.
+    /// The panels to draw. A frame that is too small for both shows the ring during an election, and otherwise the
+    /// logs.
     pub fn panels_for(&self, frame: &Frame) -> Panels {
         let caches = self.panels.caches && !frame.clients.is_empty();
         let wanted =
             Panels { caches, logs: self.panels.logs || self.panels.caches && !caches, ..self.panels };
-        let (size, is_upright) = (self.size(), self.is_upright());
-        let fits_two = match is_upright {
-            true => frame.servers.len() <= STACKED_SERVERS_MAX && size.y >= HEIGHT_FOR_TWO,
-            false => size.x >= WIDTH_FOR_TWO,
+        let zoom = self.zoom(frame.servers.len());
+        let fits_both = match self.is_upright() {
+            true => self.height / zoom >= RING_HEIGHT_MIN + least_height_of_rows(frame.servers.len()),
+            false => self.width / zoom >= WIDTH_FOR_BOTH || self.list.x > 0.0,
         };
-        let fits_all = !is_upright && (size.x >= WIDTH_FOR_ALL || !wanted.logs && fits_two);
         match wanted {
-            _ if !wanted.ring || !wanted.has_rows() || fits_all => wanted,
-            _ if caches && shows_client(frame) => Panels { ring: false, ..wanted },
-            _ if fits_two => Panels { caches: false, ..wanted },
+            _ if fits_both || !wanted.ring || !wanted.has_rows() => wanted,
             // A slide that was made for the logs keeps them.
             _ if shows_election(frame) && self.panels.caches => {
                 Panels { ring: true, logs: false, caches: false }
@@ -88,15 +90,6 @@ fn shows_election(frame: &Frame) -> bool {
         || changes.any(|change| matches!(change, ChangeKind::Elected { .. }))
 }
 
-/// Whether a client's request is the subject. An election or a faulty link matters more.
-fn shows_client(frame: &Frame) -> bool {
-    let is_served = frame.clients.iter().flat_map(|client| &client.requests).any(|request| request.waiting)
-        || frame.packets.iter().any(|packet| packet.term.is_none())
-        || matches!(frame.headline, Some((Fact::Tells { .. }, _)));
-    is_served && frame.links.is_empty() && !shows_election(frame)
-        || pins(frame).any(|pin| matches!(pin, Pin::CacheRow { .. }))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -104,7 +97,7 @@ mod tests {
     #[test]
     fn a_tall_laptop_screen_keeps_the_panels_side_by_side() {
         let is_upright = |(width, height)| {
-            Viewport { width, height, is_slide: false, panels: Panels::ALL, has_card: false }.is_upright()
+            Viewport { has_large_type: false, ..Viewport::of_slide(width, height, Panels::ALL) }.is_upright()
         };
         assert_eq!([(825.0, 620.0), (825.0, 900.0), (600.0, 500.0)].map(is_upright), [false, true, true]);
     }

@@ -2,3 +2,5 @@
 
 pub mod conditions;
 pub mod latency;
+pub mod past_actions;
+pub mod queue;

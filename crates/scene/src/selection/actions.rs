@@ -1,7 +1,6 @@
 //! The actions that the user can take on a server or a machine, each with the command that it sends. The
-//! server menu and the inspector show them. An action that is currently unavailable carries the reason.
+//! panel shows them. An action that is currently unavailable carries the reason.
 
-use model::clock::ClockRate;
 use model::command::{Command, Refusal};
 use model::frame::{Frame, Role, Server};
 use model::ids::{ClientId, Endpoint, ServerId};
@@ -11,7 +10,8 @@ use model::words::{Args, Words, plain};
 use super::isolation::{cut_off, reconnect};
 use crate::cluster::layout::Layout;
 use crate::cluster::{focus_target, is_down};
-use crate::graphics::geometry::Point;
+use crate::graphics::geometry::{Point, Rect};
+use crate::graphics::ring::REACH;
 use crate::text::labels::args;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -108,20 +108,6 @@ pub fn membership(frame: &Frame, id: ServerId) -> Vec<MenuAction> {
     ]
 }
 
-/// The actions with which to test a leader's lease: slow the server's clock down or restore it, and read the
-/// stock there.
-pub fn clock_and_stock(frame: &Frame, id: ServerId, client: ClientId) -> Vec<MenuAction> {
-    let Some(server) = frame.servers.iter().find(|server| server.id == id) else { return Vec::new() };
-    let (key, rate) = match server.clock_rate {
-        ClockRate::EXACT => ("button.slow-clock", ClockRate::SLOW),
-        _ => ("button.exact-clock", ClockRate::EXACT),
-    };
-    vec![
-        MenuAction::new(key, Command::ClockRate { server: id, percent: rate.percent() }),
-        MenuAction::new("button.view-stock-here", Command::ViewStock { client, server: Some(id) }),
-    ]
-}
-
 /// The requests that a customer can send to a particular server, even if it is not the leader: a
 /// read, which may be stale, and a purchase. Customers cannot reach the database.
 pub fn direct_requests(server: ServerId, client: ClientId, item: shop::Item) -> Vec<MenuAction> {
@@ -160,7 +146,13 @@ pub fn wall(layout: &Layout, servers: &[ServerId], from: Point, to: Point) -> Op
         (to.x - from.x) * (at.y - from.y) - (to.y - from.y) * (at.x - from.x) > 0.0
     };
     let (left, right): (Vec<ServerId>, Vec<ServerId>) = servers.iter().partition(is_left);
-    let parts = !left.is_empty() && !right.is_empty();
+    // A line over the logs would divide the servers too, if it were long enough.
+    let crosses = layout.ring.is_none_or(|ring| {
+        Rect::around(ring.middle, 2.0 * ring.radius * ring.stretch, 2.0 * ring.radius)
+            .grown(REACH)
+            .is_crossed(from, to)
+    });
+    let parts = crosses && !left.is_empty() && !right.is_empty();
     parts.then_some(Command::Partition { groups: vec![left, right], customers: None })
 }
 

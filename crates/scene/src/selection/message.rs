@@ -1,43 +1,39 @@
-//! The card of a message in flight: its name and fields as in Figure 2 of the Raft paper, and the faults that
+//! A selected message: its name and fields as in Figure 2 of the Raft paper, and the faults that
 //! the user can inject into it. RPC and field names are English in every language.
 
 use model::command::Command;
 use model::frame::{Entry, EntryId, EntryKind, Frame, MessageKind, Packet, ReadFields};
+use model::sort::SortFew;
 use model::words::{Words, grouped, plain};
 
 use super::actions::MenuAction;
+use super::{Button, Inspection, Value};
+use crate::cluster::will_wait;
 use crate::text::labels::{self, args};
 
-#[derive(Clone, Debug, PartialEq)]
-pub struct MessageCard {
-    pub title: String,
-    /// Such as "C → A, 75 ms left".
-    pub route: String,
-    /// The name and the value of each field. A value may have several lines.
-    pub fields: Vec<(&'static str, String)>,
-    /// Empty in a recording.
-    pub actions: Vec<MenuAction>,
-}
-
-/// `None` if the message is no longer in flight.
-pub fn message_card(frame: &Frame, id: u64, words: &Words) -> Option<MessageCard> {
+pub(super) fn inspect(frame: &Frame, id: u64, words: &Words) -> Option<Inspection> {
     let packet = frame.packets.iter().find(|packet| packet.id == id)?;
     let key = match packet {
         Packet { cut: true, .. } => "raft.route-lost",
-        Packet { held: true, .. } => "raft.route-held",
+        _ if will_wait(frame, packet) => "raft.route-held",
         _ => "raft.route",
     };
     let [from, to] = [packet.from, packet.to].map(|end| plain(labels::place(end, words)));
     let left_ms = (packet.due.ms() - frame.at.ms()).max(0);
-    Some(MessageCard {
+    let mut fields = fields(packet, words);
+    // The entries need a line each, so they come last.
+    fields.sort_few_by_key(|(name, _)| *name == "entries");
+    Some(Inspection {
         title: rpc_name(packet.kind, packet.number.is_some(), words),
-        route: words.fill(key, &args([("from", from), ("to", to), ("ms", plain(grouped(left_ms)))])),
-        fields: fields(packet, words),
-        actions: if frame.recorded.is_some() { Vec::new() } else { faults(id) },
+        state: words.fill(key, &args([("from", from), ("to", to), ("ms", plain(grouped(left_ms)))])),
+        values: fields.into_iter().map(|(name, text)| Value::new(name, text)).collect(),
+        sentences: vec![words.text(&format!("why.{}", packet.kind.name())).to_string()],
+        main: Button::all(faults(id), words),
+        ..Inspection::default()
     })
 }
 
-pub fn faults(message: u64) -> Vec<MenuAction> {
+fn faults(message: u64) -> Vec<MenuAction> {
     vec![
         MenuAction::new("button.drop", Command::Drop { message }),
         MenuAction::new("button.delay", Command::Delay { message, ms: None }),

@@ -80,6 +80,12 @@ fn of_server(frame: &Frame, server: &Server, detail: Detail, words: &Words) -> S
         Detail::Orders => orders(frame, server, words),
         Detail::Entries => entries(server, words),
     });
+    if detail == Detail::Entries
+        && let Some(leader) = crate::cluster::leader(frame)
+        && let Some(progress) = leader.progress.iter().find(|progress| progress.server == server.id)
+    {
+        sentences.push(crate::selection::server::record(leader.id, progress, words));
+    }
     let saved = frame.answers.iter().filter(|saved| saved.server == server.id);
     if let Some(newest) = saved.max_by_key(|saved| (saved.index, saved.number)) {
         let values = args([("name", plain(name(newest.client, words))), ("number", plain(newest.number))]);

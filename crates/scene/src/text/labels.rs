@@ -53,13 +53,17 @@ pub fn packet_name(packet: &Packet, words: &Words) -> String {
     fill_packet(key, packet, words)
 }
 
-fn fill_packet(key: &str, packet: &Packet, words: &Words) -> String {
-    let kind = match packet.granted {
+/// The text key of a message's kind, which tells a refusal from a consent.
+pub fn kind_key(packet: &Packet) -> String {
+    match packet.granted {
         Some(false) => format!("kind.{}-no", packet.kind.name()),
         _ => format!("kind.{}", packet.kind.name()),
-    };
+    }
+}
+
+fn fill_packet(key: &str, packet: &Packet, words: &Words) -> String {
     let args = args([
-        ("kind", word(kind)),
+        ("kind", word(kind_key(packet))),
         ("term", plain(packet.term.unwrap_or(0))),
         ("from", plain(place(packet.from, words))),
         ("to", plain(place(packet.to, words))),

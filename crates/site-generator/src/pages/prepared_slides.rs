@@ -303,8 +303,7 @@ mod tests {
     fn the_picture_of_the_election_has_at_most_45_texts_besides_the_contents_of_entries() {
         let words = toml_loader::load(&toml_loader::folder()).unwrap().remove(0).words;
         let Prepared { frames, slide: Slide { panels, .. }, .. } = prepared("election");
-        let viewport =
-            raft_view::Viewport { width: 1_216.0, height: 490.0, is_slide: true, panels, has_card: false };
+        let viewport = raft_view::Viewport::of_slide(1_216.0, 490.0, panels);
         let focus = raft_view::Focus { is_explained: true, ..Default::default() };
         let count = |frame: &Frame| {
             let scene = raft_view::draw(frame, &raft_view::RaftLayout::new(frame, viewport), focus, &words);

@@ -58,7 +58,7 @@ impl Layout {
         let ring = |(down, inwards): (u8, u8)| {
             let top = lowered + SHRINK_STEP * f64::from(down);
             let area = Rect { top: self.area.top + top, height: self.area.height - top - 12.0, ..self.area };
-            Ring::fit(servers, area, margin + SHRINK_STEP * f64::from(inwards), scales, false)
+            Ring::fit(servers, area, margin + SHRINK_STEP * f64::from(inwards), scales)
         };
         let steps = (0..14).flat_map(|down| (0..8).map(move |inwards| (down, inwards)));
         let mut rings: Vec<Ring> = steps.map(ring).collect();

@@ -56,7 +56,7 @@ pub struct Layout {
     door: Option<Point>,
     /// The place of each server's reply cache and newest purchases. Empty if there is no room for them.
     pub strips: Vec<(ServerId, Rect)>,
-    /// The places of the counts in the Raft view.
+    /// The places of the customers and the counts in the Raft view.
     corners: Option<[Rect; 2]>,
     /// The part of the picture in which the servers stand.
     pub(crate) area: Rect,
@@ -111,17 +111,21 @@ impl Layout {
     }
 
     /// A layout of this size with nothing but servers.
-    pub(crate) fn of_servers(
-        size: Point,
-        ring: Option<Ring>,
-        scale: f64,
-        servers: Vec<(ServerId, Point)>,
-    ) -> Layout {
-        let empty = Layout::of_customers(Form::Wide, size, &[]);
-        let middle = ring.map_or(empty.middle, |ring| ring.middle);
-        let corners = ring.map(|ring| ring.corners());
-        let layout = Layout { middle, ring, scale, servers, door: None, corners, ..empty };
-        if ring.is_some() { layout.with_routes() } else { layout }
+    pub(crate) fn of_servers(size: Point, scale: f64, servers: Vec<(ServerId, Point)>) -> Layout {
+        Layout { scale, servers, door: None, ..Layout::of_customers(Form::Wide, size, &[]) }
+    }
+
+    /// Adds the ring on which those servers stand. Routes avoid its corners. Cheolsu's messages start at the first of
+    /// the `hands`, and everybody else's at the last.
+    pub(crate) fn on_ring(self, ring: Ring, corners: [Rect; 2], hands: &[Point]) -> Layout {
+        let seat = |anchor: &Point| {
+            let corner = corners[0].at(0.0, 0.0);
+            Seat { style: CustomerStyle::Crowd, corner, anchor: *anchor, facing: 1.0, has_name: true }
+        };
+        let clients = Vec::from_iter(hands.first().map(|hand| (ClientId::of_customer(1), seat(hand))));
+        let door = hands.last().copied();
+        Layout { middle: ring.middle, ring: Some(ring), corners: Some(corners), clients, door, ..self }
+            .with_routes()
     }
 
     /// A layout of this size with nothing but customers.

@@ -89,14 +89,30 @@ impl Layout {
             let (at, ahead) = (at.plus(right, lane), at.direction_to(control));
             // A server is a square, so its corners reach further.
             let inset = (1.0 + 0.2 * (ahead.x * ahead.y).abs()) * self.radius(endpoint) + 6.0;
-            at.plus(ahead, if is_client(endpoint) { 0.0 } else { inset.min(0.94 * at.distance(control)) })
+            // A customer in a corner can stand so close that the middle of his route lies inside the server.
+            let has_hand = self.corners.is_some() && (is_client(from) || is_client(to));
+            let room = if has_hand { start.distance(end) } else { at.distance(control) };
+            at.plus(ahead, if is_client(endpoint) { 0.0 } else { inset.min(0.94 * room) })
         };
-        Some(Route { start: leave(from, start), control, end: leave(to, end) })
+        let route = Route { start: leave(from, start), control, end: leave(to, end) };
+        let is_passed = [(start, route.start), (end, route.end)]
+            .iter()
+            .any(|(at, edge)| at.distance(*edge) > at.distance(control));
+        Some(if self.corners.is_some() && is_passed {
+            Route { control: route.start.middle(route.end), ..route }
+        } else {
+            route
+        })
     }
 
     /// The smallest detour that gives the route enough clearance, or else the one with the most.
     pub(super) fn detour(&self, from: Endpoint, to: Endpoint) -> Detour {
         let obstacles = self.obstacles(from, to);
+        let client = [from, to].into_iter().find(|end| is_client(*end)).and_then(|client| self.at(client));
+        // Every route passes what stands beside a hand in a corner, so that must not decide between them.
+        let is_at_hand = |at: Point| {
+            self.corners.is_some() && client.is_some_and(|hand| hand.distance(at) < 2.0 * CLEARANCE)
+        };
         // Measuring stops as soon as a route is no better than `best`.
         let clearance = |route: Route, best: f64| {
             let beside = |at: Point| {
@@ -104,12 +120,15 @@ impl Layout {
                 obstacles.iter().map(|obstacle| obstacle.distance(at)).fold(edge, f64::min)
             };
             // Seven has no factor in common with 24, so this visits every point, and spreads the first ones out.
-            let mut gaps = (1..24).map(|step| beside(route.at(f64::from(step * 7 % 24) / 24.0)));
+            let points = (1..24).map(|step| route.at(f64::from(step * 7 % 24) / 24.0));
+            let mut gaps = points.filter(|at| !is_at_hand(*at)).map(beside);
             gaps.try_fold(f64::INFINITY, |least, gap| (gap > best).then_some(least.min(gap))).unwrap_or(best)
         };
-        let client = [from, to].into_iter().find(|end| is_client(*end)).and_then(|client| self.at(client));
-        // Of up to five servers, none stands between a corner and the inside of the ring.
-        let is_blocked = self.servers.len() > 5 || self.has_crowd() || to == AT_THE_DOOR;
+        // Of up to five servers, none stands between a corner and the inside of a round ring.
+        let is_blocked = match self.corners {
+            Some(_) => self.servers.len() > 3,
+            None => self.servers.len() > 5 || self.has_crowd() || to == AT_THE_DOOR,
+        };
         let blocking_ring = if is_blocked { self.ring } else { None };
         let approach = blocking_ring.zip(client).and_then(|(ring, start)| {
             let gaps = (0..self.servers.len()).map(|nth| ring.seat(nth).middle(ring.seat(nth + 1)));
@@ -121,6 +140,8 @@ impl Layout {
                 .map(|route| (clearance(route, f64::NEG_INFINITY), route))
                 .max_by(|one, other| one.0.total_cmp(&other.0))
         });
+        // Where no route is clear, a wide swing must gain more than a hair's breadth.
+        let bend_cost = if self.corners.is_some() { 1.0 } else { 0.0 };
         let mut clearest = (f64::NEG_INFINITY, Detour::default());
         for step in std::iter::once(0).chain((1..=BENDS_MAX).flat_map(|step| [-step, step])) {
             for (limit, approach) in std::iter::once((f64::INFINITY, None))
@@ -131,8 +152,10 @@ impl Layout {
                     self.curve(from, to, 0.0, detour).map_or(0.0, |it| clearance(it, clearest.0)).min(limit);
                 if found >= CLEARANCE + Lane::Outer.offset() {
                     return detour;
-                } else if found > clearest.0 {
-                    clearest = (found, detour);
+                }
+                let worth = found - bend_cost * f64::from(step.abs());
+                if worth > clearest.0 {
+                    clearest = (worth, detour);
                 }
             }
         }

@@ -273,7 +273,7 @@ fn messages(shared: Shared, plan: &Plan, token: impl Fn(&Packet) -> Option<Shape
             None => message::symbol(packet, None, if is_narrow { Look::Batches } else { Look::Items }),
         };
         let path = plan.stop(packet.from).into_iter().chain(plan.stop(packet.to).into_iter().rev()).collect();
-        PacketShape { packet: packet.clone(), path, symbol, shift: None }
+        PacketShape::new(packet, path, symbol)
     };
     shared
         .frame

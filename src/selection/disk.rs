@@ -1,4 +1,4 @@
-//! The disk section of the inspector: a server's records, and buttons that inject disk faults. A record
+//! The records on a server's disk, for "A closer look". A record
 //! with a solid border is durable. One with a dashed border has been written but not synced, so a crash
 //! can lose it. A torn record is drawn cut through.
 
@@ -10,33 +10,19 @@ use model::ids::ServerId;
 use model::words::plain;
 use player::Action;
 use scene::graphics::shape;
-use scene::selection::InspectTarget;
-use scene::selection::actions::MenuAction;
-use scene::selection::disk::{DiskView, Row, actions, disk_view};
+use scene::selection::disk::{DiskView, Row, disk_view};
 use scene::text::labels::args;
 
-use super::command_button::CommandButton;
-
-/// Tells the worker which server is being inspected. Frames include the disk contents of that server
-/// only.
-pub fn request_selected_disk(store: Store) {
-    let wanted = Memo::new(move |_| selected_server(store));
-    let sent = frame_memo(store, |frame| {
-        let has_disk = |server: &&model::frame::Server| server.disk.is_some();
-        frame.servers.iter().find(has_disk).map(|server| server.id)
-    });
-    let server_ids = frame_memo(store, |frame| match frame.servers.as_slice() {
-        // With a single server, frames always include its disk.
-        [_] => Vec::new(),
-        servers => servers.iter().map(|server| server.id).collect(),
-    });
+/// Frames include only the disk that the page has asked for, and a slide's next press forgets which that was.
+fn request_disk(store: Store, id: ServerId) {
+    let is_missing =
+        frame_memo(store, move |frame| frame.servers.iter().any(|it| it.id == id && it.disk.is_none()));
     Effect::new(move |_| {
-        let server_ids = server_ids.get().unwrap_or_default();
-        let wanted = wanted.get().filter(|id| server_ids.contains(id));
-        if sent.get().flatten() != wanted {
-            store.dispatch(Action::ShowDisk(wanted));
+        if is_missing.get() == Some(true) {
+            store.dispatch(Action::ShowDisk(Some(id)));
         }
     });
+    on_cleanup(move || store.dispatch(Action::ShowDisk(None)));
 }
 
 #[component]
@@ -45,6 +31,7 @@ pub fn DiskTable(
     /// The server whose disk is shown.
     id: ServerId,
 ) -> impl IntoView {
+    request_disk(store, id);
     let found = frame_memo(store, move |frame| store.words.with_value(|words| disk_view(frame, id, words)));
     let found = Memo::new(move |_| found.get().flatten());
     let of = move |select: fn(&DiskView) -> Vec<Row>| {
@@ -101,32 +88,5 @@ fn Record(row: Row) -> impl IntoView {
             <td><span>{row.content}</span></td>
             <td>{row.state_label}</td>
         </tr>
-    }
-}
-
-/// Buttons that damage the disk of the server in the inspector.
-#[component]
-pub fn DiskFaults(store: Store) -> impl IntoView {
-    let selected = Memo::new(move |_| selected_server(store));
-    let possible = Memo::new(move |_| {
-        store.frame.with(|frame| {
-            let frame = frame.as_ref()?;
-            let id = selected.get()?;
-            frame.servers.iter().find(|server| server.id == id).map(actions)
-        })
-    });
-    let action = move |item: MenuAction| view! { <CommandButton store item/> };
-    view! {
-        <div class="do">
-            <For each=move || possible.get().unwrap_or_default() key=Clone::clone children=action/>
-        </div>
-    }
-}
-
-/// The server in the inspector, if it shows one.
-pub fn selected_server(store: Store) -> Option<ServerId> {
-    match store.selected.get() {
-        Some(InspectTarget::Server(id)) => Some(id),
-        _ => None,
     }
 }

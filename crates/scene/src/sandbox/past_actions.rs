@@ -1,0 +1,101 @@
+//! "Your actions": the commands of an experiment, each in two or three words.
+
+use model::command::Command;
+use model::frame::{ActionObject, PastAction};
+use model::ids::ServerId;
+use model::wire::Start;
+use model::words::{Words, plain};
+
+use crate::graphics::label::text_width;
+use crate::text::labels::{self, args};
+
+/// Each action after the sandbox's opening, with the number of its event. Equal ones in a row are counted.
+pub fn listed(actions: &[PastAction], servers: &[ServerId], words: &Words) -> Vec<(u64, String)> {
+    let shared = |opening: Start| {
+        actions.iter().zip(&opening.commands).take_while(|(it, own)| it.timed == **own).count()
+    };
+    let own = &actions[shared(Start::sandbox(0)).max(shared(Start::home(0)))..];
+    let named: Vec<(u64, String)> =
+        own.iter().map(|action| (action.event_number, name(action, servers, words))).collect();
+    let counted = |equal: &[(u64, String)]| match equal {
+        [only] => only.clone(),
+        _ => (equal[0].0, format!("{} ×{}", equal[0].1, equal.len())),
+    };
+    named.chunk_by(|one, next| one.1 == next.1).map(counted).collect()
+}
+
+/// The newest actions, as many as two lines hold.
+pub fn latest(listed: &[(u64, String)]) -> &[(u64, String)] {
+    const LINE_EMS: f64 = 21.0;
+    const SEPARATOR_EMS: f64 = 1.0;
+    let (mut lines, mut used) = (1, 0.0);
+    let fitting = listed.iter().rev().take_while(|(_, text)| {
+        let width = text_width(text, 1.0, false) + SEPARATOR_EMS;
+        if used + width > LINE_EMS {
+            (lines, used) = (lines + 1, SEPARATOR_EMS);
+        }
+        used += width;
+        lines <= 2
+    });
+    &listed[listed.len() - fitting.count()..]
+}
+
+fn name(action: &PastAction, servers: &[ServerId], words: &Words) -> String {
+    use Command::*;
+    let command = &action.timed.command;
+    let object = match action.object {
+        Some(ActionObject::Server(id)) => id.to_string(),
+        Some(ActionObject::Message { from, to }) => {
+            format!("{} → {}", labels::place(from, words), labels::place(to, words))
+        }
+        Some(ActionObject::Request { number }) => format!("#{number}"),
+        None => String::new(),
+    };
+    let (key, object) = match command {
+        Buy { server: Some(server), .. } => ("buy-at", server.to_string()),
+        SlowDisk { server, ms: None } => ("stall-disk", server.to_string()),
+        Crash { .. } | CrashLeader | Tear { .. } => ("crash", object),
+        Restart { server }
+        | PauseServer { server }
+        | ResumeServer { server }
+        | TimeOut { server }
+        | Damage { server, .. }
+        | SlowDisk { server, .. }
+        | SpeedUpDisk { server }
+        | RemoveServer { server }
+        | ReplaceServer { server }
+        | TransferLeadership { server }
+        | ClockRate { server, .. } => (command.name(), server.to_string()),
+        Cut { from, to, both: true } | Heal { from, to, both: true } => {
+            (command.name(), format!("{from}–{to}"))
+        }
+        Cut { from, to, .. } | Heal { from, to, .. } | Hold { from, to } | Release { from, to } => {
+            (command.name(), format!("{from} → {to}"))
+        }
+        Partition { groups, .. } => (command.name(), sides(groups, servers)),
+        Buy { .. }
+        | Sell { .. }
+        | Retry { .. }
+        | RetryAsNew { .. }
+        | View { .. }
+        | ViewStock { .. }
+        | LoseAnswer { .. }
+        | Drop { .. }
+        | Delay { .. }
+        | Duplicate { .. }
+        | HealAll
+        | AddServer => (command.name(), object),
+        Rule(_) | Network { .. } | Pace { .. } | Option { .. } => ("option", object),
+        // Only scripts and hosts have the others, and know them by these names.
+        _ => return command.name().to_string(),
+    };
+    words.fill(&format!("did.{key}"), &args([("it", plain(object))]))
+}
+
+/// Such as "ABE | CD". A server in no group is a side of its own.
+fn sides(groups: &[Vec<ServerId>], servers: &[ServerId]) -> String {
+    let alone =
+        servers.iter().filter(|id| !groups.iter().any(|group| group.contains(id))).map(ServerId::to_string);
+    let together = groups.iter().map(|group| group.iter().map(ServerId::to_string).collect::<String>());
+    together.chain(alone).collect::<Vec<_>>().join(" | ")
+}

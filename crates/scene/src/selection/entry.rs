@@ -1,0 +1,51 @@
+//! A selected log index. Logs can diverge, so it may hold several entries.
+
+use model::frame::{Entry, Frame, Server};
+use model::words::{Words, plain};
+
+use super::{Button, InspectTarget, Inspection, Row};
+use crate::text::labels::{self, args};
+
+pub(super) fn inspect(frame: &Frame, index: u64, words: &Words) -> Option<Inspection> {
+    let exists = |index: &u64| frame.servers.iter().any(|server| (1..=server.last_index).contains(index));
+    let title = |index| words.fill("inspect.entry", &args([("entry", plain(index))]));
+    let mut entries: Vec<&Entry> = Vec::new();
+    for entry in frame.servers.iter().filter_map(|server| server.entry(index)) {
+        if !entries.contains(&entry) {
+            entries.push(entry);
+        }
+    }
+    let needed = frame.quorum.as_ref().map_or(0, |quorum| quorum.copies);
+    let neighbours = [index.wrapping_sub(1), index + 1].into_iter().filter(exists);
+    exists(&index).then(|| Inspection {
+        title: title(index),
+        state: words.fill("inspect.entry-needs", &args([("needed", plain(needed))])),
+        sentences: Vec::from_iter(entries.is_empty().then(|| words.text("inspect.entry-old").to_string())),
+        rows: entries.into_iter().map(|entry| describe(frame, entry, words)).collect(),
+        minor: neighbours.map(|other| Button::to(InspectTarget::Entry(other), title(other))).collect(),
+        ..Inspection::default()
+    })
+}
+
+/// An entry, the servers that have it, and those that know that it is committed.
+fn describe(frame: &Frame, entry: &Entry, words: &Words) -> Row {
+    let up_to = |end: fn(&Server) -> u64| {
+        let servers =
+            frame.servers.iter().filter(|it| it.entry(entry.index) == Some(entry) && end(it) >= entry.index);
+        match servers.map(|server| server.id.to_string()).collect::<Vec<_>>().join(", ") {
+            none if none.is_empty() => plain(words.text("inspect.nobody")),
+            names => plain(names),
+        }
+    };
+    let servers = args([
+        ("holders", up_to(|server| server.last_index)),
+        ("durable", up_to(|server| server.durable_index)),
+        ("committed", up_to(|server| server.commit_index)),
+    ]);
+    let what = args([("term", plain(entry.term)), ("what", plain(labels::entry(entry, words)))]);
+    Row {
+        name: words.fill("inspect.entry-is", &what),
+        text: words.fill("inspect.entry-held", &servers),
+        buttons: Vec::new(),
+    }
+}

@@ -1,0 +1,89 @@
+//! The page's one selection, and the panel that shows it. `scene::selection` supplies the contents. This file
+//! selects and makes time wait; everything else here is loaded with the first selection.
+
+mod buttons;
+mod closer_look;
+mod conditions;
+mod details;
+mod disk;
+mod latency;
+pub mod panel;
+pub mod past_actions;
+mod setup;
+mod split;
+
+use leptos::prelude::*;
+
+use crate::lazy::{PanelView, panel_view};
+use crate::stage::announcer::{Speaker, speak};
+use crate::store::Store;
+use crate::store::types::Aim;
+use player::Action;
+use scene::selection::InspectTarget;
+use scene::text::announcement::Sentence;
+
+/// The id of the panel's element.
+pub const PANEL_ID: &str = "selection";
+
+/// A second press on the same thing closes the panel.
+pub fn toggle(store: Store, target: InspectTarget) {
+    store.selected.update(|selected| *selected = (*selected != Some(target)).then_some(target));
+}
+
+pub fn close(store: Store) {
+    if store.selected.get_untracked().is_some() {
+        store.selected.set(None);
+    }
+}
+
+/// Closes the panel, unless it is one that stays open while the run plays.
+pub fn end_choice(store: Store) {
+    if store.selected.get_untracked().is_some_and(InspectTarget::stops_time) {
+        close(store);
+    }
+}
+
+/// A button must show its effect, and a lesson or a slide its next words. The scissors send `Commands`, and so keep the
+/// selection.
+pub fn make_way_for(store: Store, action: &Action) {
+    match action {
+        Action::Command(_) | Action::Crash | Action::BringBack => end_choice(store),
+        Action::MakeMove(_)
+        | Action::SkipToStop
+        | Action::SkipToCommand(_)
+        | Action::ShowPress(_)
+        | Action::Signal(_)
+        | Action::ShowCause => close(store),
+        _ => {}
+    }
+}
+
+#[component]
+pub fn Selection(store: Store) -> impl IntoView {
+    wait_while_choosing(store);
+    Effect::watch(move || store.press.track(), move |_, _, _| close(store), false);
+    let is_open = Memo::new(move |_| store.selected.read().is_some());
+    move || is_open.get().then(|| panel_view(store, PanelView::Selection))
+}
+
+/// "Play" ends a wait, and the next choice begins another.
+fn wait_while_choosing(store: Store) {
+    Effect::new(move |before: Option<(Option<InspectTarget>, Option<Aim>)>| {
+        let (selected_before, aim_before) = before.unwrap_or_default();
+        let (selected, aim) =
+            (store.selected.get().filter(|selected| selected.stops_time()), store.aim.get());
+        // Once time goes on, rows come and go under the focus, and that is no new choice.
+        if selected.is_some() && selected != selected_before || aim.is_some() && aim_before.is_none() {
+            store.dispatch(Action::Wait { keeps: store.outlined().and_then(InspectTarget::message) });
+        } else if (selected, aim) == (None, None) && (selected_before, aim_before) != (None, None) {
+            store.dispatch(Action::EndWait);
+        }
+        (selected, aim)
+    });
+    speak(store, Speaker::Clock, move || {
+        Vec::from_iter(
+            (store.waits.get() && store.playing.get())
+                .then(|| Sentence::plain(store.text("inspect.time-waits"))),
+        )
+    });
+}

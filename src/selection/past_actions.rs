@@ -1,0 +1,51 @@
+//! "Your actions" in the sandbox. Before the first, its place offers a start with empty logs.
+
+use leptos::prelude::*;
+
+use crate::controls::StartEmpty;
+use crate::store::Store;
+use crate::widgets::{Icon, frame_memo};
+use player::Action;
+use scene::cluster::focus_target;
+use scene::sandbox::past_actions::{latest, listed};
+
+#[component]
+pub fn PastActions(store: Store) -> impl IntoView {
+    let servers = frame_memo(store, focus_target::ids);
+    let all = Memo::new(move |_| {
+        listed(&store.marks.read().actions, &servers.get().unwrap_or_default(), &store.words.read_value())
+    });
+    let shown = Memo::new(move |_| latest(&all.read()).to_vec());
+    let action = move |(event_number, text): (u64, String)| {
+        let is_ahead = frame_memo(store, move |frame| frame.event_count < event_number);
+        view! {
+            <li class:ahead=move || is_ahead.get() == Some(true)>
+                <button type="button" on:click=move |_| store.dispatch(Action::GoToEvent(event_number))>{text}</button>
+            </li>
+        }
+    };
+    // Undo stays after the last action is undone, or a further press would start a new run.
+    let can_redo = frame_memo(store, |frame| frame.can_redo);
+    let has_begun = move || store.can_undo.get() || can_redo.get() == Some(true) || !all.read().is_empty();
+    view! {
+        <div class="past-actions">
+            <Show when=has_begun fallback=move || view! { <StartEmpty store/> }>
+                <p id="past-actions">{store.text("did.name")}</p>
+                <button
+                    type="button"
+                    class="undo"
+                    aria-disabled=move || (!store.can_undo.get()).then_some("true")
+                    on:click=move |_| if store.can_undo.get_untracked() { store.dispatch(Action::Undo) }
+                >
+                    <Icon name="undo"/>{store.text("button.undo")}
+                </button>
+                <button type="button" class="start-over" on:click=move |_| store.dispatch(Action::StartOver)>
+                    <Icon name="start-over"/>{store.text("button.start-over")}
+                </button>
+                <ol aria-labelledby="past-actions" class:shortened=move || { shown.read().len() < all.read().len() }>
+                    <For each=move || shown.get() key=Clone::clone children=action/>
+                </ol>
+            </Show>
+        </div>
+    }
+}

@@ -1,0 +1,127 @@
+//! The list of the messages in flight, each with Drop and Delay. `scene::sandbox::queue` supplies its rows.
+
+use leptos::html::Div;
+use leptos::prelude::*;
+use leptos::web_sys::MouseEvent;
+
+use super::queue_input::QueueInput;
+use crate::store::Store;
+use crate::widgets::focus::focus_without_scroll;
+use crate::widgets::shapes::ShapeGroup;
+use crate::widgets::tap_guard::ClickSeries;
+use crate::widgets::{around_target, frame_memo};
+use model::command::Command;
+use model::frame::Frame;
+use model::words::plain;
+use player::Action;
+use scene::cluster::message::Look;
+use scene::sandbox::queue::{Fate, Queue, Row, Subject, remark};
+use scene::selection::InspectTarget;
+use scene::text::labels::args;
+
+/// With more rows than this, the hint makes room.
+const ROWS_WITH_HINT: usize = 1;
+
+#[component]
+pub fn MessageQueue(store: Store, place: NodeRef<Div>) -> impl IntoView {
+    let queue = Memo::new(move |previous: Option<&Queue>| {
+        store.tick.track();
+        let (frame, words) = (store.frame.read(), store.words.read_value());
+        let look = if store.shows_raft() { Look::Numbers } else { Look::Items };
+        // With nothing to unfold, the heartbeats' row must not vanish under the mouse or the focus.
+        let is_between_heartbeats =
+            |frame: &Frame| frame.packets.is_empty() && frame.dropped.is_empty() && store.playing.get();
+        match frame.as_ref() {
+            Some(frame) if store.is_moving() || is_between_heartbeats(frame) => {
+                Queue::moving(frame, look, &words)
+            }
+            Some(frame) => Queue::standing(frame, previous.unwrap_or(&Queue::default()), look, &words),
+            None => Queue::default(),
+        }
+    });
+    let subjects = Memo::new(move |_| queue.read().rows.iter().map(|row| row.subject).collect::<Vec<_>>());
+    let input = QueueInput::new(store, queue);
+    let remark = frame_memo(store, move |frame| remark(frame, &store.words.read_value()));
+    let hint =
+        ["queue.hint-press", "queue.hint-drag", "queue.hint-waits"].map(|key| store.text(key)).join("\n");
+    let foot = Memo::new(move |_| {
+        remark.get().flatten().or_else(|| (subjects.read().len() <= ROWS_WITH_HINT).then(|| hint.clone()))
+    });
+    let count = Memo::new(move |_| queue.read().count.filter(|count| *count > 0));
+    let is_empty = Memo::new(move |_| subjects.read().is_empty());
+    view! {
+        <div class="queue" class:empty=is_empty node_ref=place>
+            <p class="named" aria-hidden="true">
+                <b>{move || store.text(if is_empty.get() { "queue.empty" } else { "stage.messages" })}</b>" "
+                {move || count.get().map(|count| count.to_string()).unwrap_or_default()}
+            </p>
+            <ul
+                class="message-list"
+                aria-label=store.text("stage.messages")
+                tabindex="-1"
+                on:pointermove=move |event| input.point(&event)
+                on:pointerdown=move |event| input.point(&event)
+                on:pointerleave=move |event| if event.pointer_type() == "mouse" { input.stop_pointing() }
+                on:focusin=move |event| input.focus_in(&event)
+                on:focusout=move |event| input.focus_out(&event)
+                on:keydown=move |event| input.on_key(&event)
+            >
+                <For each=move || subjects.get() key=|subject| *subject children=move |subject| view! { <Item store queue subject input/> }/>
+            </ul>
+            <p class="foot" prop:textContent=move || foot.get().unwrap_or_default()></p>
+        </div>
+    }
+}
+
+#[component]
+fn Item(store: Store, queue: Memo<Queue>, subject: Subject, input: QueueInput) -> impl IntoView {
+    let row = Memo::new(move |_| queue.read().rows.iter().find(|row| row.subject == subject).cloned());
+    let text =
+        move |of: fn(&Row) -> &str| move || row.read().as_ref().map(of).unwrap_or_default().to_string();
+    let id = Memo::new(move |_| row.read().as_ref()?.message());
+    let clicks = ClickSeries::new();
+    let pressed = move |event: MouseEvent| id.get_untracked().filter(|_| clicks.began_here(&event));
+    let fault = move |label, name, command: fn(u64) -> Command| {
+        let name = store.fill(name, &args([("route", plain(untrack(text(|row| &row.route))))]));
+        let press = move |event: MouseEvent| {
+            // The keyboard's focus goes on to the next row.
+            if event.detail() > 0 {
+                around_target(&event, ".stage").iter().for_each(focus_without_scroll);
+            }
+            pressed(event).into_iter().for_each(|id| store.dispatch(Action::Commands(vec![command(id)])));
+        };
+        view! { <button type="button" class="fault" tabindex="-1" aria-label=name on:click=press>{store.text(label)}</button> }
+    };
+    let select = move |event| {
+        if let Some(id) = pressed(event) {
+            store.selected.set(Some(InspectTarget::Message(id)));
+            input.stop_pointing();
+        }
+    };
+    let class = move || {
+        let is_outlined = id.get().is_some() && store.outlined() == id.get().map(InspectTarget::Message);
+        format!("{}{}", text(|row| row.fate.into())(), if is_outlined { " pointed" } else { "" })
+    };
+    view! {
+        <li class=class data-message=move || id.get()>
+            <button
+                type="button"
+                class="pick"
+                aria-label=text(|row| &row.name)
+                aria-haspopup=move || id.get().map(|_| "dialog")
+                disabled=move || row.read().as_ref().is_some_and(|row| row.fate == Fate::Dropped)
+                tabindex=move || if input.tab_stop.get() == Some(subject) { "0" } else { "-1" }
+                on:click=select
+            >
+                <svg class="symbol" viewBox="-16 -16 32 32" aria-hidden="true">
+                    <ShapeGroup class="" shapes=Signal::derive(move || Vec::from_iter(row.get().map(|row| row.symbol)))/>
+                </svg>
+                <b>{text(|row| &row.route)}</b><span>{text(|row| &row.content)}</span><small>{text(|row| &row.status)}</small>
+            </button>
+            <Show when=move || id.get().is_some() && store.abilities().act && store.selected.read().is_none()>
+                {fault("button.drop", "queue.drop-this", |message| Command::Drop { message })}
+                {fault("queue.delay", "queue.delay-this", |message| Command::Delay { message, ms: None })}
+            </Show>
+        </li>
+    }
+}
