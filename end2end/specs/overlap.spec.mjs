@@ -34,7 +34,8 @@ function findOverlaps() {
       texts.push(...visiblePart(element, { left, right, top: top + height / 5, bottom: bottom - height / 5 }));
     }
   }
-  const solids = [...screen.querySelectorAll('button, select, input, rect.bubble, .notice.shown')]
+  // The button over a drawn customer paints nothing.
+  const solids = [...screen.querySelectorAll('button:not(.over-customer), select, input, rect.bubble, .notice.shown')]
     .flatMap(solid => visiblePart(solid.matches('.bubble') ? solid.parentElement : solid, solid.getBoundingClientRect()));
   return texts.flatMap((text, nth) => [...texts.slice(nth + 1), ...solids]
     .filter(other => !other.element.contains(text.element) && hasArea(common(text.box, other.box)))

@@ -81,7 +81,8 @@ test('a default font of 32 px acts like a zoom', async ({ page, browserName }) =
   const devtools = await page.context().newCDPSession(page);
   await devtools.send('Page.setFontSizes', { fontSizes: { standard: 32 } });
   await open(page, 'en/sandbox/');
-  const { x, width, height } = await button(page, 'Set-up').boundingBox();
+  const { x, width } = await button(page, 'Set-up').boundingBox();
+  const { height } = await button(page, 'Crash leader').boundingBox();
   expect([x + width <= 1280, height >= 80]).toEqual([true, true]);
 });
 

@@ -11,7 +11,8 @@ pub const DETAILS_ID: &str = "selection-details";
 #[component]
 pub fn Details(store: Store, shown: Memo<Inspection>, children: Children) -> impl IntoView {
     let values = move || {
-        let value = |it: Value| view! { <div><dt>{it.name}</dt>" "<dd><b class:cited=it.is_marked>{it.text}</b></dd>" "</div> };
+        // Without the spaces, a screen reader runs the names and the values together.
+        let value = |it: Value| view! { <div><dt>{it.name}"\u{a0}"</dt><dd><b class:cited=it.is_marked>{it.text}</b>"\u{a0}"</dd></div> };
         let values = shown.read().values.clone();
         (!values.is_empty())
             .then(|| view! { <dl translate="no">{values.into_iter().map(value).collect_view()}</dl> })

@@ -113,6 +113,8 @@ impl Pointer {
             && self.store.selected.get_untracked().is_some()
         {
             event.prevent_default();
+            // That also keeps the press from giving a frame the keyboard.
+            let _ = window().focus();
         }
     }
 

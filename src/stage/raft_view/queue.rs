@@ -52,8 +52,8 @@ pub fn MessageQueue(store: Store, place: NodeRef<Div>) -> impl IntoView {
     view! {
         <div class="queue" class:empty=is_empty node_ref=place>
             <p class="named" aria-hidden="true">
-                <b>{move || store.text(if is_empty.get() { "queue.empty" } else { "stage.messages" })}</b>" "
-                {move || count.get().map(|count| count.to_string()).unwrap_or_default()}
+                <b prop:textContent=move || store.text(if is_empty.get() { "queue.empty" } else { "stage.messages" })></b>" "
+                <span prop:textContent=move || count.get().map(|count| count.to_string())></span>
             </p>
             <ul
                 class="message-list"
@@ -116,7 +116,9 @@ fn Item(store: Store, queue: Memo<Queue>, subject: Subject, input: QueueInput) -
                 <svg class="symbol" viewBox="-16 -16 32 32" aria-hidden="true">
                     <ShapeGroup class="" shapes=Signal::derive(move || Vec::from_iter(row.get().map(|row| row.symbol)))/>
                 </svg>
-                <b>{text(|row| &row.route)}</b><span>{text(|row| &row.content)}</span><small>{text(|row| &row.status)}</small>
+                <b prop:textContent=text(|row| &row.route)></b>
+                <span prop:textContent=text(|row| &row.content)></span>
+                <small prop:textContent=text(|row| &row.status)></small>
             </button>
             <Show when=move || id.get().is_some() && store.abilities().act && store.selected.read().is_none()>
                 {fault("button.drop", "queue.drop-this", |message| Command::Drop { message })}

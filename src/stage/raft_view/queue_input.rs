@@ -103,6 +103,10 @@ impl QueueInput {
             event.prevent_default();
             return around_target(event, ".stage").iter().for_each(focus);
         }
+        // Rows come and go around the focus. From the list's one stop, the Tab key always leaves it.
+        if event.key() == "Tab" {
+            return elements(".queue [tabindex='0']").iter().for_each(focus);
+        }
         // A line of chips has no further buttons, so there all four arrows choose a row.
         let mut buttons = elements(".queue li:focus-within button");
         buttons.retain(|button| button.client_width() > 0);
