@@ -22,11 +22,13 @@
   /** In a frame with this name, `start.js` sends a message at once. Browsers tell nobody that a frame's file is missing. */
   const FRAME_NAME = 'consensus-slide';
 
-  // reveal.js scales a box that is smaller than the deck, and the slide should fill the deck.
+  // reveal.js scales a box that is smaller than the deck, and the slide should fill the deck. No wrapper around the
+  // element may become its containing block.
   const STYLE = `
     consensus-slide { display: block; aspect-ratio: 16 / 9; overflow: hidden }
     :is(.reveal, [data-marpit-svg], .slidev-page) consensus-slide { position: absolute; inset: 0; aspect-ratio: auto }
-    .reveal :not(.pdf-page) > section:has(> consensus-slide) { top: 0 !important; height: 100% }
+    .reveal :not(.pdf-page) > section:not(.stack):has(consensus-slide) { top: 0 !important; height: 100% }
+    .reveal section:not(.stack) :has(consensus-slide) { position: static !important; transform: none !important }
     .reveal consensus-slide { inset: 50% auto auto 50%; translate: -50% -50%;
       width: calc(var(--viewport-width, 100vw) / var(--slide-scale, 1));
       height: calc(var(--viewport-height, 100vh) / var(--slide-scale, 1)) }
@@ -159,15 +161,18 @@
 
     /** @param {boolean} isMissing */
     #showFallback(isMissing) {
-      // reveal.js reads a slide's text to a screen reader, except that of hidden elements.
+      // reveal.js reads a slide's text to a screen reader, except that of hidden elements. The text begins with the title.
       for (const text of [...this.childNodes].filter(node => node instanceof Text)) {
         this.insertBefore(document.createElement('span'), text).append(text);
       }
-      for (const span of this.querySelectorAll('span')) span.ariaHidden = isMissing ? null : 'true';
+      const spans = [...this.querySelectorAll('span')];
+      for (const span of spans) span.ariaHidden = isMissing ? null : 'true';
+      const title = this.querySelector('b') ?? this.appendChild(document.createElement('b'));
+      title.textContent ||= this.getAttribute('label') ?? '';
+      // Code that an earlier release copied has no text.
+      title.hidden = isMissing && spans.some(span => span.textContent.trim());
       if (!isMissing) return this.#fallback.remove();
       if (this.#fallback.isConnected) return;
-      // Code that an earlier release copied has no text.
-      if (!this.textContent.trim()) this.prepend(this.getAttribute('label') ?? '');
       // It pushes the frame out of sight, where the frame goes on loading.
       this.#fallback.style.cssText = 'display: grid; place-content: center; height: 100%; padding: 0 8%; text-align: center';
       this.#root.prepend(this.#fallback);
