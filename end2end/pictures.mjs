@@ -1,4 +1,4 @@
-// Takes the README's film and picture, and the default link preview, from the built site in Chromium.
+// Takes the README's film and picture, that of docs/embedding.md, and the default link preview, from the built site in Chromium.
 //
 //   cargo xtask dist && node end2end/pictures.mjs
 import { fileURLToPath } from 'node:url';
@@ -18,6 +18,7 @@ try {
   await film();
   await preview();
   await twoWorlds();
+  await shareDialog();
 } finally {
   await browser.close();
   stop();
@@ -81,6 +82,16 @@ async function twoWorlds() {
   await page.locator('.mine .client.harmed').waitFor({ timeout: 60_000 });
   await page.locator('.playback').getByRole('button', { name: 'Play', exact: true }).waitFor();
   await save(page, 'docs/two-worlds.png', 1280);
+  await page.close();
+}
+
+/** The dialog of a prepared slide. */
+async function shareDialog() {
+  const page = await open('en/', 1280, 680);
+  await page.getByRole('link', { name: 'Teach', exact: true }).click();
+  await page.getByRole('link', { name: 'An election' }).click();
+  await page.locator('.preview img').waitFor();
+  await save(page, 'docs/share.png', 1280);
   await page.close();
 }
 

@@ -79,16 +79,17 @@ const CHECKS = {
   },
   'slides: the range of an own slide, and its PowerPoint file': async () => {
     await open('en/sandbox/?seed=7&at=6000&autoplay=0');
-    for (const name of ['Crash leader', 'Make a slide', '.slide-steps li:has(:checked) + li button', 'End here']) await press(name);
+    for (const name of ['Crash leader', 'Make a slide', 'Edit steps', '.slide-steps li:has(:checked) + li button', 'End here']) await press(name);
     await until('two steps', () => document.querySelectorAll('.slide-steps :checked').length === 2);
-    await press('Download for PowerPoint');
+    for (const name of ['Done', 'PowerPoint', 'Download for PowerPoint']) await press(name);
     await browser.wait(() => readdirSync(home).some(file => file.endsWith('.pptx')), PATIENCE_MS, 'the file');
   },
   'share: files arrive': async () => {
     await open('en/sandbox/?seed=7&at=6000&autoplay=0');
-    await press('Share');
-    for (const [name, ending] of [['PNG', '.png'], ['SVG', '.svg'], ['Save run', '.txt']]) {
-      await press(name);
+    for (const name of ['Share', 'File']) await press(name);
+    for (const [value, ending] of [['png', '.png'], ['svg', '.svg'], ['run', '.txt']]) {
+      await browser.executeScript(`Object.assign(document.querySelector('.share select'), { value: '${value}' }).dispatchEvent(new Event('change', { bubbles: true }))`);
+      await press('Download');
       await browser.wait(() => readdirSync(home).some(file => file.endsWith(ending)), PATIENCE_MS, ending);
     }
   },

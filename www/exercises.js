@@ -1,6 +1,6 @@
 // The page "Could these logs occur?". It keeps the input in the URL, sends it to the solver's worker
 // (`crates/worker/src/solving.rs`), and shows the response.
-/* global loader, site */
+/* global loader, shareDialog */
 (() => {
   'use strict';
 
@@ -76,11 +76,7 @@
     onClick('practice', () => isAsking() || change({ seed: freshSeed() }));
     onClick('new-logs', () => change({ seed: freshSeed() }));
     onClick('check-answer', checkAnswer);
-    onClick('copy-link', () => copy(withQuery(site.link(), {}), site.hasPublicAddress() ? '' : byId('copied').dataset.local));
-    onClick('copy-code', copyCode);
-    onClick('deck-files', async () => (await loader.slideTools()).saveDeckFiles(embedding().files));
-    if (!('popover' in document.body)) addEventListener('click', togglePanel);
-    onClick('save-picture', savePicture);
+    for (const button of document.querySelectorAll('[aria-haspopup=dialog]')) button.addEventListener('click', share);
     addEventListener('online', update);
     let width = innerWidth;
     addEventListener('resize', () => {
@@ -214,10 +210,17 @@
     return loader.solve({ ...input, question: isAsking() ? query.get('question') : null, given, round, ...size });
   }
 
-  async function savePicture() {
-    const { mistake, picture } = await solve({});
-    if (mistake) return setText('copied', mistake);
-    Object.assign(element('a', ''), { href: `data:image/svg+xml,${encodeURIComponent(picture)}`, download: 'logs.svg' }).click();
+  async function share() {
+    const { mistake, picture, spoken } = await solve({});
+    const parameters = url({}).search.slice(1).split('&').filter(pair => pair && !pair.startsWith('page='));
+    const offer = { kind: 'exercise', title: byId('heading').textContent, query: parameters.join('&') };
+    if (mistake) {
+      shareDialog.part('.preview').replaceChildren();
+      return shareDialog.open({ offer, about: mistake });
+    }
+    const size = /viewBox="0 0 (\S+) (\S+)"/.exec(picture)?.slice(1).map(Number) ?? [];
+    shareDialog.showPicture(picture, spoken.join(' '));
+    shareDialog.open({ offer, picture: [picture, size] });
   }
 
   /** @param {boolean} isPractice */
@@ -309,49 +312,6 @@
       Object.assign(label.lastElementChild ?? {}, { textContent: mark });
     });
     byId('check-answer').ariaDisabled = String(Boolean(given));
-  }
-
-  /**
-   * Opens and closes the Share panel in browsers without popovers.
-   * @param {Event} event
-   */
-  function togglePanel({ target }) {
-    byId('sharing').classList.toggle('open', target instanceof Element && target.closest('#sharing, [popovertarget=sharing]') !== null);
-  }
-
-  function embedding() {
-    return site.embedding(undefined, false, false, '');
-  }
-
-  /**
-   * Gives another URL of this page the parameters of this screen.
-   * @param {string} page
-   * @param {Record<string, string>} added
-   */
-  function withQuery(page, added) {
-    const parameters = url(added).search.slice(1).split('&').filter(pair => pair && !pair.startsWith('page='));
-    return [page, parameters.join('&')].filter(String).join(page.includes('?') ? '&' : '?');
-  }
-
-  function copyCode() {
-    const { page, files } = embedding();
-    const frame = Object.assign(document.createElement('iframe'), { width: '1280', height: '720', title: byId('heading').textContent });
-    frame.setAttribute('src', withQuery(page, { embed: '1' }));
-    byId('deck-files').hidden = !files.length;
-    copy(frame.outerHTML, files.length ? byId('copied').dataset.beside?.replace('{files}', () => files.join(', ')) : '');
-  }
-
-  /**
-   * The text also stays selected in a field, in case the browser refuses to copy.
-   * @param {string} text
-   * @param {string} [note] What the text needs in order to work.
-   */
-  async function copy(text, note = '') {
-    const copied = Object.assign(/** @type {HTMLInputElement} */ (byId('copied-text')), { value: text });
-    copied.style.display = 'block';
-    copied.select();
-    const isCopied = await navigator.clipboard?.writeText(text).then(() => true, () => false);
-    setText('copied', `${isCopied ? byId('copied').dataset.done : ''} ${note}`.trim());
   }
 
   /**

@@ -1,70 +1,56 @@
 // Saves the lecture, or one card of it, for PowerPoint, on paper or as one file. The app draws the pictures of a
 // slide (`src/slides/export.rs`), and a question's card has its own.
-/* global loader, site */
-(() => {
+/* global lecture, loader, shareDialog, site */
+/* exported lectureExport */
+
+/** @typedef {{ svg: string, text: string, heading: object }} SlidePicture */
+
+var lectureExport = (() => {
   'use strict';
 
+  /** @typedef {{ card: HTMLElement, pictures: SlidePicture[] }[]} Drawn */
+
+  /** @type {Promise<unknown>} The simulation draws one slide at a time. */
+  let lastDrawing = Promise.resolve();
+
   /**
-   * @typedef {{ svg: string, text: string, heading: object }} Picture
-   * @typedef {object} Tools
-   * @property {(slide: string, theme: string) => Promise<Picture[]>} drawSlide
-   * @property {(pictures: Picture[], name: string, onProgress: () => void) => Promise<void>} savePowerPoint
-   * @property {(names: string[]) => Promise<void>} saveDeckFiles
+   * @param {HTMLElement[]} cards
+   * @param {string} what `pptx`, `print` or `html`
+   * @param {string} theme
+   * @param {(done: number) => void} onProgress
    */
-
-  /** @returns {Promise<Tools>} */
-  const tools = () => loader.slideTools();
-  const bar = () => /** @type {HTMLProgressElement} */ (document.querySelector('.lecture progress'));
-
-  /** @type {Record<string, (cards: HTMLElement[], button: HTMLElement) => Promise<void>>} */
-  const EXPORTS = {
-    powerpoint: savePowerPoint,
-    print: printPages,
-    file: saveFile,
-    'deck-files': async (_, { dataset }) => (await tools()).saveDeckFiles(dataset.files?.split('/') ?? []),
-  };
-
-  addEventListener('click', async ({ target }) => {
-    const button = target instanceof Element ? target.closest('button[data-export]') : null;
-    if (!(button instanceof HTMLElement) || !bar().hidden) return;
-    const own = button.closest('li');
-    const rows = [...document.querySelectorAll('.lecture [data-card]')];
-    const cards = own ? [own] : rows.flatMap(row => document.getElementById(row.getAttribute('data-card') ?? '') ?? []);
-    const failure = /** @type {HTMLElement} */ (document.querySelector('.lecture [role=alert]'));
-    failure.textContent = '';
-    Object.assign(bar(), { hidden: false, max: cards.length, value: 0 });
-    try {
-      await EXPORTS[button.dataset.export ?? ''](cards, button);
-    } catch (error) {
-      failure.textContent = `${failure.dataset.says} (${error instanceof Error ? error.message : error})`;
+  async function save(cards, what, theme, onProgress) {
+    // For PowerPoint, the pictures then become PNG files, which takes longer than drawing them.
+    const share = what === 'pptx' ? 1 / 3 : 1;
+    const drawn = [];
+    for (const card of cards) {
+      drawn.push({ card, pictures: await pictures(card, theme) });
+      onProgress(share * drawn.length / cards.length);
     }
-    bar().hidden = true;
-  });
-
-  // The browser's own command would print before the slides are drawn.
-  addEventListener('keydown', event => {
-    const button = document.querySelector('.lecture.ready [data-export=print]');
-    if (event.code !== 'KeyP' || !(event.ctrlKey || event.metaKey) || event.shiftKey || !(button instanceof HTMLElement)) return;
-    event.preventDefault();
-    button.click();
-  });
+    if (what === 'pptx') await savePowerPoint(drawn, done => onProgress(share + (1 - share) * done));
+    else if (what === 'html') await saveFile(drawn, theme);
+    else printPages(drawn);
+  }
 
   /** @param {HTMLElement} card */
-  const itemOf = card => card.querySelector('input')?.value ?? '';
+  const isSlide = card => lecture.offerOf(card).kind === 'slide';
 
-  /** @param {HTMLElement} card */
-  const isSlide = card => card.matches('.steps > *');
-
-  /** @param {HTMLElement} card */
-  async function slidePictures(card) {
-    const theme = document.querySelector('#slide-theme :checked')?.getAttribute('value') ?? '';
-    return (await tools()).drawSlide(itemOf(card), theme);
+  /**
+   * @param {HTMLElement} card
+   * @param {string} theme
+   * @returns {Promise<SlidePicture[]>}
+   */
+  async function pictures(card, theme) {
+    if (!isSlide(card)) return questionPictures(card);
+    const drawing = lastDrawing.then(async () => (await loader.slideTools()).drawSlide(lecture.itemOf(card), theme));
+    lastDrawing = drawing.catch(() => {});
+    return drawing;
   }
 
   /**
    * The question and its answer. An image cannot use the page's style sheet, so each gets a copy.
    * @param {HTMLElement} card
-   * @returns {Picture[]}
+   * @returns {SlidePicture[]}
    */
   function questionPictures(card) {
     const rules = [...document.styleSheets].flatMap(sheet => [...sheet.cssRules]).map(rule => rule.cssText);
@@ -81,58 +67,52 @@
    * @param {HTMLElement} card
    */
   function publicLink(card) {
-    const [, name, query] = /^\.\.\/(.+?\/)\?(.*)/.exec(card.querySelector('h2 a')?.getAttribute('href') ?? '') ?? [];
-    const page = site.link(name);
-    return site.hasPublicAddress() ? `${page}${page.includes('?') ? '&' : '?'}${query}` : undefined;
+    const { page, query } = lecture.offerOf(card);
+    return site.hasPublicAddress() ? shareDialog.withQuery(site.link(page), query) : undefined;
   }
 
-  /** @param {HTMLElement[]} cards */
-  async function savePowerPoint(cards) {
-    const pictures = [];
-    bar().max *= 3;
-    for (const card of cards) {
-      const drawn = isSlide(card) ? await slidePictures(card) : questionPictures(card);
-      pictures.push(...drawn.map(picture => ({ ...picture, heading: { ...picture.heading, link: publicLink(card) } })));
-      bar().value += 1;
-    }
-    const name = cards.length === 1 && cards[0].querySelector('h2')?.textContent || 'lecture';
-    await (await tools()).savePowerPoint(pictures, name, () => { bar().value += 2 * cards.length / pictures.length; });
+  /**
+   * @param {Drawn} drawn
+   * @param {(done: number) => void} onProgress
+   */
+  async function savePowerPoint(drawn, onProgress) {
+    const linked = drawn.flatMap(({ card, pictures }) =>
+      pictures.map(picture => ({ ...picture, heading: { ...picture.heading, link: publicLink(card) } })));
+    const name = drawn.length === 1 ? lecture.offerOf(drawn[0].card).title : 'lecture';
+    await (await loader.slideTools()).savePowerPoint(linked, name, onProgress);
   }
 
   /**
    * The pages on paper: one for each press of a slide, and one for each question.
-   * @param {HTMLElement[]} cards
+   * @param {Drawn} drawn
    */
-  async function handouts(cards) {
-    const list = Object.assign(document.createElement('ul'), { className: 'shelf handouts' });
-    for (const card of cards) {
-      // The app has escaped the words in its pictures.
-      const pages = isSlide(card) ? (await slidePictures(card)).map(({ svg }) => `<li class="press-page">${svg}</li>`) : [card.outerHTML];
-      list.insertAdjacentHTML('beforeend', pages.join(''));
-      bar().value += 1;
-    }
-    list.querySelectorAll('label, button, .slide-image').forEach(part => part.remove());
-    list.querySelectorAll('li').forEach(page => page.removeAttribute('id'));
+  function handouts(drawn) {
+    // The app has escaped the words in its pictures.
+    const pages = drawn.flatMap(({ card, pictures }) =>
+      isSlide(card) ? pictures.map(({ svg }) => `<li class="press-page">${svg}</li>`) : `<li>${card.querySelector('.handout')?.outerHTML}</li>`);
+    const list = Object.assign(document.createElement('ul'), { className: 'shelf handouts', innerHTML: pages.join('') });
+    list.querySelectorAll('.slide-image').forEach(part => part.remove());
     return list;
   }
 
-  /** @param {HTMLElement[]} cards */
-  async function printPages(cards) {
+  /** @param {Drawn} drawn */
+  function printPages(drawn) {
     document.querySelector('.handouts')?.remove();
-    const pages = document.body.appendChild(await handouts(cards));
+    const pages = document.body.appendChild(handouts(drawn));
     addEventListener('afterprint', () => pages.remove(), { once: true });
     print();
   }
 
   /**
    * The site as one file, without the pages that the lecture does not need.
-   * @param {HTMLElement[]} cards
+   * @param {Drawn} drawn
+   * @param {string} theme
    */
-  async function saveFile(cards) {
-    const wanted = cards.map(card => `${site.language()}/${isSlide(card) ? 'sandbox' : card.id}/`);
-    const { search } = /** @type {HTMLAnchorElement} */ (document.getElementById('play-lecture'));
-    const start = `?page=${wanted[0]}&${search.slice(1)}`.replaceAll('&', '&amp;');
-    const pages = (await handouts(cards)).outerHTML;
+  async function saveFile(drawn, theme) {
+    const cards = drawn.map(({ card }) => card);
+    const wanted = cards.map(card => `${site.language()}/${lecture.offerOf(card).page}`);
+    const start = `?page=${wanted[0]}&${lecture.offerOfAll(cards).query}&theme=${theme}`.replaceAll('&', '&amp;');
+    const pages = handouts(drawn).outerHTML;
     const file = (await site.readFile())
       .replace(/<template data-path="([\w/-]+)"[^]*?<\/template>\n/g, (page, path) => wanted.includes(path) ? page : '')
       .replace('<html ', () => `<html data-start="${start}" `)
@@ -143,4 +123,6 @@
     Object.assign(document.createElement('a'), { href, download: 'lecture.html' }).click();
     setTimeout(() => URL.revokeObjectURL(href), 10_000);
   }
+
+  return Object.freeze({ pictures, save });
 })();

@@ -1,7 +1,8 @@
-// The lecture on the lecturers' page: an ordered list of cards, which the browser remembers. Each row of the list
-// has its card's id in `data-card`, and `lecture-export.js` reads the lecture from there.
-/* global site */
-(() => {
+// The lecture on the lecturers' page, which is an ordered list of cards, and the lecturer's own slides. The browser
+// remembers both.
+/* global loader, site */
+/* exported lecture */
+var lecture = (() => {
   'use strict';
 
   /** Keys in `localStorage`: a JSON list of `{ item, title, poster }`, and one of the ids of the lecture's cards. */
@@ -10,31 +11,18 @@
 
   /** @typedef {{ item: string, title: string, poster?: string }} OwnSlide */
 
-  /** @type {string[]} */
-  let lecture = [];
+  /** @type {string[]} The ids of the lecture's cards. */
+  let order = [];
 
-  // In the site as one file the page may come later, so nothing is looked up before it is needed.
-  addEventListener('load', async () => {
+  /** Settles when the whole page is there, with what the browser remembers. */
+  const restored = new Promise(resolve => addEventListener('DOMContentLoaded', resolve)).then(async () => {
+    // The single file unpacks its page after that event.
     await /** @type {any} */ (window).playground?.parsed;
     if (!document.querySelector('.lecture')) return;
     addSlideFromUrl();
     restore();
     // "Add to my lecture" opens another tab.
     addEventListener('storage', restore);
-  });
-  addEventListener('change', ({ target }) => {
-    if (!(target instanceof HTMLElement) || !target.closest('.lecture-parts')) return;
-    const id = target.closest('.shelf > li')?.id;
-    if (id) change(lecture.includes(id) ? without(id) : [...lecture, id]);
-    else show();
-  });
-  addEventListener('click', ({ target }) => {
-    const button = target instanceof Element ? target.closest('.lecture-parts button') : null;
-    if (!(button instanceof HTMLElement)) return;
-    const item = button.closest('li');
-    if (button.dataset.lecture) chooseReadyLecture(button.dataset.lecture.split(' '));
-    if (button.matches('.remove')) removeOwnSlide(item?.id ?? '');
-    if (button.dataset.move) move(item?.dataset.card ?? '', button.dataset.move);
   });
 
   /** @type {Record<string, any[]>} Takes the place of a storage that the browser refuses. */
@@ -94,12 +82,15 @@
   /**
    * A ready lecture keeps the lecturer's own slides. It asks before it replaces anything that somebody has chosen or ordered.
    * @param {string[]} ids
+   * @returns {boolean} Whether it is now the lecture.
    */
-  function chooseReadyLecture(ids) {
-    const own = lecture.filter(isOwnSlide);
+  function choose(ids) {
+    const own = order.filter(isOwnSlide);
     const ready = [...document.querySelectorAll('[data-lecture]')].map(button => button.getAttribute('data-lecture')?.split(' ') ?? []);
-    const isHandmade = [[], ...ready].every(cards => [...cards, ...own].join() !== lecture.join());
-    if (!isHandmade || confirm(find('.lecture').dataset.replace)) change([...ids, ...own]);
+    const isHandmade = [[], ...ready].every(cards => [...cards, ...own].join() !== order.join());
+    if (isHandmade && !confirm(find('.lecture').dataset.replace)) return false;
+    change([...ids, ...own]);
+    return true;
   }
 
   /** @param {string} id */
@@ -110,8 +101,10 @@
   }
 
   function restore() {
-    find('.shelf.own').replaceChildren(...ownSlides().map(ownCard));
-    lecture = [...new Set(storedLecture())].filter(id => document.getElementById(id)?.matches('.shelf > li'));
+    const own = ownSlides().map(slide => document.getElementById(slide.item) ?? ownCard(slide));
+    document.querySelectorAll('.cards > .own').forEach(card => card.remove());
+    find('#own-slides').before(...own);
+    order = [...new Set(storedLecture())].filter(id => document.getElementById(id)?.matches('li[data-minutes]'));
     show();
   }
 
@@ -120,34 +113,43 @@
    * @param {OwnSlide} slide
    */
   function ownCard({ item, title: name, poster }) {
-    const [presses] = item.split('.');
-    const card = Object.assign(copyOf('#own-slide'), { id: item });
-    Object.assign(card.dataset, { presses, poster: poster ? `#poster=${poster}` : '' });
-    find('.about', card).textContent = find('.about', card).dataset.says?.replace('{count}', presses) ?? '';
-    Object.assign(find('a', card), { textContent: name, href: `../sandbox/?${site.slideParameters(item)}` });
-    Object.assign(find('input', card), { value: item });
+    const template = /** @type {HTMLTemplateElement} */ (find('#own-slide'));
+    const card = /** @type {HTMLElement} */ (template.content.children[0].cloneNode(true));
+    const [title, presses, query] = [String(name || template.dataset.untitled), parseInt(item), String(site.slideParameters(item))];
+    Object.assign(card, { id: item, className: 'own' });
+    card.dataset.offer = JSON.stringify({ kind: 'slide', title, page: 'sandbox/', query, presses, poster });
+    find('a', card).setAttribute('href', `../sandbox/?${query}`);
+    find('b', card).textContent = title;
+    find('small', card).textContent = fill(template.dataset.steps, presses);
+    Object.assign(find('input', card), { value: item, ariaDescription: title });
+    // A damaged poster leaves the card its sign.
+    if (poster) loader.decodePoster(poster, '').then(image => find('.thumb', card).replaceChildren(image), () => {});
     return card;
   }
 
   /** @param {string} id */
   function without(id) {
-    return lecture.filter(other => other !== id);
+    return order.filter(other => other !== id);
+  }
+
+  /** @param {string} id */
+  function toggle(id) {
+    change(order.includes(id) ? without(id) : [...order, id]);
   }
 
   /**
    * @param {string} id
-   * @param {string} direction `up`, `down` or `out`
+   * @param {number} places
+   * @returns {number} The card's new position.
    */
-  function move(id, direction) {
-    const to = Math.max(lecture.indexOf(id) + (direction === 'up' ? -1 : 1), 0);
-    change(direction === 'out' ? without(id) : without(id).toSpliced(to, 0, id));
-    const row = find('.lecture ol').children[lecture.indexOf(id)];
-    (row ? find(`[data-move=${direction}]`, row) : find('.lecture summary')).focus();
+  function move(id, places) {
+    change(without(id).toSpliced(Math.max(order.indexOf(id) + places, 0), 0, id));
+    return order.indexOf(id);
   }
 
   /** @param {string[]} ids */
   function change(ids) {
-    lecture = ids;
+    order = ids;
     write(LECTURE, ids);
     // A reload must not add the slide in the URL again.
     const url = new URL(location.href);
@@ -157,29 +159,47 @@
   }
 
   function show() {
-    for (const card of document.querySelectorAll('.lecture-parts .shelf > li')) {
-      Object.assign(find('input', card), { checked: lecture.includes(card.id) });
+    for (const card of document.querySelectorAll('li[data-minutes]')) {
+      Object.assign(find('input', card), { checked: order.includes(card.id) });
+      find('.add span', card).textContent = String(order.indexOf(card.id) + 1 || '+');
     }
-    const cards = lecture.flatMap(id => document.getElementById(id) ?? []);
-    find('.lecture ol').replaceChildren(...cards.map(card => {
-      const row = copyOf('#lecture-row');
-      row.dataset.card = card.id;
-      find('span', row).textContent = find('h2', card).textContent;
-      return row;
-    }));
-    const slides = cards.filter(card => card.closest('.steps')).length;
-    const minutes = cards.reduce((sum, card) => sum + Number(card.dataset.minutes), 0);
-    const says = find('.lecture summary b');
-    says.textContent = Object.entries({ slides, questions: cards.length - slides, minutes })
-      .filter(([, count]) => count).map(([name, count]) => says.dataset[name]?.replace(/\{\w+}/, String(count))).join(' · ');
-    find('.lecture').classList.toggle('ready', cards.length > 0);
-    find('.lecture').classList.toggle('has-questions', cards.length > slides);
-    if (!cards.length) return;
-    const deck = cards.map(card => encodeURIComponent(find('input', card).getAttribute('value') ?? '')).join(',');
-    const theme = find('#slide-theme :checked').getAttribute('value');
-    const first = find('h2 a', cards[0]).getAttribute('href');
-    find('#play-lecture').setAttribute('href', `${first}&theme=${theme}&deck=${deck}${cards[0].dataset.poster ?? ''}`);
+    find('#my-lecture').hidden = !order.length;
+    find('#my-lecture span').textContent = summary();
   }
+
+  const cards = () => order.flatMap(id => document.getElementById(id) ?? []);
+
+  const summary = () => `${fill(find('.lecture').dataset.count, order.length)} · ${duration(cards())}`;
+
+  /** @param {HTMLElement[]} of */
+  const duration = of => fill(find('.lecture').dataset.minutes, of.reduce((sum, card) => sum + Number(card.dataset.minutes), 0));
+
+  /**
+   * @param {HTMLElement} card
+   * @returns {Offer}
+   */
+  const offerOf = card => JSON.parse(card.dataset.offer ?? '');
+
+  /**
+   * The card's item in the parameter `deck`.
+   * @param {HTMLElement} card
+   */
+  const itemOf = card => find('input', card).getAttribute('value') ?? '';
+
+  /**
+   * A lecture opens as its first card, with all of them in the parameter `deck`.
+   * @param {HTMLElement[]} of
+   */
+  function offerOfAll(of) {
+    const first = offerOf(of[0]);
+    return { ...first, kind: 'lecture', query: `${first.query}&deck=${of.map(itemOf).map(encodeURIComponent).join(',')}` };
+  }
+
+  /**
+   * @param {string | undefined} text with one placeholder
+   * @param {number} value
+   */
+  const fill = (text, value) => text?.replace(/\{\w+}/, String(value)) ?? '';
 
   /**
    * @param {string} selector
@@ -189,9 +209,5 @@
     return /** @type {HTMLElement} */ (below.querySelector(selector));
   }
 
-  /** @param {string} selector of a template */
-  function copyOf(selector) {
-    const { content } = /** @type {HTMLTemplateElement} */ (find(selector));
-    return /** @type {HTMLElement} */ (content.children[0].cloneNode(true));
-  }
+  return Object.freeze({ restored, cards, toggle, move, choose, removeOwnSlide, summary, duration, offerOf, offerOfAll, itemOf });
 })();

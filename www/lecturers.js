@@ -1,115 +1,133 @@
-// The pages for lecturers: copies the code of a slide or a question, or the link to homework.
-/* global site */
+// The presses on the lecturers' page, and the left side of its share dialog: the pictures of a card, or the order of the
+// lecture.
+/* global lecture, lectureExport, shareDialog */
 (() => {
   'use strict';
+  const { part } = shareDialog;
 
-  // In the site as one file these pages may come later, so nothing is looked up before it is needed.
-  addEventListener('click', event => {
-    const button = event.target instanceof Element ? event.target.closest('main.text button') : null;
-    if (!(button instanceof HTMLButtonElement)) return;
-    if (button.matches('.copy')) copy(button);
-    if (button.id === 'copy-homework') copyHomework(button);
+  /** @type {HTMLElement} The card in the dialog, or the chosen one of the lecture. */
+  let card;
+
+  /** @type {SlidePicture[]} */
+  let pictures = [];
+  let press = 0;
+  let lectureTheme = 'light';
+
+  /** @type {Record<string, (pressed: HTMLElement) => void>} By the selector of what is pressed. */
+  const PRESSES = {
+    '[data-offer] > :is(a, button)': openCard,
+    '[data-offer] input': input => lecture.toggle(cardOf(input).id),
+    '[data-lecture]': button => lecture.choose(button.dataset.lecture?.split(' ') ?? []) && openLecture(0),
+    '#my-lecture': () => openLecture(0),
+    '[data-turn]': button => showPress(press + Number(button.dataset.turn)),
+    '.adds input': () => lecture.toggle(card.id),
+    '.remove': removeCard,
+    '.order button': button => choose(Number(button.dataset.nth)),
+    '[data-move]': button => openLecture(lecture.move(card.id, Number(button.dataset.move))),
+    '.take-out': takeOut,
+  };
+
+  addEventListener('click', async event => {
+    const { target } = event;
+    // The single file has this script on every page.
+    if (!document.getElementById('lecturers') || !(target instanceof Element)) return;
+    const selector = Object.keys(PRESSES).find(selector => target.closest(selector));
+    const isForNewTab = target.closest('a') && (event.ctrlKey || event.metaKey || event.shiftKey);
+    if (!selector || isForNewTab) return;
+    if (PRESSES[selector] === openCard) event.preventDefault();
+    else await lecture.restored;
+    PRESSES[selector](/** @type {HTMLElement} */ (target.closest(selector)));
   });
-  // The single file unpacks its page after this event.
-  addEventListener('DOMContentLoaded', () => /** @type {any} */ (window).playground?.parsed.then(showNeeds));
-  for (const event of ['pageshow', 'change']) addEventListener(event, showNeeds);
 
-  /**
-   * The chosen program's code with its placeholders, and the URLs of a page for it.
-   * @param {string} [page]
-   */
-  function chosenCode(page) {
-    const program = /** @type {HTMLOptionElement | null} */ (document.querySelector('.program :checked'));
-    const code = program?.dataset[document.querySelector('#plain-code:checked') ? 'plain' : 'code'] ?? '';
-    const isLink = !program || program.value === 'address';
-    const folder = program?.dataset.folder ?? '';
-    const urls = site.embedding(page, code.includes('SCRIPT'), document.querySelector('#offline-code:checked') !== null, folder);
-    return { code, isLink, folder, ...urls, ...isLink && { page: site.link(page), files: [] } };
-  }
+  // The browser's own command would print before the slides are drawn.
+  addEventListener('keydown', event => {
+    if (event.code !== 'KeyP' || !(event.ctrlKey || event.metaKey) || event.shiftKey || !lecture.cards().length) return;
+    event.preventDefault();
+    // If the app cannot load, the dialog says so.
+    lectureExport.save(lecture.cards(), 'print', lectureTheme, () => {}).catch(() => openLecture(0));
+  });
 
-  /** Says which files the code needs, or that a link works only on this computer. */
-  function showNeeds() {
-    const { isLink, files, folder } = chosenCode();
-    document.querySelector('main.text .local-link')?.toggleAttribute('hidden', !isLink || site.hasPublicAddress());
-    document.querySelector('label:has(#offline-code)')?.toggleAttribute('hidden', isLink || !site.isLocalCopy());
-    const [text, button] = document.querySelector('.code-for .deck-files')?.children ?? [];
-    if (!(text instanceof HTMLElement)) return;
-    text.parentElement?.toggleAttribute('hidden', !files.length);
-    text.textContent = fill(text.dataset[folder ? 'inPublic' : 'beside'], files.join(', '));
-    button.setAttribute('data-files', files.join('/'));
-  }
+  /** @param {HTMLElement} inner */
+  const cardOf = inner => /** @type {HTMLElement} */ (inner.closest('li'));
 
-  /**
-   * @param {string | undefined} text with one placeholder
-   * @param {string} value
-   */
-  function fill(text, value) {
-    return text?.replace(/\{\w+}/, () => value) ?? '';
-  }
+  /** @param {HTMLElement} of */
+  const copyOfThumb = of => /** @type {Element} */ (of.querySelector('.thumb')).cloneNode(true);
 
-  /**
-   * Copies a slide in the form that the chosen program takes.
-   * @param {HTMLButtonElement} button
-   */
-  async function copy(button) {
-    const card = button.closest('li');
-    const [link, settings] = [card?.querySelector('h2 a'), document.querySelector('.code-for')];
-    if (!card || !link || !(settings instanceof HTMLElement)) return;
-    const [, name, query] = /^\.\.\/(.+?\/)\?(?:embed=1&)?(.*)/.exec(link.getAttribute('href') ?? '') ?? [];
-    const { code, isLink, page, script, files } = chosenCode(name);
-    const theme = document.querySelector('#slide-theme :checked')?.getAttribute('value');
-    const { needsFiles, needsSite } = settings.dataset;
-    /** @type {Record<string, string>} */
-    const values = {
-      'PAGE?embed=1': `${page}${page.includes('?') ? '&' : '?'}embed=1&theme=${theme}&${query}`,
-      '#poster=POSTER': card.dataset.poster ?? '',
-      SCRIPT: script,
-      PRESSES: card.dataset.presses ?? '',
-      TITLE: link.textContent ?? '',
-      NEEDS: files.length ? fill(needsFiles, files.join(', ')) : fill(needsSite, page.split('/')[2]),
+  /** @param {HTMLElement} pressed */
+  function openCard(pressed) {
+    const own = card = cardOf(pressed);
+    const offer = lecture.offerOf(own);
+    [pictures, press] = [[], Number(own.dataset.keyPress)];
+    part('.preview').replaceChildren(copyOfThumb(own));
+    part('.pager').hidden = true;
+    part('.remove').hidden = !own.matches('.own');
+    lecture.restored.then(() => Object.assign(part('.adds input'), { checked: lecture.cards().includes(own) }));
+    const onTheme = async (/** @type {string} */ theme) => {
+      part('.preview').style.colorScheme = theme === 'dark' && offer.kind !== 'question' ? 'dark' : 'light';
+      // Without the simulation, the card's picture stays, and an export says what is wrong.
+      const drawn = await lectureExport.pictures(own, theme).catch(() => []);
+      if (own !== card || !drawn.length) return;
+      pictures = drawn;
+      showPress(press);
     };
-    const write = isLink ? String : escaped;
-    await copyText(code.replace(/PAGE\?embed=1|#poster=POSTER|SCRIPT|PRESSES|TITLE|NEEDS/g, name => write(values[name])));
-    sayCopied(button);
+    if (offer.kind !== 'slide') onTheme('light');
+    shareDialog.open({ offer, about: own.dataset.about, onTheme, save: lectureExport.save.bind(null, [own]) });
+  }
+
+  /** @param {number} nth */
+  function showPress(nth) {
+    if (!pictures[nth]) return;
+    press = nth;
+    shareDialog.showPicture(pictures[press].svg, pictures[press].text);
+    // A slide counts its steps, which follow its first picture.
+    const first = lecture.offerOf(card).kind === 'slide' ? 0 : 1;
+    part('.pager').hidden = false;
+    part('.pager span').textContent = `${press + first} / ${pictures.length - 1 + first}`;
+    for (const turn of [-1, 1]) part(`[data-turn="${turn}"]`).ariaDisabled = String(!pictures[press + turn]);
+  }
+
+  function removeCard() {
+    shareDialog.close();
+    lecture.removeOwnSlide(card.id);
+    /** @type {HTMLElement} */ (document.querySelector('#own-slides a')).focus();
+  }
+
+  /** @param {number} chosen The position of the card that the buttons below the list move. */
+  function openLecture(chosen) {
+    const cards = lecture.cards();
+    if (!cards.length) return shareDialog.close();
+    part('.order').replaceChildren(...cards.map(orderItem));
+    const offer = { ...lecture.offerOfAll(cards), title: document.querySelector('#my-lecture b')?.textContent ?? '' };
+    const onTheme = (/** @type {string} */ theme) => { lectureTheme = theme; };
+    shareDialog.open({ offer, about: lecture.summary(), onTheme, save: lectureExport.save.bind(null, cards) });
+    choose(Math.min(chosen, cards.length - 1));
   }
 
   /**
-   * Copies the page with the chosen tasks.
-   * @param {HTMLButtonElement} button
+   * @param {HTMLElement} of
+   * @param {number} nth
    */
-  async function copyHomework(button) {
-    const boxes = [...document.querySelectorAll('.functions input')];
-    const names = boxes.map(box => box instanceof HTMLInputElement && box.checked ? box.value : '');
-    if (!names.some(String)) return; // the page would show all tasks, with their answers
-    const page = site.link('write/');
-    const tasks = `task=${names.filter(String).join(',')}`;
-    await copyText(page + (page.includes('?') ? '&' : '?') + tasks);
-    sayCopied(button);
+  function orderItem(of, nth) {
+    const [item, button, title, minutes] = ['li', 'button', 'b', 'small'].map(tag => document.createElement(tag));
+    title.textContent = `${nth + 1}. ${lecture.offerOf(of).title}`;
+    minutes.textContent = lecture.duration([of]);
+    button.dataset.nth = String(nth);
+    item.appendChild(button).append(copyOfThumb(of), title, ' ', minutes);
+    return item;
   }
 
-  /**
-   * Says for a moment that it has worked.
-   * @param {HTMLButtonElement} button
-   */
-  function sayCopied(button) {
-    const name = button.dataset.name ??= button.textContent;
-    button.textContent = button.dataset.copied ?? name;
-    setTimeout(() => { button.textContent = name; }, 2_000);
+  /** @param {number} chosen */
+  function choose(chosen) {
+    const buttons = part('.order').querySelectorAll('button');
+    card = lecture.cards()[chosen];
+    buttons.forEach((button, nth) => { button.ariaPressed = String(nth === chosen); });
+    buttons[chosen].scrollIntoView({ block: 'nearest' });
+    for (const by of [-1, 1]) part(`[data-move="${by}"]`).ariaDisabled = String(!buttons[chosen + by]);
   }
 
-  /** @param {string} text */
-  function escaped(text) {
-    const names = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
-    return text.replace(/[&<>"]/g, letter => names[/** @type {keyof typeof names} */ (letter)]);
-  }
-
-  /** @param {string} text */
-  async function copyText(text) {
-    try {
-      await navigator.clipboard.writeText(text);
-    } catch {
-      // Without permission, the visitor copies it by hand.
-      prompt('', text);
-    }
+  function takeOut() {
+    const nth = lecture.cards().indexOf(card);
+    lecture.toggle(card.id);
+    openLecture(nth);
   }
 })();

@@ -37,9 +37,9 @@
   if (asks) askFirst();
   if (query.get('links') === '0') switchLinksOff();
   if (query.get('autosize') === '1') reportHeight();
-  const { fail, failLater, atEnd } = watchForErrors();
+  const { fail, failLater, atEnd, stillPicture } = watchForErrors();
   const listen = keepHostMessages();
-  window.playground = Object.freeze({ search, openPage, hasSharedRun, reducesMotion, parsed, listen, fail, failLater, atEnd });
+  window.playground = Object.freeze({ search, openPage, hasSharedRun, reducesMotion, parsed, listen, fail, failLater, atEnd, stillPicture });
   // Each slide loads the file again, which a file viewer's temporary URL does not allow.
   if (keepsSlideInFragment && /^(blob|about|data):$/.test(location.protocol)) fail('viewer', location.protocol);
 
@@ -318,7 +318,8 @@
     addEventListener('unhandledrejection', ({ reason }) => {
       if (isTrap(reason)) failLater(reason.message);
     });
-    return { fail, failLater, atEnd: end => endings.push(end) };
+    const stillPicture = () => still[0]?.querySelector('svg.cluster')?.outerHTML ?? '';
+    return { fail, failLater, atEnd: end => endings.push(end), stillPicture };
   }
 
   /** Puts the card above the page, which becomes again what it is without scripts. */

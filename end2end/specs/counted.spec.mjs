@@ -40,6 +40,20 @@ test('a printed deck has a picture of every press', { tag: '@core' }, async ({ p
 test('a printed partition has its wall', async ({ page }) => {
   await openDeck(page, ['heartbeats'], '&print-pdf');
   const hasWall = press => page.locator('.pdf-page img').nth(press)
-    .evaluate(async ({ src }) => (await (await fetch(src)).text()).includes('stroke-dasharray="12px, 5px"'));
+    .evaluate(async ({ src }) => (await (await fetch(src)).text()).includes('stroke="rgb(180, 35, 24)" stroke-width="4px"'));
   expect([await hasWall(0), await hasWall(1)]).toEqual([false, true]);
+});
+
+test('a slide fills the deck from within any wrapper, and the deck announces its title once', async ({ page }) => {
+  await page.goto('en/lecturers/');
+  const code = await page.evaluate(copyCode, ['election']);
+  const wrappers = [['', ''], ['<div class="fragment">', '</div>'], ['<h3>Votes</h3><div style="position: relative; overflow: hidden"><p>', '</p></div>']];
+  for (const [before, after] of wrappers) {
+    await page.goto(deckWith(code.replace('<consensus-slide', `${before}$&`).replace('</consensus-slide>', `$&${after}`)));
+    await page.waitForFunction(() => window.Reveal?.isReady() && document.querySelector('consensus-slide').shadowRoot.firstChild);
+    await follow(page, 'PageDown', [0]);
+    const box = async () => Object.values(await page.locator('consensus-slide').boundingBox()).map(length => Math.abs(Math.round(length)));
+    await expect.poll(box, before).toEqual([0, 0, ...Object.values(page.viewportSize())]);
+    await expect(page.locator('.aria-status')).toHaveText(/^(Votes\W*)?An election\W*$/);
+  }
 });

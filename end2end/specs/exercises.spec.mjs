@@ -25,7 +25,9 @@ test('the answer follows the input, which stays in the URL', { tag: '@core' }, a
   await expect(page).toHaveURL(/\?logs=1\+1\/1\+2\+2\/1$/);
   await page.getByRole('button', { name: 'Share' }).click();
   const saving = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Download picture' }).click();
+  await page.getByRole('button', { name: 'File' }).click();
+  await page.getByLabel('Save as').selectOption('svg');
+  await page.getByRole('button', { name: 'Download' }).click();
   expect(await readFile(await (await saving).path(), 'utf8')).toMatch(/^<svg xmlns=/);
   await page.keyboard.press('Escape');
   await page.getByRole('link', { name: '한국어' }).click();
@@ -49,8 +51,10 @@ test('the history plays a term per step, goes on in the sandbox, and becomes a s
   await expect(page.getByRole('note')).toHaveText('Raft as in the paper');
 
   await open('Make a slide');
+  await page.getByRole('button', { name: 'Edit steps and title' }).click();
   await expect(page.locator('.slide-steps li:has(:checked) [aria-pressed]')).toHaveText([/^A won term 1/, /^B won term 2/]);
-  await page.goto(await page.getByRole('link', { name: 'Try it' }).getAttribute('href'));
+  await page.getByRole('button', { name: 'Done' }).click();
+  await page.goto(await page.getByRole('link', { name: 'Present' }).getAttribute('href'));
   await expect(page.locator('html[data-ready]')).toHaveCount(1);
   await expect(page.locator('.log .tile')).toHaveCount(0);
   await page.keyboard.press('PageDown');

@@ -2,7 +2,7 @@
 import { pathToFileURL } from 'node:url';
 import { HOSTS, SITE } from '../support/addresses.mjs';
 import { sample } from '../support/sample.mjs';
-import { copyCode, hosted } from '../support/slides.mjs';
+import { choosePlainCode, copyCode, downloadLecture, hosted } from '../support/slides.mjs';
 import { test, expect } from '../support/test.mjs';
 
 /** The lesson and the step that a page shows. */
@@ -12,9 +12,7 @@ const STEPS = ['question', 'game', 'answer'];
 
 /** The code of a question as a plain iframe for a program. */
 async function copied(page, lesson, program) {
-  await page.goto('en/lecturers/');
-  await page.getByLabel('Program', { exact: true }).selectOption({ label: program });
-  await page.getByLabel('Without a script').check();
+  await choosePlainCode(page, program);
   return hosted(await page.evaluate(copyCode, [lesson]));
 }
 
@@ -29,17 +27,10 @@ test('a lecture of questions is one file, and the clicker leads through it and b
   test.slow();
   allowed.push(/^request: file:/);
   await page.goto('en/lecturers/');
-  await page.getByRole('button', { name: '45 minutes' }).click();
-  await expect(page.getByText('Slides: 5 · Questions: 3 · 45 minutes')).toBeVisible();
-  const toggle = boxes => page.locator(boxes).evaluateAll(all => all.forEach(box => box.click()));
-  await toggle('.shelf :checked');
-  await toggle('.shelf:not(.steps) input');
-  const questions = await page.locator('.shelf:not(.steps) > li').evaluateAll(cards =>
+  await page.locator('.shelf input').evaluateAll(all => all.forEach(box => box.click()));
+  const questions = await page.locator('.shelf > li').evaluateAll(cards =>
     cards.map(card => ({ lesson: card.id, asks: card.querySelector('h2').textContent })));
-  const saving = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Save as one file' }).click();
-  const file = test.info().outputPath('lecture.html');
-  await (await saving).saveAs(file);
+  const file = await downloadLecture(page);
 
   await page.goto(pathToFileURL(file).href);
   const stepsOf = lesson => lesson === 'boss' ? [...STEPS, 'fix'] : STEPS;

@@ -7,7 +7,7 @@ import { unzipSync } from 'fflate';
 import { SITE } from '../support/addresses.mjs';
 import { Playground } from '../support/page.mjs';
 import { sampleFirst } from '../support/sample.mjs';
-import { copyCode, download, follow, shownInDeck } from '../support/slides.mjs';
+import { copyCode, download, downloadLecture, follow, makeSlide, pressInDialog, shownInDeck } from '../support/slides.mjs';
 import { test, expect } from '../support/test.mjs';
 
 const NAME = '놀이터 #1 (50% & more).html';
@@ -42,12 +42,11 @@ for (const [source, sandbox] of sampleFirst([['the downloaded file', downloadedS
     await page.goto(`${sandbox()}view=raft&purchase=1&seed=7&autoplay=0`);
     await new Playground(page).ready();
     await new Playground(page).button('crashLeader').click();
-    await page.getByRole('button', { name: 'Make a slide' }).click();
-    await page.getByLabel('Title').fill(TITLE);
+    await makeSlide(page, TITLE);
     const own = await page.getByRole('dialog').locator('textarea').inputValue();
     const [shelf] = await Promise.all([context.waitForEvent('page'), page.getByRole('link', { name: 'Add to my lecture' }).click()]);
-    const lecture = await download(shelf, shelf.getByRole('button', { name: 'Save as one file' }), 'lecture.html');
-    const zip = await download(shelf, shelf.getByRole('button', { name: 'Download the files' }), 'files.zip');
+    const lecture = await downloadLecture(shelf);
+    const zip = await download(page, page.getByRole('button', { name: 'Download the files' }), 'files.zip');
     const code = own + await shelf.evaluate(copyCode, ['election', 'heartbeat']);
     const stick = test.info().outputPath('USB stick');
     renameSync(await writeDeck(code, unzipSync(readFileSync(zip))), stick);
@@ -106,7 +105,7 @@ test('a saved lecture plays by touch, from a server that accepts one exact URL',
   test.slow();
   await page.goto('en/lecturers/');
   for (const id of ['majority-quorum', 'heartbeats']) await page.locator(`#${id}`).getByLabel('Add to my lecture').check();
-  const body = readFileSync(await download(page, page.getByRole('button', { name: 'Save as one file' }), 'lecture.html'));
+  const body = readFileSync(await downloadLecture(page));
   const tablet = await browser.newPage({ hasTouch: true, viewport: { width: 820, height: 1100 } });
   const [signed, refused] = [`${SITE}lecture.html?expires=1&signature=abc`, []];
   await tablet.route(/^http/, route => {
@@ -146,7 +145,7 @@ test('on localhost, a link says that it works only here', async ({ page }) => {
   await page.goto('en/homework/');
   await expect(page.getByText('works only on this computer')).toBeVisible();
   await (await Playground.open(page, 'en/sandbox/')).button('share').click();
-  await expect(page.getByRole('dialog')).toContainText('This link and its QR code work only on this computer.');
+  await expect(page.getByRole('dialog')).toContainText('This link works only on this computer.');
 });
 
 test('a local copy of a published site makes code for that site, or for use offline', async ({ page }) => {
@@ -156,8 +155,10 @@ test('a local copy of a published site makes code for that site, or for use offl
   });
   await page.goto('en/lecturers/');
   expect(await page.evaluate(copyCode, ['election'])).toContain('href="https://example.org/raft/en/sandbox/?embed=1&');
+  await page.locator('#election > a').click();
+  await page.getByText('Options').click();
   await expect(page.getByRole('button', { name: 'Download the files' })).toBeHidden();
   await page.getByLabel('For use offline').check();
+  await pressInDialog(page, 'Close');
   expect(await page.evaluate(copyCode, ['election'])).toContain('href="playground.html?page=en/sandbox/&amp;embed=1&');
-  await expect(page.locator('#election .copy'), 'after two quick presses').toHaveText('Copy code');
 });

@@ -31,8 +31,11 @@ test('a lecture goes on from its recordings without the app, which takes over on
 const NEEDS = {
   'the export of slides': {
     path: 'en/lecturers/',
-    ask: page => page.locator('#election [data-export=powerpoint]').click(),
-    failure: '.lecture [role=alert]:not(:empty)',
+    ask: async page => {
+      await page.locator('#election > a').dispatchEvent('click');
+      await page.getByRole('button', { name: 'Download for PowerPoint' }).click();
+    },
+    failure: '.stand-in [role=status]:has-text("could not be loaded")',
     success: page => page.waitForEvent('download'),
   },
   'the solver': {

@@ -7,11 +7,63 @@ import { HOSTS, SITE } from './addresses.mjs';
  * the clipboard.
  * @param {string[]} ids
  */
-export function copyCode(ids) {
+export async function copyCode(ids) {
   let code = '';
   navigator.clipboard.writeText = async text => { code += text; };
-  for (const id of ids) /** @type {HTMLElement} */ (document.querySelector(`#${id} .copy`)).click();
+  for (const id of ids) {
+    for (const control of [`#${id} > a`, '.picks > :nth-child(2)', '.go textarea + button', '.share .close']) {
+      do await new Promise(resolve => setTimeout(resolve, 50)); while (!document.querySelector(control));
+      /** @type {HTMLElement} */ (document.querySelector(control)).click();
+    }
+  }
   return code;
+}
+
+/**
+ * Presses buttons of the share dialog, one after the other.
+ * @param {import('@playwright/test').Page} page
+ * @param {string[]} names
+ */
+export async function pressInDialog(page, ...names) {
+  for (const name of names) await page.locator('dialog.share').getByRole('button', { name, exact: true }).click();
+}
+
+/**
+ * Opens the lecturers' page, and chooses plain iframes for a program.
+ * @param {import('@playwright/test').Page} page
+ */
+export async function choosePlainCode(page, program = 'reveal.js') {
+  await page.goto('en/lecturers/');
+  await page.locator('#election > a').click();
+  await pressInDialog(page, 'Code');
+  await page.getByLabel('Code for').selectOption({ label: program });
+  await page.getByText('Options').click();
+  await page.getByLabel('Without a script').check();
+  await pressInDialog(page, 'Close');
+}
+
+/**
+ * Opens "Make a slide" in the sandbox, and types a title.
+ * @param {import('@playwright/test').Page} page
+ * @param {string} title
+ */
+export async function makeSlide(page, title) {
+  await page.getByRole('button', { name: 'Make a slide' }).click();
+  await pressInDialog(page, 'Edit steps and title');
+  await page.getByLabel('Title').fill(title);
+  await pressInDialog(page, 'Done');
+}
+
+/**
+ * Saves the lecture, and returns the path of its file.
+ * @param {import('@playwright/test').Page} page
+ */
+export async function downloadLecture(page, destination = 'File', name = 'lecture.html') {
+  await page.getByRole('button', { name: 'My lecture' }).click();
+  await pressInDialog(page, destination);
+  const file = await download(page, page.locator('.go .main'), name);
+  await pressInDialog(page, 'Close');
+  return file;
 }
 
 /**
@@ -67,7 +119,7 @@ export async function download(page, control, name) {
  */
 export async function slideUrl(page) {
   await page.goto('en/lecturers/');
-  return new URL(await page.locator('#election a.key-step').getAttribute('href') ?? '', page.url());
+  return new URL(await page.locator('#election > a').getAttribute('href') ?? '', page.url());
 }
 
 /**
@@ -78,5 +130,7 @@ export async function slideUrl(page) {
 export async function lectureUrl(page, ids) {
   await page.goto('en/lecturers/');
   for (const id of ids) await page.locator(`#${id}`).getByLabel('Add to my lecture').check();
+  await page.getByRole('button', { name: 'My lecture' }).click();
+  await page.locator('.picks').waitFor();
   return new URL(await page.locator('#play-lecture').getAttribute('href') ?? '', page.url()).href;
 }

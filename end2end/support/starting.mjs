@@ -11,16 +11,20 @@ const DIST = fileURLToPath(new URL('../../dist/', import.meta.url));
  * shows its downloads to a test.
  * @returns {Promise<string>}
  */
-export function saveLecture() {
-  return new Promise(resolve => {
+export async function saveLecture() {
+  const saved = new Promise(resolve => {
     const { createObjectURL } = URL;
     URL.createObjectURL = blob => {
       if (!(blob instanceof Blob) || blob.type !== 'text/html') return createObjectURL(blob);
       resolve(blob.text());
       return 'data:,';
     };
-    for (const control of ['#election input', '[data-export=file]']) /** @type {HTMLElement} */ (document.querySelector(control)).click();
   });
+  for (const control of ['#election > a', '.picks > :last-child', '.go .main']) {
+    do await new Promise(resolve => setTimeout(resolve, 50)); while (!document.querySelector(control));
+    /** @type {HTMLElement} */ (document.querySelector(control)).click();
+  }
+  return saved;
 }
 
 /**

@@ -46,8 +46,9 @@ pub fn poster(selector: &str, caption: Vec<String>, link: Option<&str>) -> Optio
         .find(|svg| svg.get_bounding_client_rect().width() > 0.0)?;
     let picture = standalone(&live)?;
     let code = link.and_then(qr::code);
-    let body = document().query_selector("body").ok()??;
-    let page = window().get_computed_style(&body).ok()??;
+    // A preview may have another theme than its page.
+    let ground = live.closest(".preview, body").ok()??;
+    let page = window().get_computed_style(&ground).ok()??;
     let style = |name: &str| page.get_property_value(name).unwrap_or_default();
     let (ground, ink, font) = (style("background-color"), style("color"), style("font-family"));
     let poster = Poster {

@@ -32,8 +32,9 @@ pub fn link(page: Option<&str>) -> Option<String> {
 
 #[wasm_bindgen(js_namespace = site)]
 extern "C" {
+    /// Like [`link`], but also for a file on this computer.
     #[wasm_bindgen(js_name = link)]
-    fn any_link(page: Option<&str>) -> String;
+    pub fn any_link(page: Option<&str>) -> String;
 
     fn embedding(page: Option<&str>, has_script: bool, is_offline: bool, folder: &str) -> JsValue;
 

@@ -21,6 +21,10 @@ extern "C" {
     #[wasm_bindgen(thread_local_v2, js_namespace = playground, js_name = search)]
     static SEARCH: String;
 
+    /// The markup of the picture with which the page opened.
+    #[wasm_bindgen(js_namespace = playground, js_name = stillPicture)]
+    pub fn still_picture() -> String;
+
     /// Opens a slide of the lecture, given as an item of the parameter `deck`.
     #[wasm_bindgen(js_namespace = loader, js_name = openSlide)]
     pub fn open_slide(item: &str, position: usize, is_at_end: bool);

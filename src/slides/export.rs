@@ -6,12 +6,13 @@ use leptos::prelude::*;
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{Blob, MessagePort};
+use web_sys::{Blob, HtmlElement, MessagePort};
 
 use crate::browser::page_config::{attribute, set_attribute};
 use crate::browser::worker::{OnReply, WorkerClient};
 use crate::browser::{files, image_export, site};
 use crate::lazy;
+use crate::share::static_page::{self, Subject};
 use crate::store::Store;
 use model::frame::Frame;
 use model::wire::{FromWorker, Start, ToWorker};
@@ -51,7 +52,7 @@ pub async fn draw_slide(
     lazy::export(Task::Draw { port, words, slide, theme }).await
 }
 
-/// Another entry point for `lecture-export.js`. It calls `on_progress` after each picture.
+/// Another entry point for `lecture-export.js`. It calls `on_progress` with the finished share.
 #[wasm_bindgen(js_name = savePowerPoint)]
 pub async fn save_lecture(
     pictures: JsValue,
@@ -61,11 +62,25 @@ pub async fn save_lecture(
     lazy::export(Task::PowerPoint { pictures, name, on_progress }).await
 }
 
+/// The entry point for `share.js`.
+#[wasm_bindgen(js_name = showDestinations)]
+pub async fn show_destinations(
+    words: JsValue,
+    parent: HtmlElement,
+    subject: Subject,
+) -> Result<JsValue, JsValue> {
+    lazy::export(Task::Destinations { words, parent, subject }).await
+}
+
 /// Saves the files that belong beside a deck. In a zip file they keep their names, even if the folder for downloads
 /// has them already.
-#[wasm_bindgen(js_name = saveDeckFiles)]
-pub async fn save_deck_files(names: Vec<String>) -> Result<JsValue, JsValue> {
-    lazy::export(Task::DeckFiles(names)).await
+pub async fn save_deck_files(names: Vec<String>) -> Result<(), JsValue> {
+    let mut files = Vec::new();
+    for name in names {
+        let text = JsFuture::from(site::read_file(&name)).await?.as_string().ok_or("it is no text")?;
+        files.push((name, text.into_bytes()));
+    }
+    download("deck-files.zip", &zip::pack(&files))
 }
 
 /// Work for which this module is loaded.
@@ -81,7 +96,11 @@ pub enum Task {
         name: String,
         on_progress: Function,
     },
-    DeckFiles(Vec<String>),
+    Destinations {
+        words: JsValue,
+        parent: HtmlElement,
+        subject: Subject,
+    },
     /// These two take the slide that the page shows.
     DrawShown(Store),
     Zip(Store),
@@ -110,18 +129,12 @@ pub async fn run(task: Task) -> Result<JsValue, JsValue> {
             draw_shown(store).await?.into_iter().map(|picture| Picture { heading: None, ..picture }).collect()
         }
         Task::PowerPoint { pictures, name, on_progress } => {
-            let advance = || drop(on_progress.call0(&JsValue::NULL));
+            let advance = |done: f64| drop(on_progress.call1(&JsValue::NULL, &done.into()));
             save_powerpoint(serde_wasm_bindgen::from_value(pictures)?, &name, advance).await?;
             Vec::new()
         }
-        Task::DeckFiles(names) => {
-            let mut files = Vec::new();
-            for name in names {
-                let text =
-                    JsFuture::from(site::read_file(&name)).await?.as_string().ok_or("it is no text")?;
-                files.push((name, text.into_bytes()));
-            }
-            download("deck-files.zip", &zip::pack(&files))?;
+        Task::Destinations { words, parent, subject } => {
+            static_page::show(Words::new(serde_wasm_bindgen::from_value(words)?), parent, subject)?;
             Vec::new()
         }
         Task::Zip(store) => {
@@ -205,18 +218,18 @@ pub fn draw(
 pub async fn save_powerpoint(
     pictures: Vec<Picture>,
     name: &str,
-    on_progress: impl Fn(),
+    on_progress: impl Fn(f64),
 ) -> Result<(), JsValue> {
-    let mut slides = Vec::new();
+    let (mut slides, count) = (Vec::new(), pictures.len());
     for picture in pictures {
         slides.push(pptx::Slide {
             png: png(&picture).await?,
             text: picture.text,
             heading: picture.heading.unwrap_or_default(),
         });
-        on_progress();
+        on_progress(slides.len() as f64 / count as f64);
     }
-    download(&format!("{}.pptx", name.trim_end_matches('.')), &pptx::presentation(slides))
+    download(&format!("{}.pptx", name.trim_end_matches(['.', '?'])), &pptx::presentation(slides))
 }
 
 async fn png(picture: &Picture) -> Result<Vec<u8>, JsValue> {

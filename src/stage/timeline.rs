@@ -1,6 +1,6 @@
 //! The timeline view, an alternative to the ring of servers. It draws a lane per server with the
 //! messages between them, and shows the causes and effects of a selected event. `scene::timeline`
-//! computes the shapes; this module handles scrolling, selection and export.
+//! computes the shapes; this module handles scrolling and selection.
 
 use std::ops::Range;
 
@@ -9,19 +9,17 @@ use leptos::prelude::*;
 use leptos::web_sys::{Element, KeyboardEvent, MouseEvent};
 use wasm_bindgen::JsCast;
 
-use crate::browser::{files, image_export};
+use super::timeline_export::ExportButtons;
 use crate::store::Store;
 use crate::widgets::aspect_ratio;
 use crate::widgets::clock_memo;
 use crate::widgets::shapes::ShapeGroup;
 use model::frame::Line;
 use model::time::Time;
-use model::timeline::History;
-use model::words::{Words, plain};
+use model::words::plain;
 use player::Action;
 use scene::graphics::shape::Shape;
 use scene::text::labels::{self, args};
-use scene::timeline::text_formats;
 use scene::timeline::{Diagram, HEADER_HEIGHT, HEADER_LENGTH, HEADER_WIDTH};
 
 /// The timeline is rendered in chunks of this length, and only the chunks near the viewport are drawn.
@@ -172,7 +170,7 @@ pub fn Timeline(
             </div>
             <div class="told">
                 <EventDetails store picture selected/>
-                <ExportButtons store/>
+                {(!store.abilities().share).then(|| view! { <ExportButtons store/> })}
             </div>
         </div>
     }
@@ -269,46 +267,6 @@ fn drawn(
     Signal::derive(move || picture.with(|picture| picture.as_ref().map(&draw).unwrap_or_default()))
 }
 
-/// The file name of the Mermaid export.
-const MERMAID: &str = "run.mmd";
-
-/// Buttons that export the timeline as an image, or for Mermaid or ShiViz.
-#[component]
-fn ExportButtons(store: Store) -> impl IntoView {
-    let save = move |name: &'static str, write: fn(&History, &Words) -> String| {
-        let text = store.history.with_untracked(|history| {
-            history.as_ref().map(|history| store.words.with_value(|words| write(history, words)))
-        });
-        let is_too_long = text.as_ref().is_some_and(|text| text.chars().count() > text_formats::MERMAID_MAX);
-        if is_too_long && name == MERMAID {
-            store.notify(store.text("history.mermaid-long"));
-        }
-        let saved = text.and_then(|text| files::text_blob(&text, "text/plain").ok());
-        if let Some(blob) = saved {
-            // Ignore the error if the browser forbids downloads.
-            let _ = files::download(name, &blob);
-        }
-    };
-    // A recording has no share dialog, so download the image directly.
-    let export_image = move |_| match store.abilities().share {
-        false => {
-            let titles = vec![recording_headline(store), document().title()];
-            let poster = image_export::poster(".long svg.cluster", titles, None);
-            let saved = poster.and_then(|(svg, _)| files::text_blob(&svg, "image/svg+xml").ok());
-            saved.into_iter().for_each(|blob| drop(files::download("run.svg", &blob)));
-        }
-        true => crate::share::open_dialog(store, Default::default()),
-    };
-    view! {
-        <p class="take">
-            <span>{store.text("history.export")}</span>
-            <button type="button" on:click=export_image>{store.text("history.picture")}</button>
-            <button type="button" on:click=move |_| save(MERMAID, text_formats::mermaid)>"Mermaid"</button>
-            <button type="button" on:click=move |_| save("run.log", text_formats::shiviz)>"ShiViz"</button>
-        </p>
-    }
-}
-
 fn timed_text(store: Store, line: &Line) -> String {
     format!("{} {}", labels::time(line.at, &store.words.read_value()), store.fill(&line.text, &line.args))
 }
@@ -367,11 +325,4 @@ fn EventDetails(
             {lists()}
         })}
     }
-}
-
-/// The localized headline of a recorded run, which states its main finding.
-fn recording_headline(store: Store) -> String {
-    let headline =
-        store.frame.with_untracked(|frame| Some(frame.as_ref()?.recorded.as_ref()?.headline.clone()));
-    headline.map(|headline| store.fill(&headline.text, &headline.args)).unwrap_or_default()
 }

@@ -28,8 +28,7 @@ impl From<FromWorker> for SharedRun {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ShareTab {
     #[default]
-    Moment,
-    Embed,
+    Run,
     Slide,
 }
 

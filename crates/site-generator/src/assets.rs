@@ -38,7 +38,7 @@ pub enum LoadedBy {
 }
 
 /// In the order in which they run.
-pub const SCRIPTS: [Script; 10] = [
+pub const SCRIPTS: [Script; 12] = [
     Script { name: "start.js", uses: &["site.js"], loaded_by: LoadedBy::EveryPage },
     Script {
         name: "launch.js",
@@ -47,10 +47,12 @@ pub const SCRIPTS: [Script; 10] = [
     },
     Script { name: "boot.js", uses: &[], loaded_by: LoadedBy::Workers },
     Script::of("article.js", &[Article]),
+    Script::of("share.js", &[Lecturers, Exercises]),
     Script::of("exercises.js", &[Exercises]),
-    Script::of("lecturers.js", &[Lecturers, Homework]),
     Script::of("lecture.js", &[Lecturers]),
     Script::of("lecture-export.js", &[Lecturers]),
+    Script::of("lecturers.js", &[Lecturers]),
+    Script::of("homework.js", &[Homework]),
     Script::of("grading.js", &[Homework]),
     Script::of("your-raft.js", &[YourRaft]),
 ];

@@ -14,9 +14,11 @@ pub const STAGE_STYLES: &str = "stage.css";
 const REQUIRED_CSS_FEATURES: &str = "selector(&) and selector(:has(a)) and (grid-template-rows: subgrid)";
 
 /// The style sheets that home, the lessons and the sandbox do without.
-const NOT_FOR_STAGES: [&str; 8] = [
+const NOT_FOR_STAGES: [&str; 10] = [
     "article.css",
     "exercises.css",
+    "handouts.css",
+    "homework.css",
     "layout/editor.css",
     "layout/rulebook.css",
     "lecturers.css",

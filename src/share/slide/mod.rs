@@ -1,18 +1,23 @@
 //! The tab "Make a slide" of the share dialog. The lecturer ticks steps, chooses panels, and may add a title and a
 //! closing sentence. `driver::slide` lists the steps.
 
+mod editor;
 mod export;
 
 use leptos::html;
 use leptos::prelude::*;
 
+use super::destinations::Destinations;
+use super::dialog::PresentLink;
+use super::form::Form;
+use crate::browser::page_config::attribute;
 use crate::store::Store;
 use crate::store::types::SharedRun;
-use export::Export;
+use crate::widgets::Icon;
 use model::frame::Stride;
 use model::wire::{FromWorker, ToWorker};
-use scene::panels::slide_draft::{Draft, Shown};
-use scene::slide::panels::Panels;
+use player::host::offer::{Choices, Export, Offer};
+use scene::panels::slide_draft::Draft;
 
 #[component]
 pub fn SlideTab(
@@ -20,6 +25,7 @@ pub fn SlideTab(
     shared: SharedRun,
     /// The dialog owns the draft, which therefore outlasts a visit to another tab.
     draft: StoredValue<Option<ArcRwSignal<Draft>>>,
+    choices: RwSignal<Choices>,
 ) -> impl IntoView {
     if draft.read_value().is_none() {
         store.slide_steps.set(None);
@@ -32,18 +38,19 @@ pub fn SlideTab(
         }
     }
     let refusal = if shared.share.is_some() { "make-slide.no-steps" } else { "share.too-much" };
-    let panels = store.settings.with_value(|settings| settings.panels);
-    let content = move || {
+    let (panels, lesson) = store.settings.with_value(|settings| (settings.panels, settings.lesson));
+    move || {
         let listed = store.slide_steps.get()?;
         if draft.read_value().is_none() {
-            draft.set_value(Draft::new(listed, stride_of_new_slide(store), panels).map(ArcRwSignal::new));
+            draft.set_value(
+                Draft::new(listed, stride_of_new_slide(store), panels, lesson).map(ArcRwSignal::new),
+            );
         }
         Some(match draft.get_value() {
-            Some(draft) => view! { <Editor store draft=RwSignal::from(draft)/> }.into_any(),
+            Some(draft) => view! { <NewSlide store draft=RwSignal::from(draft) choices/> }.into_any(),
             None => view! { <p>{store.text(refusal)}</p> }.into_any(),
         })
-    };
-    view! { <div class="slide-tab">{content}</div> }
+    }
 }
 
 fn list_steps(store: Store, file: String) {
@@ -60,95 +67,76 @@ fn stride_of_new_slide(store: Store) -> Stride {
 }
 
 #[component]
-fn Editor(store: Store, draft: RwSignal<Draft>) -> impl IntoView {
-    let is_typing = RwSignal::new(false);
-    let field = move |key: &str, shown: Shown, of: fn(&mut Draft) -> &mut String| {
-        let typed = of(&mut draft.write_untracked()).clone();
-        view! {
-            <label class="own-words">
-                <span>{store.text(key)}</span>
-                <input
-                    maxlength="90"
-                    value=typed
-                    on:focus=move |_| draft.write().shown = shown
-                    on:input:target=move |event| {
-                        is_typing.set(true);
-                        draft.update(|draft| *of(draft) = event.target().value());
-                    }
-                    on:blur=move |_| is_typing.set(false)
-                />
-            </label>
+fn NewSlide(store: Store, draft: RwSignal<Draft>, choices: RwSignal<Choices>) -> impl IntoView {
+    let is_editing = RwSignal::new(false);
+    // A poster takes too long to draw for every key, so the offer waits for "Done".
+    let offer = Memo::new(move |before: Option<&Offer>| match before.filter(|_| is_editing.get()) {
+        Some(before) => before.clone(),
+        None => {
+            is_editing.track();
+            export::offer(&draft.read_untracked(), choices.get(), &store.words.read_value())
         }
-    };
+    });
+    let form = Form::new(store.words, offer.into(), choices, move |form, what| {
+        export::export(&draft.read(), form, what)
+    });
+    let lecture =
+        move || export::lecture_url(&offer.read(), &draft.read_untracked().slide(&store.words.read_value()));
+    // A saved lecture does not contain the lecturers' page.
+    let is_saved_lecture = attribute("data-start").is_some();
+    let edit = NodeRef::<html::Button>::new();
+    let done = Callback::new(move |()| {
+        is_editing.set(false);
+        let edit = edit.get();
+        request_animation_frame(move || _ = edit.map(|edit| edit.focus()));
+    });
+    let destinations = move || view! { <Destinations form files=vec![Export::Png, Export::Svg]/> };
     view! {
-        <div>
-            {field("make-slide.title", Shown::Title, |draft| &mut draft.title)}
-            <StepList store draft/>
-            {field("make-slide.point", Shown::Point, |draft| &mut draft.point)}
+        <div class="what">
+            <div class="preview" style:color-scheme=move || form.theme() inner_html=move || draft.read().preview(&store.words.read_value())></div>
+            <div class="preview-bar">
+                <Stepper store draft/>
+                <button type="button" class="btn edit" hidden=is_editing node_ref=edit on:click=move |_| is_editing.set(true)>
+                    {store.text("make-slide.edit")}
+                </button>
+                <Show when=move || !is_editing.get() fallback=move || view! { <editor::PictureControls store draft/> }>
+                    <a class="btn plain adds" href=lecture target="_blank" hidden=is_saved_lecture><Icon name="new"/>{store.text("make-slide.add")}</a>
+                    <PresentLink form/>
+                </Show>
+            </div>
         </div>
-        <div>
-            <div class="slide-preview" inner_html=move || draft.read().preview(&store.words.read_value())></div>
-            <PanelChoice store draft/>
-            <Export store draft is_typing/>
+        <div class="destinations">
+            <Show when=move || is_editing.get() fallback=destinations><editor::Steps store draft done/></Show>
         </div>
     }
 }
 
-/// A row for each step: its tick, its sentence, which previews it, and the buttons that end the slide there.
+/// Turns the preview from press to press.
 #[component]
-fn StepList(store: Store, draft: RwSignal<Draft>) -> impl IntoView {
-    let sentences = draft.read_untracked().sentences(&store.words.read_value());
-    let (count, list) = (sentences.len() as i32, NodeRef::<html::Ol>::new());
-    Effect::new(move |_| {
-        let first = draft.read_untracked().ends().0 as i32;
-        list.get().inspect(|list| list.set_scroll_top(list.scroll_height() / count * (first - 1)));
-    });
-    let row = move |(nth, sentence): (usize, String)| {
-        let edit = move |change: fn(&mut Draft, usize)| {
-            draft.update(|draft| {
-                change(draft, nth);
-                draft.shown = Shown::Step(nth);
-            });
-        };
-        let is_shown = move || (draft.read().shown == Shown::Step(nth)).to_string();
+fn Stepper(store: Store, draft: RwSignal<Draft>) -> impl IntoView {
+    let button = move |key: &str, icon: &'static str, is_forward: bool| {
+        let next = move || draft.read().adjacent(is_forward);
         view! {
-            <li>
-                <input type="checkbox" aria-label=sentence.clone() prop:checked=move || draft.read().is_ticked(nth) on:change=move |_| edit(Draft::toggle)/>
-                <button type="button" aria-pressed=is_shown on:click=move |_| edit(|_, _| ())>{sentence}</button>
-                <button type="button" class="limit" on:click=move |_| edit(Draft::start_at)>{store.text("make-slide.first")}</button>
-                <button type="button" class="limit" on:click=move |_| edit(Draft::end_at)>{store.text("make-slide.last")}</button>
-            </li>
+            <button
+                type="button"
+                class="btn icon"
+                aria-label=store.text(key)
+                aria-disabled=move || next().is_none().to_string()
+                on:click=move |_| _ = next().map(|shown| draft.write().shown = shown)
+            >
+                <Icon name=icon/>
+            </button>
         }
     };
-    view! { <ol class="slide-steps" node_ref=list>{sentences.into_iter().enumerate().map(row).collect_view()}</ol> }
-}
-
-#[component]
-fn PanelChoice(store: Store, draft: RwSignal<Draft>) -> impl IntoView {
-    let switch = move |key: &str, of: fn(&mut Panels) -> &mut bool| {
-        let is_on = move || *of(&mut draft.with(|it| it.panels));
-        let is_alone = move || {
-            let mut others = draft.read().panels;
-            *of(&mut others) = false;
-            !others.ring && !others.has_rows()
-        };
-        view! {
-            <label class="switch">
-                <input
-                    type="checkbox"
-                    prop:checked=is_on
-                    disabled=is_alone
-                    on:change:target=move |event| draft.update(|it| *of(&mut it.panels) = event.target().checked())
-                />
-                <span>{store.text(key)}</span>
-            </label>
-        }
+    let position = move || {
+        let (press, count) = draft.read().position();
+        format!("{} / {count}", press.map_or("–".to_string(), |press| press.to_string()))
     };
     view! {
-        <div class="row panel-choice" role="group" aria-label=store.text("make-slide.panels")>
-            {switch("make-slide.ring", |panels| &mut panels.ring)}
-            {switch("make-slide.logs", |panels| &mut panels.logs)}
-            {switch("make-slide.caches", |panels| &mut panels.caches)}
+        <div class="pager">
+            {button("share.previous", "previous", false)}
+            <span aria-live="polite" prop:textContent=position></span>
+            {button("share.next", "next", true)}
         </div>
     }
 }

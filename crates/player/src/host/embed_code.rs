@@ -1,8 +1,6 @@
 //! Generates the code that embeds the playground in a web page, a slide deck or a notebook. Each tool
 //! needs slightly different markup and URL parameters.
 
-use std::fmt::Display;
-
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use strum::IntoStaticStr;
 
@@ -22,21 +20,18 @@ pub enum EmbedTarget {
     Jupyter,
     /// Notion, Moodle, Canvas and other tools that embed a plain URL.
     Address,
-    /// PowerPoint, Google Slides and Keynote, which can only link to a page.
-    Office,
 }
 
 impl EmbedTarget {
     /// In the order in which the page offers them.
-    pub const ALL: [EmbedTarget; 8] = [
-        EmbedTarget::Html,
+    pub const ALL: [EmbedTarget; 7] = [
         EmbedTarget::Reveal,
         EmbedTarget::Quarto,
         EmbedTarget::Slidev,
         EmbedTarget::Marp,
+        EmbedTarget::Html,
         EmbedTarget::Jupyter,
         EmbedTarget::Address,
-        EmbedTarget::Office,
     ];
 
     /// The last segment of its text keys.
@@ -44,9 +39,9 @@ impl EmbedTarget {
         self.into_str()
     }
 
-    /// Whether the document can load a page from its own folder. The others need a public URL.
+    /// Whether the document can load a page from its own folder. Otherwise it needs a public URL.
     pub const fn is_document(self) -> bool {
-        !matches!(self, EmbedTarget::Address | EmbedTarget::Office)
+        !matches!(self, EmbedTarget::Address)
     }
 
     /// The URL under which the document finds its own files. Slidev serves its folder `public` at the root, and has
@@ -141,8 +136,7 @@ impl EmbedCode {
         with_parameters(&self.page, &parameters.join("&")) + &fragment
     }
 
-    /// The code to paste into a document. For [`EmbedTarget::Address`] and [`EmbedTarget::Office`] it is just
-    /// the URL.
+    /// The code to paste into a document. For [`EmbedTarget::Address`] it is just the URL.
     pub fn snippet(&self, target: EmbedTarget) -> String {
         let (width, height) = self.size;
         let url = self.url(target);
@@ -162,7 +156,7 @@ impl EmbedCode {
                     "from IPython.display import IFrame\nIFrame(\"{quoted}\", width={width}, height={height})"
                 )
             }
-            EmbedTarget::Address | EmbedTarget::Office => url,
+            EmbedTarget::Address => url,
         }
     }
 
@@ -195,13 +189,7 @@ impl EmbedCode {
 
     /// The code for a slide whose presses the deck counts. `script` is the URL of `embed.js`. If that or the page
     /// is missing, the slide shows its title and the sentence `needs`.
-    pub fn counted_slide(
-        &self,
-        target: EmbedTarget,
-        script: &str,
-        presses: impl Display,
-        needs: &str,
-    ) -> String {
+    pub fn counted_slide(&self, target: EmbedTarget, script: &str, presses: u16, needs: &str) -> String {
         let url = self.url(EmbedTarget::Html);
         let [script, url, title, needs] = [script, &url, &self.title, needs].map(Escaped);
         let attributes = format!(r#"href="{url}" presses="{presses}" label="{title}""#);

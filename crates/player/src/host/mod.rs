@@ -6,5 +6,6 @@
 pub mod commands;
 pub mod embed_code;
 pub mod incoming;
+pub mod offer;
 pub mod outgoing;
 pub mod url_params;

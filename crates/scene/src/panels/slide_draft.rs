@@ -7,14 +7,16 @@ use crate::slide::Slide;
 use crate::slide::panels::Panels;
 use crate::slide::presses::Presses;
 use model::frame::{Frame, Stride};
+use model::lesson::LessonId;
 use model::wire::{PRESSES_MAX, SlideSteps};
 use model::words::Words;
 
 use crate::raft_view;
+use crate::text::episode::EpisodeView;
 use crate::text::slide::Caption;
 
 /// The picture in the preview.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Shown {
     Title,
     Step(usize),
@@ -25,20 +27,27 @@ pub enum Shown {
 pub struct Draft {
     listed: Arc<SlideSteps>,
     stride: Stride,
+    lesson: Option<LessonId>,
     /// The positions of the ticked steps. Never empty.
     ticks: BTreeSet<usize>,
     pub shown: Shown,
     pub panels: Panels,
-    pub title: String,
+    /// `None` until the lecturer types one.
+    pub own_title: Option<String>,
     pub point: String,
 }
 
 impl Draft {
     /// `None` if there are no steps.
-    pub fn new(listed: Arc<SlideSteps>, stride: Stride, panels: Panels) -> Option<Draft> {
+    pub fn new(
+        listed: Arc<SlideSteps>,
+        stride: Stride,
+        panels: Panels,
+        lesson: Option<LessonId>,
+    ) -> Option<Draft> {
         let shown = Shown::Step(listed.steps.first().and(listed.chosen.first().copied())?);
         let ticks = listed.chosen.iter().copied().collect();
-        Some(Draft { listed, stride, ticks, shown, panels, title: String::new(), point: String::new() })
+        Some(Draft { listed, stride, lesson, ticks, shown, panels, own_title: None, point: String::new() })
     }
 
     pub fn sentences(&self, words: &Words) -> Vec<String> {
@@ -77,9 +86,9 @@ impl Draft {
             .expect("the first step has an opening")
     }
 
-    pub fn slide(&self) -> Slide {
+    pub fn slide(&self, words: &Words) -> Slide {
         let (first, (share, _)) = self.opening();
-        let [title, point] = [&self.title, &self.point].map(|text| text.trim().to_string());
+        let [title, point] = [&self.title(words), &self.point].map(|text| text.trim().to_string());
         let mut stops: Vec<u16> = self.ticks.iter().map(|nth| (nth + 1 - first) as u16).collect();
         let count = PRESSES_MAX.min(stops.len() as u16 + u16::from(!point.is_empty()));
         // A slide that skips nothing gets a shorter link.
@@ -91,18 +100,50 @@ impl Draft {
     }
 
     /// The first picture, and the one after each press.
-    pub fn frames(&self) -> Vec<Frame> {
-        let ((first, (_, opening)), presses) = (self.opening(), self.slide().presses);
+    pub fn frames(&self, words: &Words) -> Vec<Frame> {
+        let ((first, (_, opening)), presses) = (self.opening(), self.slide(words).presses);
         let after = |press| &self.listed.steps[first + usize::from(presses.step(press)) - 1].frame;
         std::iter::once(opening).chain((1..=presses.count).map(after)).cloned().collect()
     }
 
-    /// The title, or else the words of the last press.
+    /// The question that the last ticked steps answer.
+    fn question(&self, words: &Words) -> String {
+        let of_step = |nth: &usize| EpisodeView::of(&self.listed.steps[*nth].frame, words)?.question;
+        let of_lesson = || Some(words.get(&format!("topic.question.{}", self.lesson?))?.to_string());
+        match self.stride {
+            Stride::Term => words.text("make-slide.of-logs").to_string(),
+            _ => (self.ticks.iter().rev().find_map(of_step).or_else(of_lesson))
+                .unwrap_or_else(|| words.text("make-slide.of-run").to_string()),
+        }
+    }
+
+    pub fn title(&self, words: &Words) -> String {
+        self.own_title.clone().unwrap_or_else(|| self.question(words))
+    }
+
+    /// Decks and lists need a name even for a slide whose title was deleted.
     pub fn name(&self, words: &Words) -> String {
-        self.picture(if self.title.trim().is_empty() { Shown::Point } else { Shown::Title }, words)
-            .1
-            .line
-            .decision
+        let title = self.title(words).trim().to_string();
+        if title.is_empty() { self.question(words) } else { title }
+    }
+
+    /// The slide's pictures, in the order of its presses.
+    fn pictures(&self) -> impl DoubleEndedIterator<Item = Shown> {
+        let point = (!self.point.trim().is_empty()).then_some(Shown::Point);
+        [Shown::Title].into_iter().chain(self.ticks.iter().copied().map(Shown::Step)).chain(point)
+    }
+
+    /// The press that shows the preview, unless the slide skips it, and the number of presses.
+    pub fn position(&self) -> (Option<usize>, usize) {
+        (self.pictures().position(|it| it == self.shown), self.pictures().count() - 1)
+    }
+
+    /// The slide's picture after or before the preview.
+    pub fn adjacent(&self, is_forward: bool) -> Option<Shown> {
+        match is_forward {
+            true => self.pictures().find(|it| *it > self.shown),
+            false => self.pictures().rfind(|it| *it < self.shown),
+        }
     }
 
     pub fn preview(&self, words: &Words) -> String {
@@ -111,7 +152,7 @@ impl Draft {
     }
 
     fn picture(&self, shown: Shown, words: &Words) -> (&Frame, Caption) {
-        let (presses, steps) = (self.slide().presses, &self.listed.steps);
+        let (presses, steps) = (self.slide(words).presses, &self.listed.steps);
         let (frame, press) = match shown {
             Shown::Title => (&self.opening().1.1, 0),
             Shown::Step(nth) => return (&steps[nth].frame, Caption::of_frame(&steps[nth].frame, words)),

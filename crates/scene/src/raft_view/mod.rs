@@ -34,7 +34,7 @@ pub use canvas::Focus;
 pub use layout::RaftLayout;
 pub use scissors::Scissors;
 pub use seats::{Seat, seated};
-pub use still::{description, heading_height, picture, still};
+pub use still::{description, heading_height, picture, still, thumbnail};
 pub use viewport::Viewport;
 
 pub fn draw(frame: &Frame, layout: &RaftLayout, focus: Focus, words: &Words) -> Scene {

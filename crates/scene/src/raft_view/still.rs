@@ -59,6 +59,18 @@ pub fn picture(frame: &Frame, viewport: Viewport, focus: Focus, words: &Words) -
     svg::text(&picture.with_children(paint::picture(&scene, words)))
 }
 
+/// A small picture without a legend, for a card that has its own title.
+pub fn thumbnail(frame: &Frame, panels: Panels, words: &Words) -> String {
+    let width = if panels == Panels::ALL { 760.0 } else { 480.0 };
+ let layout = RaftLayout::new(frame, Viewport::of_slide(width, 0.6 * width, panels));
+    let bottom = layout.footer.filter(|_| !panels.ring).map(|footer| footer.top);
+    let focus = Focus { is_explained: true, ..Focus::default() };
+    let scene = draw(frame, &RaftLayout { footer: None, ..layout }, focus, words);
+    let view_box = format!("0 0 {} {}", scene.width, units(bottom.unwrap_or(scene.height)));
+    let picture = svg::still("cluster still raft").with("viewBox", view_box).with("aria-hidden", "true");
+    svg::text(&picture.with_children(paint::picture(&scene, words)))
+}
+
 /// The picture without its rule line, in words.
 pub fn description(frame: &Frame, words: &Words) -> String {
     describe(frame, Detail::Entries, words).join(" ")

@@ -11,6 +11,7 @@ use model::ids::ClientId;
 use model::lesson::LessonId;
 use model::wire::{FromWorker, ToWorker};
 use model::words::{Words, plain};
+use player::host::offer::{Kind, Offer};
 use scene::cluster::customer::{Mood, face};
 use scene::cluster::layout::Form;
 use scene::export::pptx::Heading;
@@ -26,7 +27,7 @@ use scene::text::explanation::Reason;
 use scene::text::headline::sentences;
 use scene::text::labels::args;
 
-use super::lecturers::card_controls;
+use super::card::Card;
 use super::question_picture;
 use crate::{stills, thumbnails};
 
@@ -141,8 +142,7 @@ pub fn question_list(
     site: Option<&str>,
 ) -> Result<Markup> {
     Ok(html! {
-        p { (words.text("lecturers.questions")) }
-        ul.shelf {
+        ul.cards.shelf {
             @for class_question in class_questions {
                 @let path = format!("{lang}/{}/", class_question.lesson.id);
                 (Slide { class_question, words }.card(join_link(site, &path))?)
@@ -193,20 +193,13 @@ impl Slide<'_> {
             *self;
         let id = lesson.id;
         let is_incident = LessonId::INCIDENTS.contains(&id);
-        Ok(html! {
-            li id=(id.name()) data-minutes=(question.minutes) data-presses=(2 + u8::from(fix.is_some())) {
-                // Lecturers look for the topic, so it comes first.
-                p.topic { (self.topic()) }
-                h2 { a href={ "../" (id) "/?ask=1" } { (self.text("aloud")) } }
-                (if is_incident { super::incidents::picture(id, words)? } else { thumbnails::picture(id)? })
+        let minutes = words.fill("lecturers.minutes", &args([("minutes", plain(question.minutes))]));
+        let myth =
+            (!is_incident).then(|| words.fill("lecturers.myth", &args([("myth", plain(self.text("myth")))])));
+        let handout = html! {
+            div.handout {
+                h2 { (self.text("aloud")) }
                 ol { (self.answers()) }
-                p.about {
-                    (words.fill("lecturers.minutes", &args([("minutes", plain(question.minutes))])))
-                    @if !is_incident {
-                        span { (words.fill("lecturers.myth", &args([("myth", plain(self.text("myth")))]))) }
-                    }
-                }
-                (card_controls(id.name(), words))
                 div.slide-image hidden {
                     @for is_answer in [false, true] { (PreEscaped(self.picture(is_answer, join_link.clone()))) }
                 }
@@ -218,7 +211,30 @@ impl Slide<'_> {
                 }
                 @if let Some(link) = join_link { (PreEscaped(svg::text(&link))) }
             }
-        })
+        };
+        let offer = Offer {
+            kind: Kind::Question,
+            title: words.text(&format!("topic.question.{id}")).to_string(),
+            page: Some(format!("{id}/")),
+            query: "ask=1".to_string(),
+            presses: 2 + u16::from(fix.is_some()),
+            ..Offer::default()
+        };
+        let card = Card {
+            id: id.name(),
+            offer,
+            picture: if is_incident {
+                super::incidents::picture(id, words)?
+            } else {
+                thumbnails::picture(id)?
+            },
+            line: self.topic(),
+            about: Vec::from_iter([minutes].into_iter().chain(myth)).join(" · "),
+            in_lecture: Some((id.name().to_string(), question.minutes)),
+            more: handout,
+            ..Card::default()
+        };
+        Ok(card.markup(words))
     }
 
     /// The numbered answers, or only the right one.

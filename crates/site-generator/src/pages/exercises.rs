@@ -5,7 +5,7 @@ use maud::{Markup, html};
 use model::words::Words;
 use solver::practice::Question;
 
-use super::noscript_note;
+use super::{noscript_note, share_dialog};
 
 /// The text key and the logs of each example. The page opens with the first.
 const EXAMPLES: [(&str, &str); 7] = [
@@ -64,6 +64,7 @@ pub fn main(words: &Words) -> Markup {
                 }
             }
         }
+        (share_dialog::dialog(words, html! { div.preview.light {} div.preview-bar { (share_dialog::present(words)) } }))
     }
 }
 
@@ -76,7 +77,7 @@ fn actions(words: &Words) -> Markup {
             a #slide .with-run { (text("slide")) }
             button #check-answer .main.practising type="button" { (text("check-answer")) }
             button #new-logs .practising type="button" { (text("new-logs")) }
-            button.without-run type="button" popovertarget="sharing" { (text("slide")) }
+            button.without-run type="button" aria-haspopup="dialog" { (text("slide")) }
             select #examples .checking aria-label=(text("examples")) {
                 option value="" hidden { (text("examples")) }
                 @for (key, logs) in EXAMPLES { option value=(logs) { (text(&format!("example.{key}"))) } }
@@ -89,16 +90,7 @@ fn actions(words: &Words) -> Markup {
                     }
                 }
             }
-            button.share type="button" popovertarget="sharing" { (text("share")) }
-            div #sharing popover {
-                @for id in ["copy-link", "copy-code", "save-picture"] {
-                    button id=(id) type="button" { (text(id)) }
-                }
-                input #copied-text readonly aria-label=(text("copied-text"));
-                p #copied role="status" data-done=(words.text("share.copied"))
-                    data-local=(words.text("share.local-link")) data-beside=(words.text("share.beside")) {}
-                button #deck-files type="button" hidden { (words.text("share.deck-files")) }
-            }
+            button.share type="button" aria-haspopup="dialog" { (text("share")) }
         }
     }
 }

@@ -1,81 +1,92 @@
-//! Generates the section of the lecturers' page on embedding: live examples, and the code for each program.
+//! Generates the cards of live pages, which have buttons instead of presses: the home page's picture, free play, and
+//! the examples of embedding.
 
-use maud::{Markup, html};
+use anyhow::Result;
+use driver::Driver;
+use maud::{Markup, PreEscaped, html};
+use model::frame::{Frame, MessageKind};
 use model::lesson::LessonId;
-use player::host::embed_code::{EmbedCode, EmbedTarget, SIZE_BELOW_HEADING as SIZE};
+use model::time::{Span, Time};
+use model::wire::{Start, ToWorker};
+use model::words::Words;
+use player::host::offer::{Kind, Offer};
+use player::host::url_params::FREE_PLAY;
+use scene::cluster::layout::Form;
+use scene::raft_view;
+use scene::slide::panels::Panels;
 
-use super::text_pages::TextPage;
-use crate::routes::{PageKind, Route};
+use super::card::Card;
+use crate::{stills, thumbnails};
 
-/// The placeholder in examples when the site's URL is unknown.
-const PLACEHOLDER_URL: &str = "https://example.org/playground";
+const SEED: u32 = 7;
 
-type Parameters = &'static [(&'static str, &'static str)];
+pub fn two_buttons(words: &Words) -> Result<Markup> {
+    let picture = html! {
+        (stills::picture(&replication(Start::lost_receipt())?, Form::Wide, words))
+        span.drawn-buttons { @for name in ["crash-leader", "retry"] { span { (words.text(&format!("button.{name}"))) } } }
+    };
+    let more =
+        html! { button.btn.main.live type="button" aria-haspopup="dialog" { (words.text("lecturers.use")) } };
+    Ok(Card { id: "two-buttons", more, ..card("home", "", "&autoplay=1", picture, words) }.markup(words))
+}
 
-/// The text key, the page and the URL parameters of each iframe.
-const EXAMPLES: [(&str, PageKind, Parameters); 5] = [
-    ("home", PageKind::Home, &[]),
-    ("plain", PageKind::Lesson(LessonId::Heartbeat), &[]),
-    ("dark", PageKind::Lesson(LessonId::MajorityQuorum), &[("theme", "dark"), ("speed", "0.25")]),
-    ("stage", PageKind::Sandbox, &[("controls", "none"), ("seed", "7"), ("purchase", "1")]),
-    ("wrong", PageKind::Sandbox, &[("rule", "dedupe:off"), ("seed", "7"), ("purchase", "1")]),
-];
+pub fn free_play(words: &Words) -> Result<Markup> {
+    let frame = stills::first_frame(Start { at: Time::from_ms(5_000), ..Start::paper(SEED) })?;
+    let picture = PreEscaped(raft_view::thumbnail(&frame, Panels::ALL, words));
+    let parameters = format!("&{}&autoplay=1", FREE_PLAY.trim_start_matches('?'));
+    Ok(card("free-play", "sandbox/", &parameters, picture, words).markup(words))
+}
 
-impl TextPage<'_> {
-    /// Everything is folded, so that no iframe loads before it is wanted.
-    pub(super) fn gallery(&self) -> Markup {
-        html! {
-            p { (self.words.text("gallery.goal")) }
-            div.examples {
-                @for (name, kind, parameters) in EXAMPLES { (self.example(name, kind, parameters)) }
-            }
-            h3 { (self.words.text("gallery.places")) }
-            p { (self.words.text("gallery.places-how")) }
-            div.places { @for place in EmbedTarget::ALL { (self.place(place)) } }
-        }
-    }
+pub fn examples(words: &Words) -> Result<Markup> {
+    let ring = stills::picture(&replication(Start::home(SEED))?, Form::Wide, words);
+    let shop = |parameter: &str| format!("&{parameter}&seed={SEED}&purchase=1");
+    let cards = [
+        card("plain", "heartbeat/", "", thumbnails::picture(LessonId::Heartbeat)?, words),
+        card(
+            "dark",
+            "majority-quorum/",
+            "&theme=dark&speed=0.25",
+            thumbnails::picture(LessonId::MajorityQuorum)?,
+            words,
+        ),
+        Card { id: "without-buttons", ..card("stage", "sandbox/", &shop("controls=none"), ring, words) },
+        card(
+            "wrong",
+            "sandbox/",
+            &shop("rule=dedupe:off"),
+            thumbnails::picture(LessonId::IdempotentReceiver)?,
+            words,
+        ),
+    ];
+    Ok(html! { @for card in cards { (card.markup(words)) } })
+}
 
-    fn example(&self, name: &str, kind: PageKind, parameters: Parameters) -> Markup {
-        let title = self.words.text(&format!("gallery.example.{name}"));
-        let code = |root: &str| embed_code(root, self.route(kind), title, parameters);
-        html! {
-            details {
-                summary { (title) }
-                p { (self.words.text(&format!("gallery.example.{name}-why"))) }
-                iframe src=(code(self.root).url(EmbedTarget::Html)) title=(title) width=(SIZE.0)
-                    height=(SIZE.1) loading="lazy" allow="fullscreen; clipboard-write; web-share" {}
-                pre { (code(&self.site_root()).snippet(EmbedTarget::Html)) }
-            }
-        }
-    }
-
-    fn place(&self, place: EmbedTarget) -> Markup {
-        let kind = EXAMPLES[0].1;
-        let title = self.words.text(&format!("{}.title", kind.name()));
-        html! {
-            details {
-                summary { (self.words.text(&format!("share.place-{}", place.name()))) }
-                p { (self.words.text(&format!("share.note-{}", place.name()))) }
-                pre { (embed_code(&self.site_root(), self.route(kind), title, &[]).snippet(place)) }
-            }
-        }
-    }
-
-    fn route(&self, kind: PageKind) -> Route {
-        Route { lang: self.lang, kind }
-    }
-
-    fn site_root(&self) -> String {
-        format!("{}/", self.site.unwrap_or(PLACEHOLDER_URL))
+fn card<'a>(name: &'a str, page: &str, parameters: &str, picture: Markup, words: &Words) -> Card<'a> {
+    let key = format!("gallery.example.{name}");
+    let (title, query) = (words.text(&key).to_string(), format!("embed=1{parameters}"));
+    Card {
+        id: name,
+        offer: Offer { kind: Kind::Page, title, page: Some(page.to_string()), query, ..Offer::default() },
+        picture,
+        line: words.get(&format!("{key}-line")).unwrap_or_default().to_string(),
+        about: words.text(&format!("{key}-why")).to_string(),
+        ..Card::default()
     }
 }
 
-fn embed_code(root: &str, route: Route, title: &str, parameters: Parameters) -> EmbedCode {
-    let parameters = parameters.iter().map(|(name, value)| (name.to_string(), value.to_string())).collect();
-    EmbedCode {
-        parameters,
-        size: SIZE,
-        autoplays: route.kind == PageKind::Home,
-        ..EmbedCode::new(format!("{root}{}", route.path()), title.to_string())
+/// The moment at which the copies of a run's purchase are about to reach the followers.
+fn replication(start: Start) -> Result<Frame> {
+    let mut run = Driver::new();
+    let mut frame = stills::frame(&mut run, ToWorker::Load(start))?;
+    let end = frame.at + Span::from_ms(10_000);
+    while frame.at < end {
+        if let Some(copy) =
+            frame.packets.iter().find(|it| it.kind == MessageKind::Append && it.item.is_some())
+        {
+            let at = Time::from_us((copy.sent.us() + 3 * copy.due.us()) / 4);
+            return stills::frame(&mut run, ToWorker::Seek { at });
+        }
+        frame = stills::frame(&mut run, ToWorker::Seek { at: frame.at + Span::from_ms(2) })?;
     }
+    anyhow::bail!("the run of a card has no purchase")
 }

@@ -1,5 +1,5 @@
 //! Generates the homework page: a checkbox for each function to assign, and
-//! the place to grade the submissions. In the browser, `lecturers.js` copies the link to the assignment.
+//! the place to grade the submissions. In the browser, `homework.js` copies the link to the assignment.
 
 use anyhow::Result;
 use maud::{Markup, html};

@@ -1,20 +1,19 @@
-//! Generates the lecturers' page: a section for each errand, and the bar that builds a lecture from the
-//! chosen slides and questions. `lecturers.js`, `lecture.js` and `lecture-export.js` make it work.
+//! Generates the lecturers' page: its cards, the bar of lectures, and the left side of its share dialog. `lecturers.js`,
+//! `lecture.js` and `lecture-export.js` make it work.
 
 use anyhow::Result;
 use driver::lesson::Lesson;
 use maud::{Markup, html};
 use model::wire::VERSION;
 use model::words::{Words, plain};
-use player::host::embed_code::{EmbedCode, EmbedTarget};
 use player::host::url_params::FREE_PLAY;
 use scene::text::labels::args;
 
+use super::card::Card;
+use super::share_dialog::{self, icon};
 use super::text_pages::TextPage;
-use super::{class_questions, list_items, prepared_slides};
-
-/// The id of each errand's heading, which is also the last segment of its text keys.
-const ERRANDS: [&str; 4] = ["animation", "questions", "homework", "gallery"];
+use super::{class_questions, gallery, heading, list_items, prepared_slides};
+use crate::routes::PageKind;
 
 /// The ready lectures, as the ids of their cards. A question comes before the slides that explain its answer.
 const LECTURES: [&str; 2] = [
@@ -31,112 +30,110 @@ impl TextPage<'_> {
     pub(super) fn lecturers(&self) -> Result<Markup> {
         let words = self.words;
         let text = |key: &str| words.text(&format!("lecturers.{key}"));
-        let slides = prepared_slides::slide_list(words)?;
-        let questions = class_questions::question_list(self.class_questions, words, self.lang, self.site)?;
+        let counted = |key: &str, count: usize| words.fill(key, &args([("count", plain(count))]));
+        let slides = prepared_slides::cards(words)?;
         Ok(html! {
-            nav.errands aria-label=(text("errands")) {
-                @for id in ERRANDS {
-                    a href={ "#" (id) } {
-                        b { (text(&format!("errand.{id}"))) } " "
-                        span { (text(&format!("errand.{id}-about"))) }
+            // It comes first, so that a card can open it while the rest of the page is still on its way.
+            (share_dialog::dialog(words, previews(words)))
+            main #lecturers {
+                header {
+                    div { (heading(words, PageKind::Lecturers)) }
+                    nav aria-label=(text("errands")) {
+                        a href="#animation" { (counted("lecturers.animations-count", slides.len())) }
+                        a href="#questions" { (counted("lecturers.questions-count", self.class_questions.len())) }
+                        a href="../homework/" { (words.text("homework.link")) }
                     }
                 }
+                div.lecture-parts {
+                    section #animation {
+                        h2.unseen { (text("errand.animation")) }
+                        ul.cards {
+                            (gallery::two_buttons(words)?)
+                            (gallery::free_play(words)?)
+                            @for slide in slides { (slide) }
+                            (own_slides(words))
+                        }
+                    }
+                    section #questions {
+                        h2 { (text("errand.questions")) }
+                        p.goal { (text("questions")) }
+                        (class_questions::question_list(self.class_questions, words, self.lang, self.site)?)
+                    }
+                    (lecture_bar(words))
+                }
+                section #gallery {
+                    h2 { (text("errand.gallery")) }
+                    p.goal { (words.text("gallery.goal")) }
+                    ul.cards { (gallery::examples(words)?) }
+                }
+                (notes(words))
             }
-            div.lecture-parts {
-                (code_settings(words))
-                (self.errand("animation", html! {
-                    (slides) (own_slides(words)) (self.tips("step-by-step.tip"))
-                }))
-                (self.errand("questions", html! { (questions) (self.tips("lecturers.embed")) }))
-                (lecture_bar(words))
-            }
-            (self.errand("homework", html! {
-                p { (text("errand.homework-about")) }
-                a.big href="../homework/" { (text("open-homework")) }
-            }))
-            (self.errand("gallery", self.gallery()))
-            h2 { (text("cite")) }
-            p { (words.fill("lecturers.cite-text", &args([("version", plain(VERSION))]))) }
-            h2 #accessibility { (text("accessibility")) }
-            p { (text("accessibility-text")) }
-            p { (text("accessibility-limits")) }
-            h2 { (text("privacy")) }
-            p { (text("privacy-text")) }
         })
-    }
-
-    fn errand(&self, id: &str, content: Markup) -> Markup {
-        let title = self.words.text(&format!("lecturers.errand.{id}"));
-        html! { section.errand aria-labelledby=(id) { h2 id=(id) { (title) } (content) } }
-    }
-
-    fn tips(&self, key: &str) -> Markup {
-        let summary = self.words.text("lecturers.slides");
-        html! { details.tips { summary { (summary) } ol { (list_items(self.words, key)) } } }
     }
 }
 
 /// The way to "Make a slide", and a template for the cards of the slides that were made there.
 fn own_slides(words: &Words) -> Markup {
     let text = |key: &str| words.text(&format!("lecturers.{key}"));
+    let card = Card {
+        about: text("own-kept").to_string(),
+        picture: icon("play"),
+        in_lecture: Some((String::new(), SLIDE_MINUTES)),
+        ..Card::default()
+    };
     html! {
-        h3 #own-slides { (text("own")) }
-        p { (text("own-how")) " " a href={ "../sandbox/" (FREE_PLAY) } { (text("open-sandbox")) } }
-        ul.shelf.steps.own {}
-        template #own-slide {
-            li data-minutes=(SLIDE_MINUTES) {
-                h2 { a {} }
-                p.about data-says=(words.text("step-by-step.steps")) {}
-                (card_controls("", words))
-                button.remove type="button" { (text("remove")) }
+        li #own-slides {
+            a href={ "../sandbox/" (FREE_PLAY) } { span.thumb { (icon("new")) } b { (text("own")) } " " small { (text("own-how")) } }
+            template #own-slide data-untitled=(words.text("slide.untitled")) data-steps=(words.text("step-by-step.steps")) {
+                (card.markup(words))
             }
         }
     }
 }
 
-/// `item` is the card's slide or question, as in the parameter `deck`.
-pub fn card_controls(item: &str, words: &Words) -> Markup {
+fn notes(words: &Words) -> Markup {
+    let text = |key: &str| words.text(&format!("lecturers.{key}"));
     html! {
-        label.live { input type="checkbox" value=(item); (words.text("make-slide.add")) }
-        button.copy.live type="button" data-copied=(words.text("share.copied")) { (words.text("make-slide.copy")) }
-        button.live type="button" data-export="powerpoint" { (words.text("make-slide.powerpoint")) }
+        div.small-print {
+            section #homework {
+                h2 { (text("errand.homework")) }
+                p { (text("errand.homework-about")) " " a href="../homework/" { (text("open-homework")) } }
+            }
+            section { h2 { (text("privacy")) } p { (text("privacy-text")) } }
+            section #accessibility {
+                h2 { (text("accessibility")) }
+                p { (text("accessibility-text")) }
+                details.fold { summary { (text("tested")) } p { (text("accessibility-limits")) } }
+            }
+        }
+        details.fold { summary { (text("slides")) } ul { (list_items(words, "lecturers.tip")) } }
+        details.fold {
+            summary { (text("cite")) }
+            p { (words.fill("lecturers.cite-text", &args([("version", plain(VERSION))]))) }
+        }
     }
 }
 
-/// The choices for all copied code. Each program carries its code, in which `lecturers.js` replaces the words in
-/// capitals with the values of a card.
-fn code_settings(words: &Words) -> Markup {
-    let poster = Some("POSTER".to_string());
-    let code = EmbedCode { poster, ..EmbedCode::new("PAGE".to_string(), "TITLE".to_string()) };
-    let targets = EmbedTarget::ALL
-        .into_iter()
-        .filter(|it| it.is_deck())
-        .chain([EmbedTarget::Html, EmbedTarget::Address]);
+/// The left side of the dialog. `data-for` lists the kinds of offer that show an element.
+fn previews(words: &Words) -> Markup {
+    let text = |key: &str| words.text(&format!("lecturers.{key}"));
     html! {
-        p.code-for.live data-needs-files=(words.text("share.needs-files")) data-needs-site=(words.text("share.needs-site")) {
-            (words.text("lecturers.code-for"))
-            select.program aria-label=(words.text("lecturers.program")) {
-                @for target in targets {
-                    @let counted = code.counted_slide(target, "SCRIPT", "PRESSES", "NEEDS");
-                    option value=(target.name()) data-code=(counted) data-plain=(code.slide(target)) data-folder=(target.folder()) {
-                        (words.text(&format!("share.place-{}", target.name())))
-                    }
-                }
+        div.preview data-for="page slide question" {}
+        div.preview-bar data-for="page slide question" {
+            div.pager {
+                button.btn.icon type="button" data-turn="-1" aria-label=(words.text("share.previous")) { (icon("previous")) }
+                span aria-live="polite" {}
+                button.btn.icon type="button" data-turn="1" aria-label=(words.text("share.next")) { (icon("next")) }
             }
-            label { input #plain-code type="checkbox"; (words.text("make-slide.plain")) }
-            label hidden { input #offline-code type="checkbox"; (words.text("share.offline")) }
-            label {
-                (words.text("view.theme"))
-                select #slide-theme {
-                    @for theme in ["light", "dark"] { option value=(theme) { (words.text(&format!("view.{theme}"))) } }
-                }
-            }
-            small.for-marp { (words.text("make-slide.marp")) }
-            small.local-link hidden { (words.text("share.local-link")) }
-            small.deck-files hidden {
-                span data-beside=(words.text("share.beside")) data-in-public=(words.text("share.in-public")) {}
-                button type="button" data-export="deck-files" { (words.text("share.deck-files")) }
-            }
+            button.btn.plain.remove type="button" { (text("remove")) }
+            label.tick.adds data-for="slide question" { input type="checkbox"; (words.text("make-slide.add")) }
+            (share_dialog::present(words))
+        }
+        ol.cards.order data-for="lecture" {}
+        div.preview-bar data-for="lecture" {
+            button.btn.plain type="button" data-move="-1" { (icon("previous")) (text("earlier")) }
+            button.btn.plain type="button" data-move="1" { (text("later")) (icon("next")) }
+            button.btn.plain.take-out type="button" { (text("move-out")) }
         }
     }
 }
@@ -148,42 +145,24 @@ fn minutes(lecture: &str) -> u8 {
     lecture.split(' ').filter_map(|id| of_question(id).or(of_slide(id))).sum()
 }
 
-/// The controls that choose a ready lecture, and that order, play and export the chosen one.
+/// The buttons that open a ready lecture, or the lecturer's own. A phone shows the texts in `data-short`.
 fn lecture_bar(words: &Words) -> Markup {
     let text = |key: &str| words.text(&format!("lecturers.{key}"));
+    let button = |lecture: &str, name: &str, short_name: &str| {
+        html! {
+            button.btn type="button" aria-haspopup="dialog" aria-label=(name) data-lecture=(lecture) data-short=(short_name) { span { (name) } }
+        }
+    };
     html! {
-        section.lecture.live data-replace=(text("replace")) {
-            h2 { (text("lecture")) }
-            button.big type="button" data-lecture=(prepared_slides::ids().join(" ")) { (text("all-slides")) }
+        section.lecture.live data-replace=(text("replace")) data-count=(text("count")) data-minutes=(text("minutes")) {
+            b data-short=(text("short-lecture")) { span { (text("lecture")) } }
             @for lecture in LECTURES {
-                button.big type="button" data-lecture=(lecture) {
-                    (words.fill("lecturers.minutes", &args([("minutes", plain(minutes(lecture)))])))
-                }
+                @let args = args([("minutes", plain(minutes(lecture)))]);
+                (button(lecture, &words.fill("lecturers.minutes", &args), &words.fill("lecturers.short-minutes", &args)))
             }
-            progress hidden aria-label=(text("exporting")) {}
-            p role="alert" data-says=(text("not-exported")) {}
-            div.chosen {
-                details {
-                    summary {
-                        b aria-live="polite" data-slides=(words.text("step-by-step.chosen")) data-questions=(text("chosen"))
-                            data-minutes=(text("minutes")) {}
-                    }
-                    ol {}
-                }
-                a #play-lecture .big { (text("play")) }
-                button.big type="button" data-export="powerpoint" { (words.text("make-slide.powerpoint")) }
-                button.big type="button" data-export="file" { (text("save")) }
-                button.big type="button" data-export="print" { (text("print")) }
-                label { input #with-answers type="checkbox"; (text("answers")) }
-            }
-            template #lecture-row {
-                li {
-                    span {}
-                    @for (direction, sign) in [("up", "↑"), ("down", "↓"), ("out", "✕")] {
-                        button type="button" data-move=(direction) aria-label=(text(&format!("move-{direction}"))) { (sign) }
-                    }
-                }
-            }
+            (button(&prepared_slides::ids().join(" "), text("all-slides"), text("all")))
+            small { (text("build")) }
+            button #my-lecture .btn.main type="button" aria-haspopup="dialog" hidden { b { (text("mine")) } " " span {} }
         }
     }
 }

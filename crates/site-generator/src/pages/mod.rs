@@ -3,6 +3,7 @@
 //! comes from the other modules.
 
 pub mod article;
+mod card;
 pub mod class_questions;
 mod exercises;
 mod gallery;
@@ -22,6 +23,7 @@ mod principles;
 mod progress_card;
 mod pseudocode;
 mod question_picture;
+mod share_dialog;
 mod text_pages;
 mod your_raft;
 
@@ -218,7 +220,7 @@ impl Site<'_> {
             PageKind::Article => article::main(language.lang, words)?,
             PageKind::Exercises => exercises::main(words),
             _ if kind.has_simulation() => self.main_with_stage(&navigation)?,
-            _ => TextPage { words, lang: language.lang, root, site: self.url, class_questions }.main(kind)?,
+            _ => TextPage { words, lang: language.lang, site: self.url, class_questions }.main(kind)?,
         };
         Ok(html! {
             @if kind == PageKind::Home { a.skip href="#button-crash-leader" { (words.text("home.skip")) } }

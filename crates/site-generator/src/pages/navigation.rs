@@ -11,7 +11,8 @@ use crate::routes::{PageKind, Route};
 /// A page, and the ID of the part that the link leads to.
 type Link = (PageKind, Option<&'static str>);
 
-/// Each task's text key and links. In the header, a task with one link has no menu.
+/// Each task's text key and links. In the header, a task with one link has no menu. Nor has teaching, whose first page
+/// links to the other.
 const TASKS: [(&str, &[Link]); 5] = [
     (
         "learn",
@@ -90,7 +91,7 @@ impl Navigation<'_> {
     fn menu(&self, task: &str, links: &[Link]) -> Markup {
         let name = self.text(&format!("navigation.{task}"));
         html! {
-            @if let [only] = links {
+            @if let [only] | [only @ (PageKind::Lecturers, None), ..] = links {
                 a href=(self.target(*only)) aria-current=[self.current(*only)] { (name) }
             } @else {
                 div.menu-of-task {

@@ -7,12 +7,12 @@ use std::sync::LazyLock;
 use anyhow::{Context, Result, anyhow};
 use driver::script::Script;
 use driver::slide;
-use maud::{Markup, PreEscaped, html};
+use maud::{Markup, PreEscaped};
 use model::frame::{EventKind, Frame, Stride};
 use model::time::Time;
 use model::wire::Start;
 use model::words::{Words, plain};
-use player::host::embed_code::{EmbedCode, EmbedTarget};
+use player::host::offer::{Kind, Offer};
 use scene::raft_view;
 use scene::slide::Slide;
 use scene::slide::panels::Panels;
@@ -21,7 +21,8 @@ use scene::text::labels::args;
 use scene::text::slide::Caption;
 use serde_json::json;
 
-use super::lecturers::{SLIDE_MINUTES, card_controls};
+use super::card::Card;
+use super::lecturers::SLIDE_MINUTES;
 use crate::Files;
 
 /// The name and the script of each slide, and the kind of step that its card shows, in the order of a
@@ -127,23 +128,33 @@ impl Prepared {
         raft_view::still(self.frame(press), &self.caption(press, words), self.slide.panels, words)
     }
 
-    fn card(&self, words: &Words) -> Result<Markup> {
+    /// An election shows on the ring, and everything else in the logs.
+    fn thumbnail(&self, words: &Words) -> String {
+        let (frame, panels) = (self.frame(self.key_press), self.slide.panels);
+        let of_ring = [EventKind::RefusesVote, EventKind::Leads, EventKind::ConfirmsLead];
+        let ring = panels.ring && of_ring.iter().any(|kind| is_step(frame, &kind.to_string()));
+        raft_view::thumbnail(frame, Panels { ring, logs: !ring, caches: panels.caches && !ring }, words)
+    }
+
+    fn card(&self, words: &Words) -> Markup {
         let name = self.name;
         let text = |key: &str| words.text(&format!("step-by-step.{name}.{key}"));
-        let url = EmbedCode::of_slide("../sandbox/".to_string(), String::new(), &self.slide)
-            .url(EmbedTarget::Address);
-        let count = self.slide.presses.count;
-        Ok(html! {
-            li id=(card_id(name)) data-minutes=(SLIDE_MINUTES) data-presses=(count) {
-                h2 { a href=(url) { (words.text(&format!("topic.{name}.title"))) } }
-                a.key-step href=(url) tabindex="-1" aria-hidden="true" { (PreEscaped(self.picture(self.key_press, words))) }
-                p.about {
-                    (words.fill("step-by-step.steps", &args([("count", plain(count))]))) " · " (text("section"))
-                    span { (text("about")) }
-                }
-                (card_controls(&self.slide.to_string(), words))
-            }
-        })
+        let steps = words.fill("step-by-step.steps", &args([("count", plain(self.slide.presses.count))]));
+        let card = Card {
+            id: card_id(name),
+            offer: Offer::of_slide(
+                Kind::Slide,
+                words.text(&format!("topic.{name}.title")).into(),
+                &self.slide,
+            ),
+            picture: PreEscaped(self.thumbnail(words)),
+            line: format!("{steps} · {}", text("section")),
+            about: text("about").to_string(),
+            key_press: self.key_press,
+            in_lecture: Some((self.slide.to_string(), SLIDE_MINUTES)),
+            ..Card::default()
+        };
+        card.markup(words)
     }
 }
 
@@ -171,13 +182,8 @@ pub fn ids() -> Vec<&'static str> {
 }
 
 /// A card for each slide.
-pub fn slide_list(words: &Words) -> Result<Markup> {
-    Ok(html! {
-        p { (words.text("step-by-step.goal")) }
-        ul.shelf.steps {
-            @for prepared in Prepared::all()? { (prepared.card(words)?) }
-        }
-    })
+pub fn cards(words: &Words) -> Result<Vec<Markup>> {
+    Ok(Prepared::all()?.iter().map(|prepared| prepared.card(words)).collect())
 }
 
 pub fn topics() -> Vec<&'static str> {

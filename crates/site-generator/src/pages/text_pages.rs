@@ -28,8 +28,6 @@ const CHECKS: [(&str, &str); 6] = [
 pub struct TextPage<'a> {
     pub words: &'a Words,
     pub lang: &'static str,
-    /// The relative URL of the site's root.
-    pub root: &'a str,
     /// The URL at which the site will be published.
     pub site: Option<&'a str>,
     /// The classroom questions.
@@ -46,10 +44,10 @@ impl TextPage<'_> {
                 html! { (glossary::entries(self.words)?) (principles::section(self.words)) }
             }
             PageKind::Evidence => self.evidence()?,
-            _ => self.lecturers()?,
+            _ => return self.lecturers(),
         };
 
-        let is_wide = matches!(kind, PageKind::Incidents | PageKind::Lecturers | PageKind::Homework);
+        let is_wide = matches!(kind, PageKind::Incidents | PageKind::Homework);
         Ok(html! { main.text.wide[is_wide] { (heading(self.words, kind)) (parts) } })
     }
 

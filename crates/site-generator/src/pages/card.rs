@@ -1,0 +1,46 @@
+//! A card of the lecturers' page: a picture, a title and one line. It is a link to its slide, and `lecturers.js` opens the
+//! share dialog instead.
+
+use maud::{Markup, html};
+use model::words::Words;
+use player::host::offer::Offer;
+
+#[derive(Default)]
+pub struct Card<'a> {
+    /// Stored lectures and links name the card by this.
+    pub id: &'a str,
+    pub offer: Offer,
+    pub picture: Markup,
+    pub line: String,
+    /// The description in the dialog.
+    pub about: String,
+    /// The press with which the dialog's preview opens.
+    pub key_press: usize,
+    /// If a lecture can hold it: its item in the parameter `deck`, and the minutes that it takes.
+    pub in_lecture: Option<(String, u8)>,
+    /// Further children of the card.
+    pub more: Markup,
+}
+
+impl Card<'_> {
+    pub fn markup(self, words: &Words) -> Markup {
+        let url = self.offer.link(&format!("../{}", self.offer.page.as_deref().unwrap_or_default()));
+        let (item, minutes) = self.in_lecture.unzip();
+        html! {
+            li id=(self.id) data-offer=(serde_json::json!(self.offer)) data-about=(self.about) data-key-press=(self.key_press) data-minutes=[minutes] {
+                a href=(url) {
+                    span.thumb aria-hidden="true" { (self.picture) }
+                    b { (self.offer.title) } " " small { (self.line) }
+                }
+                @if let Some(item) = item {
+                    label.add.live {
+                        input type="checkbox" autocomplete="off" value=(item) aria-label=(words.text("make-slide.add"))
+                            aria-description=(self.offer.title);
+                        span aria-hidden="true" { "+" }
+                    }
+                }
+                (self.more)
+            }
+        }
+    }
+}

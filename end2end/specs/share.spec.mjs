@@ -1,0 +1,64 @@
+// The dialog that hands out runs, slides, lectures and exercises.
+import AxeBuilder from '@axe-core/playwright';
+import { holdWasm } from '../support/network.mjs';
+import { Playground } from '../support/page.mjs';
+import { pressInDialog } from '../support/slides.mjs';
+import { test, expect } from '../support/test.mjs';
+
+test('after a press on home, the link has this moment, the code the beginning, and a slide the question', async ({ page }) => {
+  const playground = await Playground.open(page, 'en/', { motion: 'reduce' });
+  await playground.button('crashLeader').click();
+  await expect(page.locator('.takeaway')).toContainText('New leader');
+  await playground.button('share').click();
+  await expect(page.getByLabel('Link to this moment')).toHaveValue(/\?s=v4/);
+  await pressInDialog(page, 'Code');
+  const code = page.getByLabel('Code to copy');
+  await expect(code).toHaveValue(/autoplay=1"/);
+  await page.getByLabel('Start at this moment').check();
+  await expect(code).toHaveValue(/s=v4/);
+  await pressInDialog(page, 'Make a slide');
+  await expect(code).toHaveValue(/label="Who takes over\?"/);
+});
+
+test('a card opens before the app has loaded, and keeps a press of its main button', async ({ page, browserName }) => {
+  test.skip(browserName === 'firefox', 'Playwright does not see downloads in Firefox');
+  const release = await holdWasm(page);
+  await page.goto('en/lecturers/');
+  await page.getByRole('link', { name: 'An election' }).click();
+  await expect(page.locator('.preview svg')).toBeVisible();
+  await expect(page.getByRole('link', { name: 'Present' })).toHaveAttribute('href', /topic=election/);
+  await pressInDialog(page, 'Download for PowerPoint');
+  release();
+  expect((await page.waitForEvent('download')).suggestedFilename()).toBe('An election.pptx');
+  await expect(page.getByRole('button', { name: 'Download for PowerPoint' })).toBeFocused();
+});
+
+test('the main button keeps its place in sight at every destination, and axe finds nothing', async ({ page }) => {
+  await page.goto('ko/lecturers/');
+  for (const [width, height, opener] of [[1024, 600, '#two-buttons > a'], [390, 664, '#log-repair > a'], [667, 375, '[data-lecture]']]) {
+    await page.setViewportSize({ width, height });
+    await page.locator(opener).first().click();
+    const places = new Set();
+    for (let nth = 0; nth < 4; nth++) {
+      await page.locator('.picks button').nth(nth).click();
+      await page.locator('.share details').evaluateAll(all => all.forEach(fold => { fold.open = true; }));
+      await expect(page.locator('.go .main')).toBeInViewport({ ratio: 1 });
+      places.add(Math.round((await page.locator('.go .main').boundingBox()).y));
+    }
+    expect(places.size, opener).toBe(1);
+    expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations.map(({ id }) => id)).toEqual([]);
+    await page.keyboard.press('Escape');
+  }
+});
+
+test('if the browser refuses to copy, a phone shows the selected text', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('en/lecturers/');
+  await page.evaluate(() => { navigator.clipboard.writeText = () => Promise.reject(new Error('refused')); });
+  await page.getByRole('button', { name: 'Use this slide' }).click();
+  await pressInDialog(page, '2. Copy code');
+  await expect(page.getByText('The browser blocked copying.')).toBeInViewport();
+  const code = page.getByLabel('Code to copy');
+  await expect(code).toBeInViewport({ ratio: 1 });
+  expect(await code.evaluate(({ value, selectionStart, selectionEnd }) => value.slice(selectionStart, selectionEnd))).toMatch(/^<section.*section>$/);
+});

@@ -1,0 +1,157 @@
+//! The right side of the share dialog: four destinations, the details of the chosen one, and its main button.
+
+use leptos::prelude::*;
+
+use super::copying;
+use super::form::Form;
+use crate::browser::site;
+use crate::widgets::Icon;
+use model::words::plain;
+use player::host::embed_code::with_parameters;
+use player::host::offer::{Destination, Export, Kind};
+use scene::text::labels::args;
+
+/// What a destination shows. The details may scroll, and the buttons stay in sight.
+pub struct Parts {
+    pub details: AnyView,
+    pub buttons: AnyView,
+}
+
+#[component]
+pub fn Destinations(
+    form: Form,
+    /// The kinds of file that the exporter can save.
+    files: Vec<Export>,
+) -> impl IntoView {
+    let chosen = Memo::new(move |_| form.destination());
+    let has_pictures = form.kind.has_presses() || files.contains(&Export::Png);
+    let offered =
+        form.kind.destinations().into_iter().filter(|it| has_pictures || *it != Destination::PowerPoint);
+    let choices = offered.map(|destination| choice(form, destination, &files)).collect_view();
+    let parts = move || {
+        let chosen = chosen.get();
+        let Parts { details, buttons } = untrack(|| match chosen {
+            Destination::Present => present(form),
+            Destination::PowerPoint => powerpoint(form),
+            Destination::Code => copying::code(form),
+            Destination::Link => copying::link(form),
+            Destination::Print => print(form),
+            Destination::File => file(form, files.clone()),
+        });
+        view! { <div class="particulars">{details}</div> <div class="go">{buttons}</div> }
+    };
+    let progress = move || {
+        form.progress
+            .get()
+            .map(|done| view! { <progress value=done aria-label=form.text("share.exporting")></progress> })
+    };
+    view! {
+        <div class="picks" role="group" aria-label=form.text("share.where")>{choices}</div>
+        {parts}
+        <div class="outcome-of-press">{progress}<p aria-live="polite" prop:textContent=form.status></p></div>
+    }
+}
+
+fn choice(form: Form, destination: Destination, files: &[Export]) -> AnyView {
+    let about = match destination {
+        Destination::PowerPoint if !form.kind.has_presses() => "picture",
+        Destination::File if files.contains(&Export::Html) => "offline",
+        Destination::File if !files.contains(&Export::Run) => "picture",
+        Destination::Link if !site::has_public_address() => "local",
+        other => other.into_str(),
+    };
+    let name = form.text(&format!("share.to.{}", destination.into_str()));
+    view! {
+        <button
+            type="button"
+            aria-label=name.clone()
+            aria-pressed=move || (form.destination() == destination).to_string()
+            on:click=move |_| form.choices.write().destination = Some(destination)
+        >
+            <b>{name.clone()}</b>
+            <small>{form.text(&format!("share.about.{about}"))}</small>
+        </button>
+    }
+    .into_any()
+}
+
+fn present(form: Form) -> Parts {
+    let url = move || {
+        let offer = form.offer.read();
+        let poster = offer.poster.as_ref().map(|poster| format!("#poster={poster}")).unwrap_or_default();
+        let link = offer.link(&site::own_url(offer.page.as_deref()));
+        with_parameters(&link, &format!("theme={}{poster}", form.theme()))
+    };
+    Parts {
+        details: view! { <p>{form.text("share.gets.present")}</p> {form.options(().into_any())} }.into_any(),
+        buttons: view! { <a id="play-lecture" class="btn main large" href=url><Icon name="play"/>{form.text("share.start")}</a> }.into_any(),
+    }
+}
+
+fn powerpoint(form: Form) -> Parts {
+    if !form.kind.has_presses() {
+        return Parts {
+            details: view! { <p>{form.text("share.gets.no-buttons")} " " {picture_note(form)}</p> }
+                .into_any(),
+            buttons: form.main_button("copy", "share.copy-picture", Export::CopiedPicture.into()),
+        };
+    }
+    let key = match form.kind {
+        Kind::Question => "share.gets.question",
+        Kind::Lecture => "share.gets.lecture",
+        _ => "share.gets.slides",
+    };
+    let gets = form.words.read_value().fill(key, &args([("count", plain(form.offer.read().presses + 1))]));
+    // The pictures of a question are always light.
+    let options = (form.kind != Kind::Question).then(|| form.options(().into_any()));
+    Parts {
+        details: view! { <p>{gets}</p> {options} }.into_any(),
+        buttons: form.main_button("download", "share.powerpoint", Export::Pptx.into()),
+    }
+}
+
+fn picture_note(form: Form) -> String {
+    let has_link = form.link().is_some() && form.kind != Kind::Exercise;
+    form.text(if has_link { "share.gets.linked-picture" } else { "share.gets.picture" })
+}
+
+fn print(form: Form) -> Parts {
+    // The styles for paper read this checkbox.
+    let answers = view! { <label class="tick"><input id="with-answers" type="checkbox"/>{form.text("share.answers")}</label> };
+    Parts {
+        details: view! { <p>{form.text("share.gets.print")}</p> {form.options(answers.into_any())} }
+            .into_any(),
+        buttons: form.main_button("print", "share.print", Export::Print.into()),
+    }
+}
+
+fn file(form: Form, files: Vec<Export>) -> Parts {
+    let chosen = RwSignal::new(files[0]);
+    if files == [Export::Html] {
+        return Parts {
+            details: view! { <p>{form.text("share.gets.html")}</p> {form.options(().into_any())} }.into_any(),
+            buttons: form.main_button("download", "share.save-html", chosen.into()),
+        };
+    }
+    let named = |it: &Export| (it.into_str().into(), form.text(&format!("share.file.{}", it.into_str())));
+    let (names, has_picture) = (files.iter().map(named).collect(), files.contains(&Export::Png));
+    let note = move || match chosen.get() {
+        Export::Png | Export::Svg => picture_note(form),
+        other => form.text(&format!("share.gets.{}", other.into_str())),
+    };
+    let choose = Callback::new(move |nth: usize| {
+        chosen.set(files[nth]);
+        form.status.set(String::new());
+    });
+    let details = view! {
+        {form.select("share.save-as", names, "", choose)}
+        <p prop:textContent=note></p>
+        {has_picture.then(|| view! {
+            <button type="button" class="btn" on:click=move |_| form.export(Export::CopiedPicture)>{form.text("share.copy-picture")}</button>
+        })}
+    };
+    Parts {
+        details: details.into_any(),
+        buttons: form.main_button("download", "share.download", chosen.into()),
+    }
+}

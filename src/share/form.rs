@@ -1,0 +1,170 @@
+//! The state of the dialog's right side, and the controls that its destinations have in common. It needs no `Store`,
+//! because the pages without a stage show it too.
+
+use std::pin::Pin;
+use std::sync::Arc;
+
+use leptos::prelude::*;
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::spawn_local;
+
+use crate::browser::site;
+use crate::widgets::Icon;
+use model::words::Words;
+use player::host::offer::{Choices, Destination, Export, Kind, Offer};
+
+/// An export that is under way.
+pub type Work = Pin<Box<dyn Future<Output = Result<(), JsValue>>>>;
+
+type Exporter = Box<dyn Fn(Form, Export) -> Work>;
+
+#[derive(Clone, Copy)]
+pub struct Form {
+    pub words: StoredValue<Arc<Words>>,
+    pub kind: Kind,
+    pub offer: Signal<Offer>,
+    pub choices: RwSignal<Choices>,
+    /// The result of the last press.
+    pub status: RwSignal<String>,
+    /// The finished share of the export that is under way.
+    pub progress: RwSignal<Option<f64>>,
+    exporter: StoredValue<Exporter, LocalStorage>,
+}
+
+impl Form {
+    pub fn new(
+        words: StoredValue<Arc<Words>>,
+        offer: Signal<Offer>,
+        choices: RwSignal<Choices>,
+        exporter: impl Fn(Form, Export) -> Work + 'static,
+    ) -> Form {
+        let status = RwSignal::new(String::new());
+        // "Copied." must not stand beside a text that has changed since.
+        Effect::watch(
+            move || (offer.track(), choices.track()),
+            move |_, _, _| status.set(String::new()),
+            false,
+        );
+        let (kind, exporter) =
+            (offer.read_untracked().kind, StoredValue::new_local(Box::new(exporter) as Exporter));
+        Form { words, kind, offer, choices, status, progress: RwSignal::new(None), exporter }
+    }
+
+    pub fn text(self, key: &str) -> String {
+        self.words.read_value().text(key).to_string()
+    }
+
+    pub fn destination(self) -> Destination {
+        self.choices.read().destination.unwrap_or(self.kind.first_destination())
+    }
+
+    pub fn theme(self) -> &'static str {
+        self.offer.read().theme(self.choices.get()).name()
+    }
+
+    /// The link for other people. `None` if the run is too long, or if the site is a file on this computer.
+    pub fn link(self) -> Option<String> {
+        let offer = self.offer.read();
+        site::link(offer.page.as_deref()).filter(|_| !offer.is_too_long).map(|page| offer.link(&page))
+    }
+
+    /// Shows a result, unless the dialog has closed meanwhile.
+    pub fn report(self, key: &str) {
+        if !self.status.is_disposed() {
+            self.status.set(self.text(key));
+        }
+    }
+
+    pub fn export(self, export: Export) {
+        let results = match export {
+            Export::CopiedPicture => (Some("share.copied"), "share.no-clipboard"),
+            Export::Print => (None, "share.not-exported"),
+            _ => (Some("share.saved"), "share.not-exported"),
+        };
+        self.run(results, || (self.exporter.read_value())(self, export));
+    }
+
+    /// Runs one export at a time. `done` and `failed` are the keys of its two results.
+    pub fn run(self, (done, failed): (Option<&'static str>, &'static str), begin: impl FnOnce() -> Work) {
+        if self.progress.get_untracked().is_some() {
+            return;
+        }
+        self.status.set(String::new());
+        self.progress.set(Some(0.0));
+        let (done, failed) = (done.map(|key| self.text(key)).unwrap_or_default(), self.text(failed));
+        let work = begin();
+        spawn_local(async move {
+            let result = match work.await.map_err(JsValue::dyn_into::<js_sys::Error>) {
+                Ok(()) => done,
+                Err(Ok(error)) => format!("{failed} ({})", String::from(error.message())),
+                Err(Err(_)) => failed,
+            };
+            // The exporter may have left a warning.
+            self.status.try_update(|status| *status = format!("{result} {status}").trim().to_string());
+            self.progress.try_set(None);
+        });
+    }
+
+    /// The black button at the bottom.
+    pub fn main_button(self, icon: &'static str, key: &str, export: Signal<Export>) -> AnyView {
+        view! {
+            <button type="button" class="btn main large" on:click=move |_| self.export(export.get())>
+                <Icon name=icon/>{self.text(key)}
+            </button>
+        }
+        .into_any()
+    }
+
+    pub fn tick(self, key: &str, of: fn(&mut Choices) -> &mut bool) -> AnyView {
+        view! {
+            <label class="tick">
+                <input
+                    type="checkbox"
+                    prop:checked=move || *of(&mut self.choices.get())
+                    on:change:target=move |event| *of(&mut self.choices.write()) = event.target().checked()
+                />
+                {self.text(key)}
+            </label>
+        }
+        .into_any()
+    }
+
+    /// Each option has a value and a text. `choose` gets the position of the chosen one.
+    pub fn select(
+        self,
+        key: &str,
+        options: Vec<(String, String)>,
+        chosen: &str,
+        choose: Callback<usize>,
+    ) -> AnyView {
+        let options = options.into_iter().map(|(value, text)| {
+            let is_chosen = value == chosen;
+            view! { <option value=value selected=is_chosen>{text}</option> }
+        });
+        view! {
+            <label class="labelled">
+                <span>{self.text(key)}</span>
+                <select on:change:target=move |event| choose.run(event.target().selected_index().max(0) as usize)>
+                    {options.collect_view()}
+                </select>
+            </label>
+        }
+        .into_any()
+    }
+
+    /// The folded options: the theme, and any others.
+    pub fn options(self, others: AnyView) -> AnyView {
+        let themes = self.kind.themes();
+        let names =
+            themes.iter().map(|it| (it.name().into(), self.text(&format!("view.{}", it.name())))).collect();
+        let choose = Callback::new(move |nth: usize| self.choices.write().theme = Some(themes[nth]));
+        view! {
+            <details class="fold">
+                <summary>{self.text("share.options")}</summary>
+                {self.select("view.theme", names, untrack(|| self.theme()), choose)}
+                {others}
+            </details>
+        }
+        .into_any()
+    }
+}

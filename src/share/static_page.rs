@@ -1,0 +1,82 @@
+//! Puts the destinations into the share dialog of a page without a stage. `www/share.js` has opened the dialog, and the
+//! page's own script fills its left side.
+
+use std::any::Any;
+use std::cell::{Cell, RefCell};
+use std::sync::Arc;
+
+use js_sys::Promise;
+use leptos::prelude::*;
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::HtmlElement;
+
+use super::destinations::Destinations;
+use super::form::{Form, Work};
+use super::picture;
+use model::words::Words;
+use player::host::offer::{Choices, Export, Kind, Offer};
+
+#[wasm_bindgen]
+extern "C" {
+    /// `Subject` in `www/share.js`, which describes the members.
+    #[derive(Clone)]
+    pub type Subject;
+
+    #[wasm_bindgen(method, getter)]
+    fn offer(this: &Subject) -> JsValue;
+
+    #[wasm_bindgen(method, getter)]
+    fn picture(this: &Subject) -> JsValue;
+
+    #[wasm_bindgen(method, js_name = onTheme)]
+    fn on_theme(this: &Subject, theme: &str);
+
+    #[wasm_bindgen(method)]
+    fn save(this: &Subject, export: &str, theme: &str, on_progress: &Closure<dyn Fn(f64)>) -> Promise;
+}
+
+thread_local! {
+    /// The choices last while the page is open. A lecture has other destinations than a card, so it has its own.
+    static CARD_CHOICES: Cell<Choices> = Cell::default();
+    static LECTURE_CHOICES: Cell<Choices> = Cell::default();
+    /// Dropping this removes the destinations of the previous subject.
+    static MOUNTED: RefCell<Option<Box<dyn Any>>> = RefCell::default();
+}
+
+pub fn show(words: Words, parent: HtmlElement, subject: Subject) -> Result<(), JsValue> {
+    let offer: Offer = serde_wasm_bindgen::from_value(subject.offer())?;
+    let kept = if offer.kind == Kind::Lecture { &LECTURE_CHOICES } else { &CARD_CHOICES };
+    let files = if offer.kind.has_presses() { vec![Export::Html] } else { vec![Export::Png, Export::Svg] };
+    MOUNTED.take();
+    let mounted = leptos::mount::mount_to(parent, move || {
+        let (choices, exported) = (RwSignal::new(kept.get()), subject.clone());
+        let exporter = move |form, what| export(form, what, &exported);
+        let form = Form::new(StoredValue::new(Arc::new(words)), offer.into(), choices, exporter);
+        let theme = Memo::new(move |_| form.theme());
+        Effect::new(move |_| kept.set(choices.get()));
+        Effect::new(move |_| subject.on_theme(theme.get()));
+        view! { <Destinations form files/> }
+    });
+    MOUNTED.set(Some(Box::new(mounted)));
+    Ok(())
+}
+
+fn export(form: Form, export: Export, subject: &Subject) -> Work {
+    match form.kind {
+        Kind::Exercise => {
+            picture::export(export, serde_wasm_bindgen::from_value(subject.picture()).ok(), "logs")
+        }
+        Kind::Page => {
+            let title = form.offer.get().title;
+            picture::export(export, picture::poster(form, picture::PREVIEW, vec![title.clone()]), &title)
+        }
+        _ => {
+            let (subject, theme) = (subject.clone(), form.theme());
+            Box::pin(async move {
+                let on_progress = Closure::new(move |done| _ = form.progress.try_set(Some(done)));
+                JsFuture::from(subject.save(export.into_str(), theme, &on_progress)).await.map(drop)
+            })
+        }
+    }
+}

@@ -1,0 +1,117 @@
+// Opens the share dialog of a page without a stage. The page's own script fills the left side at once. The app brings the
+// destinations on the right (`src/share/static_page.rs`), and until then a stand-in has the main button.
+/* global loader, site */
+/* exported shareDialog */
+
+/**
+ * As in `crates/player/src/host/offer.rs`.
+ * @typedef {{ kind: string, title: string, page?: string, query: string, presses?: number, poster?: string }} Offer
+ */
+
+/**
+ * What the dialog hands out.
+ * @typedef {object} Subject
+ * @property {Offer} offer
+ * @property {string} [about] A line beside the title.
+ * @property {[svg: string, size: number[]]} [picture] The picture of an exercise.
+ * @property {(theme: string) => void} [onTheme] Called when the app has loaded, and for each new theme.
+ * @property {(what: string, theme: string, onProgress: (done: number) => void) => Promise<void>} [save] Exports slides.
+ */
+
+var shareDialog = (() => {
+  'use strict';
+
+  /** @type {Subject} */
+  let subject;
+
+  /** Whether the stand-in's main button was pressed, for the real one to act on. */
+  let isPressed = false;
+
+  const dialog = () => /** @type {HTMLDialogElement} */ (document.querySelector('dialog.share'));
+
+  /** @param {string} selector */
+  const part = selector => /** @type {HTMLElement} */ (dialog().querySelector(selector));
+
+  /**
+   * Opens the dialog, or gives the open one a new subject.
+   * @param {Subject} opened
+   */
+  function open(opened) {
+    [subject, isPressed] = [opened, false];
+    part('#dialog-title').textContent = subject.offer.title;
+    part('#dialog-about').textContent = subject.about ?? '';
+    for (const element of dialog().querySelectorAll('[data-for]')) {
+      element.toggleAttribute('hidden', !element.matches(`[data-for~=${subject.offer.kind}]`));
+    }
+    setPresentLinks(new URLSearchParams(subject.offer.query).get('theme') ?? 'light');
+    dialog().onclick = onClick;
+    if (!dialog().open) dialog().showModal();
+    showDestinations();
+  }
+
+  /** @param {Event} event */
+  function onClick(event) {
+    const target = /** @type {Element} */ (event.target);
+    if (target.closest('.close')) dialog().close();
+    if (!target.closest('.stand-in button')) return;
+    isPressed ||= target.closest('.main') !== null;
+    if (part('.again').hidden) showState('loading');
+    else showDestinations();
+  }
+
+  /** @param {string} theme */
+  function setPresentLinks(theme) {
+    const { page, query, poster } = subject.offer;
+    const others = query.split('&').filter(pair => pair && !/^(embed|theme)=/.test(pair));
+    const url = withQuery(site.ownUrl(page), ['embed=1', ...others, `theme=${theme}`].join('&'));
+    for (const link of dialog().querySelectorAll('[data-presents]')) link.setAttribute('href', poster ? `${url}#poster=${poster}` : url);
+  }
+
+  /**
+   * @param {string} url
+   * @param {string} query
+   */
+  const withQuery = (url, query) => `${url}${url.includes('?') ? '&' : '?'}${query}`;
+
+  async function showDestinations() {
+    const own = subject;
+    const onTheme = (/** @type {string} */ theme) => {
+      setPresentLinks(theme);
+      own.onTheme?.(theme);
+    };
+    showState('loading');
+    try {
+      const tools = await loader.slideTools();
+      if (own !== subject) return;
+      await tools.showDestinations(part('.destinations'), { ...own, onTheme });
+    } catch {
+      isPressed = false;
+      return showState('failed');
+    }
+    const hadFocus = dialog().querySelector('.stand-in :focus');
+    dialog().querySelector('.stand-in')?.remove();
+    if (hadFocus) part('.main').focus();
+    if (isPressed && dialog().open) part('.main').click();
+    isPressed = false;
+  }
+
+  /** @param {'loading' | 'failed'} state */
+  function showState(state) {
+    const says = dialog().querySelector('.stand-in [role=status]');
+    if (!says) return;
+    says.textContent = says.getAttribute(`data-${state}`);
+    part('.again').hidden = state === 'loading';
+    part('.stand-in .go').ariaBusy = String(isPressed);
+  }
+
+  /**
+   * Shows an SVG document as the preview.
+   * @param {string} svg
+   * @param {string} alt
+   */
+  function showPicture(svg, alt) {
+    part('.preview').replaceChildren(Object.assign(new Image(), { src: `data:image/svg+xml,${encodeURIComponent(svg)}`, alt }));
+  }
+
+  return Object.freeze({ open, close: () => dialog().close(), part, showPicture, withQuery });
+})();
