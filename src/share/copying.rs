@@ -135,7 +135,12 @@ pub fn link(form: Form) -> Parts {
         .then(|| view! { <p class="local-link">{form.text("share.local-link")}</p> });
     Parts {
         details: view! { {warning} {code} }.into_any(),
-        buttons: copy_field(form, if form.kind == Kind::Run { "share.link" } else { "share.to.link" }, link, form.text("share.copy-link").into()),
+        buttons: copy_field(
+            form,
+            if form.kind == Kind::Run { "share.link" } else { "share.to.link" },
+            link,
+            form.text("share.copy-link").into(),
+        ),
     }
 }
 

@@ -9,7 +9,7 @@ use super::form::{Form, Work};
 use super::picture;
 use crate::browser::page_config::{attribute, is_framed};
 use crate::browser::{files, image_export, site, start_script};
-use crate::stage::timeline_export;
+use crate::stage::timeline;
 use crate::store::Store;
 use crate::store::types::SharedRun;
 use player::host::embed_code::{EmbedCode, EmbedTarget};
@@ -163,7 +163,7 @@ fn export(store: Store, shared: &SharedRun, form: Form, export: Export) -> Work 
     let saved = match export {
         Export::Run => save(&shared.file),
         Export::Script => save(&shared.script),
-        Export::Mermaid | Export::Shiviz => timeline_export::save(store, export, |key| form.report(key)),
+        Export::Mermaid | Export::Shiviz => timeline::export::save(store, export, |key| form.report(key)),
         _ => {
             return picture::export(
                 export,

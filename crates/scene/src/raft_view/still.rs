@@ -62,7 +62,7 @@ pub fn picture(frame: &Frame, viewport: Viewport, focus: Focus, words: &Words) -
 /// A small picture without a legend, for a card that has its own title.
 pub fn thumbnail(frame: &Frame, panels: Panels, words: &Words) -> String {
     let width = if panels == Panels::ALL { 760.0 } else { 480.0 };
- let layout = RaftLayout::new(frame, Viewport::of_slide(width, 0.6 * width, panels));
+    let layout = RaftLayout::new(frame, Viewport::of_slide(width, 0.6 * width, panels));
     let bottom = layout.footer.filter(|_| !panels.ring).map(|footer| footer.top);
     let focus = Focus { is_explained: true, ..Focus::default() };
     let scene = draw(frame, &RaftLayout { footer: None, ..layout }, focus, words);

@@ -2,6 +2,8 @@
 //! messages between them, and shows the causes and effects of a selected event. `scene::timeline`
 //! computes the shapes; this module handles scrolling and selection.
 
+pub mod export;
+
 use std::ops::Range;
 
 use leptos::html;
@@ -9,11 +11,11 @@ use leptos::prelude::*;
 use leptos::web_sys::{Element, KeyboardEvent, MouseEvent};
 use wasm_bindgen::JsCast;
 
-use super::timeline_export::ExportButtons;
 use crate::store::Store;
 use crate::widgets::aspect_ratio;
 use crate::widgets::clock_memo;
 use crate::widgets::shapes::ShapeGroup;
+use export::ExportButtons;
 use model::frame::Line;
 use model::time::Time;
 use model::words::plain;
