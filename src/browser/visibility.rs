@@ -1,4 +1,4 @@
-//! Suspends playback while the page cannot be seen: in a hidden tab, or with less than a tenth of it on
+//! Suspends playback while the run cannot be seen: in a hidden tab, or with less than a tenth of its stage and panels on
 //! screen, as in an iframe that is scrolled away or on another slide. It also detects when a section
 //! nears the viewport, so that the panels can rest until then.
 
@@ -12,6 +12,7 @@ use web_sys::{IntersectionObserver, IntersectionObserverEntry, IntersectionObser
 use crate::slides::clicker::take_clicker;
 use crate::store::Store;
 use player::Input;
+use player::host::url_params::Page;
 
 /// The page counts as visible if this fraction of its width and height is on screen. If the page is
 /// taller than the window, the window's height is used instead.
@@ -23,13 +24,21 @@ const THRESHOLDS: [f64; 8] = [0.0, 0.005, 0.01, 0.02, 0.04, 0.06, 0.08, 0.1];
 
 /// Reports the page's visibility to the player, now and after every change.
 pub fn watch(store: Store) {
-    let on_screen = Rc::new(Cell::new(true));
+    // Lists and articles below the stage show nothing of the run.
+    let has_text_below =
+        !store.is_embedded() && matches!(store.page(), Page::Home | Page::Lesson(_) | Page::Sandbox);
+    let selectors: &[&str] = if has_text_below { &[".screen", "#panels"] } else { &["main"] };
+    let on_screen: Vec<_> = selectors.iter().map(|_| Rc::new(Cell::new(true))).collect();
     let report = {
-        let on_screen = Rc::clone(&on_screen);
-        Rc::new(move || store.input(Input::Visible(on_screen.get() && !document().hidden())))
+        let on_screen = on_screen.clone();
+        Rc::new(move || {
+            store.input(Input::Visible(on_screen.iter().any(|it| it.get()) && !document().hidden()))
+        })
     };
     report();
-    watch_screen(store, on_screen, Rc::clone(&report));
+    for (selector, on_screen) in selectors.iter().zip(on_screen) {
+        watch_screen(store, selector, on_screen, Rc::clone(&report));
+    }
     let changed = Closure::<dyn FnMut()>::new(move || report());
     let added =
         document().add_event_listener_with_callback("visibilitychange", changed.as_ref().unchecked_ref());
@@ -37,7 +46,7 @@ pub fn watch(store: Store) {
     changed.forget();
 }
 
-fn watch_screen(store: Store, on_screen: Rc<Cell<bool>>, report: Rc<impl Fn() + 'static>) {
+fn watch_screen(store: Store, selector: &str, on_screen: Rc<Cell<bool>>, report: Rc<impl Fn() + 'static>) {
     let on_intersection = Closure::<dyn FnMut(js_sys::Array)>::new(move |entries: js_sys::Array| {
         let Some(newest) = entries.iter().last() else { return };
         on_screen.set(is_on_screen(&newest.unchecked_into()));
@@ -52,9 +61,9 @@ fn watch_screen(store: Store, on_screen: Rc<Cell<bool>>, report: Rc<impl Fn() + 
         &THRESHOLDS.iter().map(|fraction| JsValue::from_f64(*fraction)).collect::<js_sys::Array>(),
     );
     let observer = IntersectionObserver::new_with_options(on_intersection.as_ref().unchecked_ref(), &options);
-    let main = document().query_selector("main").ok().flatten();
-    if let (Ok(observer), Some(main)) = (observer, main) {
-        observer.observe(&main);
+    let watched = document().query_selector(selector).ok().flatten();
+    if let (Ok(observer), Some(watched)) = (observer, watched) {
+        observer.observe(&watched);
     }
     on_intersection.forget();
 }
