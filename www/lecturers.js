@@ -129,5 +129,6 @@
     const nth = lecture.cards().indexOf(card);
     lecture.toggle(card.id);
     openLecture(nth);
+    if (!lecture.cards().length) /** @type {HTMLElement} */ (document.querySelector('[data-lecture]')).focus();
   }
 })();

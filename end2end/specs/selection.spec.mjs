@@ -98,6 +98,7 @@ test('the keyboard drops and delays in the list, and keeps its place', async ({ 
 
 test('Tab passes through the list while the run plays', async ({ page }) => {
   const playground = await Playground.open(page, 'en/sandbox/', FREE_PLAY);
+  await button(page, 'Start with empty logs').waitFor();
   for (let round = 0; round < 4; round++) {
     await button(page, 'Cheolsu').press('Tab');
     await expect(waits(page)).toBeVisible();

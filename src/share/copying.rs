@@ -39,6 +39,7 @@ pub fn code(form: Form) -> Parts {
     let note = move || {
         let target = target.get();
         let keys = [
+            form.offer.read().is_too_long.then_some("share.code-from-start"),
             needs_files().then_some(if target.folder().is_empty() {
                 "share.beside"
             } else {

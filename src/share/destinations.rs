@@ -117,7 +117,7 @@ fn picture_note(form: Form) -> String {
 
 fn print(form: Form) -> Parts {
     // The styles for paper read this checkbox.
-    let answers = view! { <label class="tick"><input id="with-answers" type="checkbox"/>{form.text("share.answers")}</label> };
+    let answers = view! { <div id="with-answers">{form.tick("share.answers", |choices| &mut choices.with_answers)}</div> };
     Parts {
         details: view! { <p>{form.text("share.gets.print")}</p> {form.options(answers.into_any())} }
             .into_any(),

@@ -84,7 +84,7 @@ fn own_slides(words: &Words) -> Markup {
     html! {
         li #own-slides {
             a href={ "../sandbox/" (FREE_PLAY) } { span.thumb { (icon("new")) } b { (text("own")) } " " small { (text("own-how")) } }
-            template #own-slide data-untitled=(words.text("slide.untitled")) data-steps=(words.text("step-by-step.steps")) {
+            template #own-slide data-untitled=(words.text("slide.untitled")) data-steps=(text("own-steps")) {
                 (card.markup(words))
             }
         }
