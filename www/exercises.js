@@ -8,13 +8,16 @@
    * @typedef {{label: string, mark: string, is_mistake: boolean}} Choice
    * @typedef {object} Screen
    * @property {string} [mistake] The input is invalid, and no other field is present.
-   * @property {string} heading The question of an exercise.
-   * @property {string} task How to answer it.
-   * @property {string} question Its name in the URL.
-   * @property {string} logs Its logs, as one would type them.
+   * @property {string} heading The question.
+   * @property {string} task How to answer an exercise.
+   * @property {string} question The question's name in the URL.
+   * @property {string} logs An exercise's logs, as one would type them.
    * @property {Choice[]} choices
    * @property {string} picture An SVG element.
    * @property {number} zoom Its pixels per unit.
+   * @property {[left: number, step: number]} columns Where its first column begins, and the distance between two.
+   * @property {Record<string, string>} short_answers By question.
+   * @property {number} terms The length of the history.
    * @property {string[]} spoken What the picture shows, for screen readers.
    * @property {string} word The verdict.
    * @property {boolean} is_bad
@@ -26,14 +29,14 @@
    * @property {string | null} run The logs for the sandbox, if they are possible.
    */
 
-  const phone = matchMedia('(width <= 43.75em)');
+  const oneColumn = matchMedia('(width <= 43.75em), (orientation: portrait)');
   const query = new URLSearchParams(location.search);
 
   /** Safari refuses to change the URL more than ten times a second. */
   const URL_DELAY_MS = 150;
 
   /** The room beside an exercise for its checkboxes, as in `exercises.css`. */
-  const CHOICES_PX = 100;
+  const CHOICES_PX = 56;
 
   /** @type {number | undefined} The selected line of the history. */
   let round;
@@ -43,7 +46,6 @@
 
   /** @type {Screen | undefined} */
   let shown;
-  let ownHeading = '';
   let isSolving = false;
   let isStale = false;
   let urlTimer = 0;
@@ -55,33 +57,29 @@
   });
 
   function start() {
-    ownHeading = byId('heading').textContent ?? '';
     if (!/^\d{1,9}$/.test(query.get('seed') ?? '')) query.delete('seed');
-    if (!['winners', 'safe', 'occur'].includes(query.get('question') ?? '')) query.delete('question');
+    for (const name of ['question', 'answer']) {
+      if (!['winners', 'safe', 'occur'].includes(query.get(name) ?? '')) query.delete(name);
+    }
     setLogs(query.get('logs') ?? field().value);
+    field().addEventListener('beforeinput', breakIntoLines);
     field().addEventListener('input', () => change({ logs: oneLine(field().value, '/'), question: null }));
-    // Replacing the text would move the caret, so only a phone does that.
-    for (const name of ['focus', 'blur']) field().addEventListener(name, () => phone.matches && setLogs(field().value));
-    phone.addEventListener('change', () => setLogs(field().value));
     onChoice('examples', logs => {
       setLogs(logs);
       change({ logs: oneLine(logs, '/'), question: null });
     });
-    onChoice('pose', question => {
-      change({ logs: oneLine(field().value, '/'), question });
-      byId('questions').focus({ preventScroll: true });
-    });
-    onChoice('questions', question => change({ seed: query.has('seed') ? freshSeed() : null, question }));
+    for (const button of topics()) button.addEventListener('click', () => chooseQuestion(button.value));
+    onClick('hide-answer', hideAnswer);
     onClick('check-logs', checkLogs);
     onClick('practice', () => isAsking() || change({ seed: freshSeed() }));
     onClick('new-logs', () => change({ seed: freshSeed() }));
     onClick('check-answer', checkAnswer);
-    for (const button of document.querySelectorAll('[aria-haspopup=dialog]')) button.addEventListener('click', share);
+    onClick('hand-out', share);
     addEventListener('online', update);
     let width = innerWidth;
     addEventListener('resize', () => {
       // A phone's keyboard changes only the height.
-      if (innerWidth !== width || !phone.matches) update();
+      if (innerWidth !== width || !oneColumn.matches) update();
       width = innerWidth;
     });
     update();
@@ -118,11 +116,26 @@
     return query.has('seed') || (query.has('logs') && query.has('question'));
   }
 
-  /** Shows all answers for the logs on the screen. */
+  function topics() {
+    return [...byId('topics').querySelectorAll('button')];
+  }
+
+  /** @param {string} question */
+  function chooseQuestion(question) {
+    change(isAsking() ? { seed: query.has('seed') ? freshSeed() : null, question } : { answer: question });
+  }
+
+  /** Asks the question on the screen. Logs that have no answer to it can still be asked whether they occur. */
+  function hideAnswer() {
+    change({ logs: oneLine(field().value, '/'), question: shown?.short_answers[shown.question] ? shown.question : 'occur' });
+    byId('figure').focus({ preventScroll: true });
+  }
+
+  /** Shows the answers for the logs on the screen. */
   function checkLogs() {
     if (query.has('seed') && shown?.logs) setLogs(shown.logs);
     Reflect.set(byId('examples'), 'value', '');
-    change({ seed: null, question: null, logs: oneLine(field().value, '/') });
+    change({ seed: null, question: null, answer: shown?.question ?? null, logs: oneLine(field().value, '/') });
   }
 
   function freshSeed() {
@@ -139,12 +152,22 @@
     return text.split(/ *[\n/] */).filter(line => line.trim()).join(separator);
   }
 
-  /**
-   * Shows a line for each server. A phone has room for that only while the field has the focus.
-   * @param {string} text
-   */
+  /** @param {string} text */
   function setLogs(text) {
-    field().value = oneLine(text, phone.matches && document.activeElement !== field() ? ' / ' : '\n');
+    field().value = oneLine(text, ' / ');
+  }
+
+  /**
+   * In a text of several lines, a slash separates no logs. So the first line break gives each server its own line.
+   * @param {InputEvent} event
+   */
+  function breakIntoLines({ inputType, data }) {
+    const { value, selectionStart, selectionEnd } = field();
+    const isBreak = inputType === 'insertLineBreak' || data?.includes('\n');
+    if (!isBreak || value.includes('\n') || !value.includes('/') || selectionEnd - selectionStart === value.length) return;
+    const lines = (/** @type {number} */ end) => value.slice(0, end).replace(/ *\/ */g, '\n');
+    field().value = lines(value.length);
+    field().setSelectionRange(lines(selectionStart).length, lines(selectionEnd).length);
   }
 
   /**
@@ -154,6 +177,7 @@
   function url(added) {
     const parameters = new URLSearchParams({ ...Object.fromEntries(query), ...added });
     if (query.has('seed')) parameters.delete('logs');
+    if (isAsking() || query.get('answer') === 'occur') parameters.delete('answer');
     return new URL(`?${String(parameters).replaceAll('%2F', '/')}`, location.href);
   }
 
@@ -165,8 +189,6 @@
     }
     round = given = undefined;
     byId('choices').replaceChildren();
-    Reflect.set(byId('pose'), 'value', '');
-    if (!query.has('question')) Reflect.set(byId('questions'), 'value', '');
     if (field() === document.activeElement) Reflect.set(byId('examples'), 'value', '');
     clearTimeout(urlTimer);
     // A sandboxed frame may not change its URL.
@@ -192,9 +214,8 @@
     byId('exercises').dataset.mode = isPractice ? 'practice' : 'check';
     byId('check-logs').ariaPressed = String(!isPractice);
     byId('practice').ariaPressed = String(isPractice);
-    const lines = field().value.split(/[\n/]/);
-    byId('exercises').style.setProperty('--lines', String(lines.length));
-    byId('exercises').style.setProperty('--longest', String(Math.max(...lines.slice(0, 20).map(line => line.length))));
+    field().style.height = '';
+    field().style.height = `${field().scrollHeight + 2}px`;
     const screen = await solve(room(isPractice));
     isSolving = false;
     if (isStale) update();
@@ -207,29 +228,26 @@
    */
   function solve(size) {
     const input = query.has('seed') ? { seed: Number(query.get('seed')) } : { logs: field().value };
-    return loader.solve({ ...input, question: isAsking() ? query.get('question') : null, given, round, ...size });
+    return loader.solve({ ...input, question: isAsking() ? query.get('question') : null, shown: query.get('answer') ?? 'occur', given, round, ...size });
   }
 
   async function share() {
-    const { mistake, picture, spoken } = await solve({});
+    const { mistake, picture } = await solve({});
     const parameters = url({}).search.slice(1).split('&').filter(pair => pair && !pair.startsWith('page='));
     const offer = { kind: 'exercise', title: byId('heading').textContent, query: parameters.join('&') };
-    if (mistake) {
-      shareDialog.part('.preview').replaceChildren();
-      return shareDialog.open({ offer, about: mistake });
-    }
+    // The page names the mistake beside the field.
+    if (mistake) return field().focus();
     const size = /viewBox="0 0 (\S+) (\S+)"/.exec(picture)?.slice(1).map(Number) ?? [];
-    shareDialog.showPicture(picture, spoken.join(' '));
+    shareDialog.showPicture(picture, shown?.spoken.join(' ') ?? '');
     shareDialog.open({ offer, picture: [picture, size] });
   }
 
   /** @param {boolean} isPractice */
   function room(isPractice) {
-    const work = /** @type {HTMLElement} */ (byId('figure').parentElement);
-    const beside = isPractice ? CHOICES_PX : phone.matches ? 0 : (field().parentElement?.offsetWidth ?? 0) + 32;
-    // On a phone, `work` may have no box of its own.
-    const width = (work.clientWidth || byId('figure').clientWidth) - beside;
-    return { width, height: innerHeight * (document.documentElement.matches('.embed') ? 0.54 : 0.5) };
+    const { clientWidth, clientHeight } = byId('figure');
+    const choices = isPractice ? CHOICES_PX : 0;
+    // In one column, the figure is as high as its picture.
+    return { width: clientWidth - choices, height: oneColumn.matches ? 0.36 * innerHeight : clientHeight - choices / 2 };
   }
 
   /** @param {Screen} screen */
@@ -241,18 +259,22 @@
     showLinks(screen);
     if (screen.mistake) return;
     main.style.setProperty('--zoom', String(screen.zoom));
+    main.style.setProperty('--left', `${screen.zoom * screen.columns[0]}px`);
+    main.style.setProperty('--step', `${screen.zoom * screen.columns[1]}px`);
     main.dataset.question = screen.question;
-    setText('heading', screen.heading || ownHeading);
+    for (const button of topics()) {
+      button.ariaPressed = String(button.value === screen.question);
+      Object.assign(button.lastElementChild ?? {}, { textContent: isAsking() ? '' : screen.short_answers[button.value] ?? '–' });
+    }
+    setText('heading', screen.heading);
     setText('task', screen.task);
-    // The history must not move away under the pointer.
-    byId('figure').style.minHeight = round === undefined ? '' : `${byId('figure').offsetHeight}px`;
     byId('drawing').innerHTML = screen.picture;
     byId('spoken').replaceChildren(...screen.spoken.map(text => element('li', '', text)));
     // New logs come from a button, and nothing else would tell a screen reader of them.
     const isNew = query.has('seed') && shown && (screen.logs !== shown.logs || screen.task !== shown.task);
     if (isNew) setText('announced', [screen.heading, screen.task, ...screen.spoken].join(' '));
     if (screen.word !== shown?.word || screen.detail !== shown.detail) {
-      const parts = screen.word ? [element('b', screen.is_bad ? 'bad' : '', screen.word), ` ${screen.detail}`] : [];
+      const parts = screen.word || screen.detail ? [element('b', screen.is_bad ? 'bad' : '', screen.word), ` ${screen.detail}`] : [];
       byId('verdict').replaceChildren(...parts);
     }
     if (String(screen.rounds) !== String(shown?.rounds)) byId('rounds').replaceChildren(...screen.rounds.map(historyLine));
@@ -261,17 +283,22 @@
     setParagraphs('notes', screen.notes);
     setParagraphs('run-notes', screen.run_notes);
     showChoices(screen);
+    if (given && !shown?.word) {
+      byId('answer').scrollIntoView({ block: 'nearest' });
+      // Where the reason is a history, that is not part of the status.
+      setText('announced', screen.is_bad ? byId('rounds').innerText : '');
+    }
     shown = screen;
     document.documentElement.dataset.ready = '';
   }
 
   /** @param {Screen} screen */
-  function showLinks({ run, rounds }) {
-    byId('exercises').toggleAttribute('data-run', Boolean(run));
-    const terms = `&panels=ring-logs&stride=term&presses=${rounds?.length}`;
+  function showLinks({ run, terms: count }) {
+    byId('slide').hidden = !run || !count;
+    const terms = `&panels=ring-logs&stride=term&presses=${count}`;
     const links = { continue: '', play: `${terms}&at=0&autoplay=1`, slide: `${terms}&step=last&make-slide=1` };
     for (const [id, parameters] of Object.entries(links)) {
-      const isOffered = run && (id === 'continue' || rounds.length > 0);
+      const isOffered = run && (id === 'continue' || count > 0);
       Object.assign(byId(id), { role: 'link', ariaDisabled: String(!isOffered) });
       if (isOffered) byId(id).setAttribute('href', `../sandbox/?view=raft${parameters}&${new URLSearchParams({ logs: run })}`);
       else byId(id).removeAttribute('href');

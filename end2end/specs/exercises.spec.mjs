@@ -32,12 +32,16 @@ test('the answer follows the input, which stays in the URL', { tag: '@core' }, a
   await page.keyboard.press('Escape');
   await page.getByRole('link', { name: '한국어' }).click();
   await expect(verdict(page)).toContainText('가능합니다.');
-  await expect(page.getByRole('textbox')).toHaveValue('1 1\n1 2 2\n1');
+  await expect(page.getByRole('textbox')).toHaveValue('1 1 / 1 2 2 / 1');
+  await page.getByRole('textbox').press('End');
+  await page.keyboard.type('\n1 2');
+  await expect(page.getByRole('textbox')).toHaveValue('1 1\n1 2 2\n1\n1 2');
 });
 
 test('the history plays a term per step, goes on in the sandbox, and becomes a slide', async ({ page }) => {
   const open = async name => {
     await page.goto('en/exercises/?logs=1+1/1+2+2/1');
+    if (name === 'Make a slide') await page.getByRole('button', { name: 'Share' }).click();
     await page.getByRole('link', { name }).click();
   };
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -79,7 +83,8 @@ test('a seed gives an exercise, and checking it marks the mistakes', { tag: '@co
   await page.getByRole('button', { name: 'Check my answer' }).click();
   await expect(verdict(page)).toHaveText('Not quite. B, C, D could win.');
   await expect(page.locator('#choices label')).toHaveText(['A wrong', 'B correct', 'C missed', 'D missed', 'E']);
-  await page.getByLabel('Other questions').selectOption('What is safe?');
+  await expect(page.getByRole('status').getByText(/^A: no, only/), 'the reason').toBeInViewport();
+  await page.getByRole('button', { name: 'What is safe?' }).click();
   await expect(page.getByRole('heading', { name: 'Which entries are safe?' })).toBeVisible();
   await expect(verdict(page)).toBeEmpty();
   await expect(page).toHaveURL(/\?seed=\d+&question=safe$/);
@@ -87,7 +92,9 @@ test('a seed gives an exercise, and checking it marks the mistakes', { tag: '@co
 
 test('own logs become a question, and an exercise opens with all answers', async ({ page }) => {
   await page.goto('en/exercises/?logs=S1:+1+1/S2:+1+2/S3:+1+2');
-  await page.getByLabel('Ask as a question').selectOption('Who could win?');
+  await page.getByRole('button', { name: 'Who could win? S2, S3' }).click();
+  await expect(verdict(page)).toHaveText('S2, S3 could win.');
+  await page.getByRole('button', { name: 'Hide answer' }).click();
   await expect(page).toHaveURL(/&question=winners$/);
   await page.reload();
   for (const name of ['S2', 'S3']) await page.getByRole('checkbox', { name }).check();
@@ -98,7 +105,7 @@ test('own logs become a question, and an exercise opens with all answers', async
   await page.goto('en/exercises/?seed=3');
   const firstLog = await page.locator('#spoken li').first().textContent();
   await page.getByRole('button', { name: 'Check logs' }).click();
-  await expect(verdict(page)).toContainText('Possible.');
+  await expect(page.locator('#topics b')).toHaveText(['Yes', 'B, C, D', /./]);
   await expect(page.locator('#spoken li').first()).toHaveText(firstLog);
 });
 

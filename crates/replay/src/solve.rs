@@ -60,7 +60,7 @@ pub fn solve(SolveArgs { logs, rest, form }: SolveArgs) -> Result<Outcome> {
     match (form, &verdict) {
         (None, _) => print(&sentences.answers(&verdict), outcome),
         (Some(Format::Svg), _) => {
-            print(&(exercise::check(picture, None, Room::File, words).picture + "\n"), outcome)
+            print(&(exercise::check(picture, None, None, Room::File, words).picture + "\n"), outcome)
         }
         (Some(Format::Script), Verdict::Possible(rounds)) => {
             print(&solver::script::write(picture, rounds, words), outcome)

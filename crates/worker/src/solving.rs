@@ -3,11 +3,11 @@
 //!
 //! | request | response |
 //! |---|---|
-//! | `{logs, question?, given?, round?, width, height}` | a `Screen`, or `{mistake}` |
+//! | `{logs, question?, shown?, given?, round?, width, height}` | a `Screen`, or `{mistake}` |
 //! | `{seed, question?, given?, round?, width, height}` | a `Screen` |
 //! | `{history}`, with logs | `{script}`, or `{mistake}` |
 //!
-//! Without `width` and `height`, the picture is a standalone file.
+//! `question` is asked of the student, and `shown` is answered at once. Without `width` and `height`, the picture is a standalone file.
 
 use model::words::Words;
 use scene::exercise::{self, Room};
@@ -38,7 +38,8 @@ fn respond(request: &Value, words: &Words) -> Value {
     let size = request["width"].as_f64().zip(request["height"].as_f64());
     let room = size.map_or(Room::File, |(width, height)| Room::Page { width, height });
     let round = position(&request["round"]);
-    let question = Question::ALL.into_iter().find(|question| request["question"] == question.name());
+    let [question, shown] = ["question", "shown"]
+        .map(|key| Question::ALL.into_iter().find(|question| request[key] == question.name()));
     let given: Option<Vec<usize>> =
         request["given"].as_array().map(|given| given.iter().filter_map(position).collect());
     let ask = |exercise| json!(exercise::practice(&exercise, given.as_deref(), round, room, words));
@@ -50,7 +51,7 @@ fn respond(request: &Value, words: &Words) -> Value {
         let screen =
             Picture::read(request["logs"].as_str().unwrap_or_default()).and_then(|picture| match question {
                 Some(question) => Exercise::about(picture, question).map(ask),
-                None => Ok(json!(exercise::check(&picture, round, room, words))),
+                None => Ok(json!(exercise::check(&picture, shown, round, room, words))),
             });
         screen.map_err(|mistake| mistake.text(words))
     };

@@ -1,20 +1,25 @@
 //! The page "Could these logs occur?": what it shows for the logs that a user has typed, and for an exercise.
 
+mod answer;
+mod notes;
 mod picture;
+
+use std::collections::BTreeMap;
 
 use model::words::Words;
 use serde::Serialize;
 use solver::future::Future;
 use solver::practice::{Exercise, Question};
-use solver::sentences::{Sentences, VerdictText};
+use solver::sentences::Sentences;
 use solver::{Picture, Verdict};
 
 use crate::export::svg;
-use crate::graphics::shape::{term_class, units};
+use crate::graphics::shape::units;
+use answer::Answer;
 use picture::{HEAD, Marks, PITCH};
 
 /// The picture is scaled within these bounds. The lower one gives type of 14 px.
-const ZOOMS: (f64, f64) = (0.875, 1.7);
+const ZOOMS: (f64, f64) = (0.875, 1.9);
 
 /// The width of a picture that is saved as a file, unless its logs need more.
 const FILE_WIDTH: f64 = 1_600.0;
@@ -35,12 +40,12 @@ pub struct Screen {
     pub task: String,
     pub picture: String,
     pub zoom: f64,
-    pub word: String,
+    pub columns: (f64, f64),
+    #[serde(flatten)]
+    pub answer: Answer,
+    pub short_answers: BTreeMap<&'static str, String>,
     pub is_bad: bool,
-    pub detail: String,
-    pub rounds: Vec<[String; 3]>,
-    pub warnings: Vec<String>,
-    pub notes: Vec<String>,
+    pub terms: usize,
     pub run_notes: Vec<String>,
     pub spoken: Vec<String>,
     pub run: Option<String>,
@@ -57,13 +62,9 @@ pub struct Choice {
     pub is_mistake: bool,
 }
 
-/// The answers for typed logs. With `round`, the picture shows the logs after that line of the history.
-pub fn check(picture: &Picture, round: Option<usize>, room: Room, words: &Words) -> Screen {
-    answered(picture, None, round, room, words)
-}
-
-/// The answer to one question, or to all three.
-fn answered(
+/// The answer to one question about typed logs, and the short answers to all. Without a question, the picture has the
+/// marks of all three. With `round`, it shows the logs after that line of the history.
+pub fn check(
     picture: &Picture,
     question: Option<Question>,
     round: Option<usize>,
@@ -72,40 +73,33 @@ fn answered(
 ) -> Screen {
     let (text, verdict) = (Sentences { picture, words }, &picture.verdict());
     let asks = |wanted| question.is_none_or(|question| question == wanted);
-    let VerdictText { word, detail, rounds, warning } =
-        if asks(Question::Occur) { text.verdict(verdict) } else { VerdictText::default() };
-    let (history, future) = match verdict {
-        Verdict::Possible(history) => (&history[..], Future::of(picture, history)),
-        _ => (&[][..], None),
-    };
+    let history = if let Verdict::Possible(history) = verdict { Some(&history[..]) } else { None };
+    let future = history.and_then(|history| Future::of(picture, history));
     let fates = future.as_ref().filter(|_| asks(Question::Safe));
     let marks = match verdict {
-        _ if let Some(round) = round.and_then(|nth| history.get(nth)) => Marks::Round(round),
+        _ if let Some(round) = round.and_then(|nth| history?.get(nth)) => Marks::Round(round),
         Verdict::Possible(_) => Marks::Future { fates, has_votes: asks(Question::Winners) },
         Verdict::Impossible(flaw) | Verdict::NotElected(flaw) => Marks::Flaw(flaw),
         Verdict::NotFound { .. } => Marks::None,
     };
-    let line =
-        |([term, what], round): ([String; 2], &solver::Round)| [term, what, term_class(round.term.into())];
+    let question = question.unwrap_or(Question::Occur);
     let mut screen = Screen {
-        word,
+        heading: text.fill(&format!("solver.practice.{}-heading", question.name()), &[]),
+        question: question.name(),
+        answer: answer::to(question, &text, verdict, future.as_ref()),
+        short_answers: answer::in_short(&text, verdict, future.as_ref()),
         is_bad: matches!(marks, Marks::Flaw(_)),
-        detail,
-        rounds: rounds.into_iter().zip(history).map(line).collect(),
-        warnings: warning.into_iter().chain(fates.and_then(|future| text.proviso(future))).collect(),
-        notes: fates.map(|future| text.reasons(future)).unwrap_or_default(),
+        run: history.map(|_| picture.to_string()),
+        terms: history.map_or(0, <[_]>::len),
+        run_notes: history
+            .filter(|_| question == Question::Occur)
+            .map(|it| text.remarks(it))
+            .unwrap_or_default(),
         ..drawn(picture, marks, room, words)
     };
-    if matches!(verdict, Verdict::Possible(_)) {
-        let answers = [text.winners(), fates.and_then(|future| text.fates(future))].into_iter().flatten();
-        screen.spoken.extend(answers.flat_map(|(question, lines)| [vec![question], lines].concat()));
-        if question != Some(Question::Occur) {
-            let unknown = || Some(text.fill("solver.unknown-logs", &[]));
-            screen.notes.extend(if future.is_some() { text.appending_leader() } else { unknown() });
-        }
-        screen.run_notes = text.remarks(history);
-        screen.run = Some(picture.to_string());
-    }
+    screen
+        .spoken
+        .extend(fates.and_then(|future| text.fates(future)).into_iter().flat_map(|(_, lines)| lines));
     screen
 }
 
@@ -143,27 +137,17 @@ pub fn practice(
     };
     let mut screen = match given {
         None => drawn(picture, Marks::None, room, words),
-        Some(_) => answered(picture, Some(*question), round, room, words),
+        Some(_) => check(picture, Some(*question), round, room, words),
     };
     if let Some(given) = given {
         screen.is_bad = given != answer;
-        let verdict =
-            std::mem::replace(&mut screen.word, say(if screen.is_bad { "not-quite" } else { "right" }));
-        match question {
-            Question::Occur => screen.detail = format!("{verdict} {}", screen.detail),
-            Question::Winners => {
-                let winners = text.fill("solver.practice.winners-are", &[("servers", &text.names(&answer))]);
-                screen.detail = if answer.is_empty() { say("nobody-wins") } else { winners };
-                screen.notes.push(say("voting-rule"));
-            }
-            Question::Safe => {
-                let key = if answer == [0] {
-                    "solver.practice.nothing-is-safe"
-                } else {
-                    "solver.practice.safe-up-to"
-                };
-                screen.detail = text.fill(key, &[("index", &answer[0])]);
-            }
+        let Answer { word, detail, notes, .. } = &mut screen.answer;
+        *detail = format!("{word} {detail}").trim().to_string();
+        *word = say(if screen.is_bad { "not-quite" } else { "right" });
+        if let Some((_, lines)) = text.winners().filter(|_| *question == Question::Winners) {
+            // Only the servers that the student has misjudged need their line.
+            let is_right = |server: usize| given.contains(&server) == answer.contains(&server);
+            notes.retain(|note| !lines.iter().position(|line| line == note).is_some_and(is_right));
         }
     }
     Screen {
@@ -172,6 +156,7 @@ pub fn practice(
         logs: picture.to_string(),
         question: question.name(),
         choices: labels.into_iter().enumerate().map(choice).collect(),
+        short_answers: BTreeMap::new(),
         run: None,
         run_notes: Vec::new(),
         ..screen
@@ -195,8 +180,7 @@ fn task(text: &Sentences, question: Question) -> String {
     parts.join(" ")
 }
 
-/// A screen with only the picture. Its scale does not depend on the marks, so that the rows keep their
-/// places.
+/// A screen with only the picture. Its scale is the same for each question, so that the tiles keep their places.
 fn drawn(picture: &Picture, marks: Marks, room: Room, words: &Words) -> Screen {
     let Room::Page { width, height } = room else {
         let drawing = picture::draw(picture, marks, FILE_WIDTH, words);
@@ -206,7 +190,9 @@ fn drawn(picture: &Picture, marks: Marks, room: Room, words: &Words) -> Screen {
         };
     };
     let rows = HEAD + PITCH * (picture.servers.len().max(5) + 1) as f64;
-    let zoom = (height / rows).min(width / 600.0).clamp(ZOOMS.0, ZOOMS.1);
+    let zoom = (height / rows)
+        .min(width / (picture::wanted_width(picture, marks, words) + 2.0).max(470.0))
+        .clamp(ZOOMS.0, ZOOMS.1);
     let drawing = picture::draw(picture, marks, width / zoom - 2.0, words);
     let inline = svg::still("cluster still")
         .with("viewBox", format!("0 0 {} {}", units(drawing.width), units(drawing.height)))
@@ -217,6 +203,7 @@ fn drawn(picture: &Picture, marks: Marks, room: Room, words: &Words) -> Screen {
     Screen {
         picture: svg::text(&inline.with_children(drawing.shapes)),
         zoom,
+        columns: drawing.columns,
         spoken: (0..picture.servers.len()).map(|server| text.server(server)).collect(),
         ..Screen::default()
     }
@@ -240,8 +227,10 @@ mod tests {
             "1 3 / 2 3 / ?",
             "1 leader 2 / 1 down / -",
         ] {
-            for words in [words("en"), words("ko")] {
-                let screen = check(&Picture::read(logs).unwrap(), None, PHONE, &words);
+            for (lang, question) in
+                ["en", "ko"].into_iter().flat_map(|lang| Question::ALL.map(|it| (lang, it)))
+            {
+                let screen = check(&Picture::read(logs).unwrap(), Some(question), None, PHONE, &words(lang));
                 let width: f64 = screen
                     .picture
                     .split("width=\"")
@@ -262,25 +251,50 @@ mod tests {
         let exercise =
             Exercise { question: Question::Winners, picture: Picture::read("1 1 1 / 1 2 / 1 2").unwrap() };
         let asked = practice(&exercise, None, None, PHONE, &words("en"));
-        assert!(!asked.picture.contains("yes") && asked.spoken.len() == 3 && asked.word.is_empty());
+        assert!(!asked.picture.contains("yes") && asked.spoken.len() == 3 && asked.answer.word.is_empty());
         let checked = practice(&exercise, Some(&[0, 1]), None, PHONE, &words("en"));
         let marks: Vec<&str> = checked.choices.iter().map(|choice| choice.mark.as_str()).collect();
-        assert_eq!((checked.word.as_str(), marks), ("Not quite.", vec!["wrong", "correct", "missed"]));
-        assert_eq!(practice(&exercise, Some(&[1, 2]), None, PHONE, &words("en")).word, "Right.");
+        assert_eq!((checked.answer.word.as_str(), marks), ("Not quite.", vec!["wrong", "correct", "missed"]));
+        assert_eq!(practice(&exercise, Some(&[1, 2]), None, PHONE, &words("en")).answer.word, "Right.");
     }
 
     #[test]
     fn an_entry_that_an_unseen_leader_endangers_has_a_star_and_a_warning() {
-        let screen =
-            check(&Picture::read("1 2 4 leader 4 / 1 2 / 1 2 / 1 / 1").unwrap(), None, PHONE, &words("en"));
+        let screen = check(
+            &Picture::read("1 2 4 leader 4 / 1 2 / 1 2 / 1 / 1").unwrap(),
+            Some(Question::Safe),
+            None,
+            PHONE,
+            &words("en"),
+        );
         assert_eq!(screen.picture.matches("proviso").count(), 4, "three copies and the legend");
-        assert!(screen.warnings[0].starts_with("D may be an unseen leader: if it won term 3"));
+        assert!(screen.answer.warnings[0].starts_with("D may be an unseen leader: if it won term 3"));
+    }
+
+    #[test]
+    fn only_the_chosen_question_has_marks_and_the_tiles_stay_in_place() {
+        let (picture, words) =
+            (Picture::read("1 1 3 3 / 1 1 2 2 2 / 1 1 3 / 1 1 3 / 1 1").unwrap(), words("en"));
+        for room in [PHONE, Room::Page { width: 740.0, height: 440.0 }] {
+            let screens = Question::ALL.map(|question| check(&picture, Some(question), None, room, &words));
+            for (screen, question) in screens.iter().zip(Question::ALL) {
+                let has = [
+                    screen.picture.contains("socket"),
+                    screen.picture.contains("fence"),
+                    !screen.answer.rounds.is_empty(),
+                ];
+                assert_eq!(has, Question::ALL.map(|other| other == question));
+                assert_eq!((screen.zoom, screen.columns), (screens[0].zoom, screens[0].columns));
+                assert_eq!(Vec::from_iter(screen.short_answers.values()), ["Yes", "To index 3", "A, C, D"]);
+            }
+        }
     }
 
     #[test]
     fn a_name_stays_text() {
         for room in [PHONE, Room::File] {
-            let screen = check(&Picture::read("a&b\u{ffff}: 1 1 / 1 / 1").unwrap(), None, room, &words("en"));
+            let screen =
+                check(&Picture::read("a&b\u{ffff}: 1 1 / 1 / 1").unwrap(), None, None, room, &words("en"));
             assert!(screen.picture.contains("a&amp;b\u{fffd}"));
         }
     }

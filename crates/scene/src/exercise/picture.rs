@@ -1,25 +1,28 @@
 //! Draws a picture of logs, with the solver's answers beside it.
 
 use model::words::Words;
-use solver::future::{self, Fate, Future};
+use solver::future::{Fate, Future};
 use solver::sentences::Sentences;
 use solver::{Flaw, Log, Picture, Round, Server, Term};
 
-use crate::cluster::majority;
+use super::notes::{Notes, Piece, from_left, piece, refusals, votes};
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{Anchor, FONT, Label, text_width};
-use crate::graphics::shape::{Shape, group, path_shape, rectangle};
+use crate::graphics::shape::{Shape, group, line, path_shape, rectangle};
 use crate::graphics::tile::Tile;
 use crate::paint::CROWN;
 
-/// The height of the headings, and the distance between two rows. `exercises.css` aligns the input with them.
+/// The height of the headings, and the distance between two rows. `exercises.css` aligns the checkboxes with them.
 pub const HEAD: f64 = 26.0;
 pub const PITCH: f64 = 42.0;
 
 const TILE_HEIGHT: f64 = 33.0;
 
 /// The smallest and the largest distance between two columns.
-const STEPS: (f64, f64) = (29.0, 48.0);
+const STEPS: (f64, f64) = (29.0, 52.0);
+
+/// Notes go below the logs if they would leave a column less than this.
+const STEP_BESIDE_NOTES: f64 = 32.0;
 
 /// The space between the logs and the notes beside them.
 const GAP: f64 = 16.0;
@@ -41,92 +44,71 @@ pub struct Drawing {
     pub shapes: Vec<Shape>,
     pub width: f64,
     pub height: f64,
+    /// Where the first column begins, and the distance between two.
+    pub columns: (f64, f64),
 }
 
-/// A shape that begins at the origin, and its width.
-type Piece = (Shape, f64);
-
-/// A column with a note for some of the servers.
-#[derive(Default)]
-struct Notes {
-    heading: String,
-    rows: Vec<(usize, Piece)>,
-    footer: Option<Piece>,
+/// The width that the logs and a column of notes would like.
+pub fn wanted_width(picture: &Picture, marks: Marks, words: &Words) -> f64 {
+    let grid = Grid::new(Sentences { picture, words });
+    grid.left + STEP_BESIDE_NOTES * grid.columns as f64 + grid.reserve(marks) + 1.0
 }
 
-/// If the notes do not fit beside the logs in `room`, they go below. Long logs may still be wider than that.
+/// The tiles have the same places under all marks of one picture. If the notes do not fit beside them in `room`, they
+/// go below. Long logs may still be wider than that.
 pub fn draw(picture: &Picture, marks: Marks, room: f64, words: &Words) -> Drawing {
-    let after_round;
-    let picture = if let Marks::Round(Round { leader, term, logs, .. }) = marks {
-        let server = |(server, log): (&Server, &Log)| Server {
-            name: server.name.clone(),
-            log: Some(log.clone()),
-            is_down: false,
-        };
-        after_round = Picture {
-            servers: picture.servers.iter().zip(logs).map(server).collect(),
-            leader: Some((*leader, *term)),
-        };
-        &after_round
-    } else {
-        picture
-    };
-    let text = Sentences { picture, words };
-    let names = picture.servers.iter().map(|server| text_width(&server.name, FONT, true) + 14.0);
-    let badge = names.fold(32.0, f64::max);
-    let columns = (0..picture.servers.len()).map(|server| text.log(server).len()).fold(3, usize::max);
-    let left = badge.max(text_width(&text.fill("solver.picture.index", &[]), FONT, false)) + 6.0;
-    let step_beside = |notes: f64| ((room - left - notes) / columns as f64).min(STEPS.1);
-    let fits = |notes: &Notes| step_beside(notes.width() + GAP) >= STEPS.0 + 6.0;
-    let notes = |is_brief| match marks {
-        Marks::Future { has_votes: true, .. } => votes(&text, is_brief),
-        Marks::Flaw(flaw) => refusals(&text, flaw),
+    let after_round = if let Marks::Round(round) = marks { Some(after(round, picture)) } else { None };
+    let mut grid = Grid::new(Sentences { picture, words });
+    let step_beside = |notes: f64| (room - grid.left - notes) / grid.columns as f64;
+    let beside = Some(step_beside(grid.reserve(marks))).filter(|step| *step >= STEP_BESIDE_NOTES);
+    grid.step = beside.unwrap_or(step_beside(2.0)).clamp(STEPS.0, STEPS.1);
+    if let Some(picture) = &after_round {
+        let later = Grid::new(Sentences { picture, words });
+        grid = Grid { step: grid.step, columns: grid.columns.max(later.columns), ..later };
+    }
+    let servers = picture.servers.len();
+    let (width, height) = (grid.edge(grid.columns) + 2.0, row_y(servers) - PITCH / 2.0 + 2.0);
+    let future = if let Marks::Future { fates, .. } = marks { fates } else { None };
+    let mut drawing = Drawing { shapes: grid.logs(future), width, height, columns: (grid.left, grid.step) };
+    let notes = match marks {
+        Marks::Future { has_votes: true, .. } => votes(&grid.text),
+        Marks::Flaw(flaw) => refusals(&grid.text, flaw),
         _ => None,
     };
-    let notes = notes(false).filter(fits).or_else(|| notes(true));
-    let beside = notes.as_ref().filter(|notes| fits(notes)).map(|notes| notes.width() + GAP);
-    let grid = Grid { text, badge, left, step: step_beside(beside.unwrap_or(0.0)).max(STEPS.0) };
-    let (width, height) = (left + columns as f64 * grid.step, row_y(picture.servers.len()) - PITCH / 2.0);
-    let future = if let Marks::Future { fates, .. } = marks { fates } else { None };
-    let mut drawing = Drawing { shapes: grid.logs(columns, future), width, height };
-    if let Marks::Flaw(flaw) = marks {
-        drawing.shapes.extend(grid.outlines(flaw));
-    }
-    if let Some(future) = future.filter(|future| !future.fates.is_empty()) {
-        drawing.add_legend(&grid.text, future, room);
+    match (marks, future) {
+        (Marks::Flaw(flaw), _) => drawing.shapes.extend(grid.outlines(flaw)),
+        (_, Some(future)) => drawing.add_fates(&grid, future, if notes.is_some() { 0.0 } else { room }, room),
+        _ if notes.is_some() => drawing.shapes.extend(grid.last_entries()),
+        (Marks::Future { .. } | Marks::Round(_), _) => {
+            let label = from_left(grid.text.fill("solver.picture.numbers", &[]), 2.0).stress(false);
+            let y = drawing.new_line(24.0);
+            drawing.add(piece(vec![label], Vec::new(), 0.0), grid.left, y);
+        }
+        _ => {}
     }
     match notes {
-        Some(mut notes) if beside.is_some() => {
-            let left = drawing.width.min(room - notes.width() - GAP).max(width) + GAP;
-            // The footer shares its line with the legend.
-            notes.footer.take_if(|_| left < drawing.width);
-            drawing.add_beside(notes, left, picture.servers.len());
-        }
+        Some(notes) if beside.is_some() => drawing.add_beside(notes, width + GAP - 4.0, servers),
         Some(notes) => drawing.add_below(notes, &grid),
         None => {}
     }
     drawing
 }
 
+/// The picture's servers with their logs after a term of its history.
+fn after(Round { leader, term, logs, .. }: &Round, picture: &Picture) -> Picture {
+    let server = |(server, log): (&Server, &Log)| Server {
+        name: server.name.clone(),
+        log: Some(log.clone()),
+        is_down: false,
+    };
+    Picture {
+        servers: picture.servers.iter().zip(logs).map(server).collect(),
+        leader: Some((*leader, *term)),
+    }
+}
+
 fn row_y(row: usize) -> f64 {
     HEAD + (row as f64 + 0.5) * PITCH
-}
-
-fn from_left(text: String, x: f64) -> Label {
-    Label::new(text, x, 0.0).anchor(Anchor::Start)
-}
-
-fn piece(labels: Vec<Label>, mut shapes: Vec<Shape>, end: f64) -> Piece {
-    let width = labels.iter().map(|label| label.rect().right()).fold(end, f64::max);
-    shapes.extend(labels.into_iter().map(Label::shape));
-    (group("", shapes), width)
-}
-
-impl Notes {
-    fn width(&self) -> f64 {
-        let pieces = self.rows.iter().map(|(_, piece)| piece).chain(&self.footer);
-        pieces.map(|(_, width)| *width).fold(text_width(&self.heading, FONT, false), f64::max)
-    }
 }
 
 impl Drawing {
@@ -141,28 +123,57 @@ impl Drawing {
         self.height - height / 2.0
     }
 
-    fn add_legend(&mut self, text: &Sentences, future: &Future, room: f64) {
-        let (mut x, mut y) = (2.0, self.new_line(36.0));
-        for (fate, key) in [(Fate::Safe, "safe"), (Fate::MayBeLost, "may-be-lost"), (Fate::Lost, "lost")] {
-            let label = from_left(text.fill(&format!("solver.picture.{key}"), &[]), 29.0).stress(false);
-            let item =
-                piece(vec![label], vec![tile(None, Some(fate), 24.0, 22.0).at(Point::new(12.0, 0.0))], 0.0);
-            if x + item.1 > room {
-                (x, y) = (2.0, self.new_line(26.0) - 4.0);
+    /// Outlines the safe entries. Each other fate is named at the end of a row that has it, as far as `row_end`, or else in
+    /// a legend.
+    fn add_fates(&mut self, grid: &Grid, future: &Future, row_end: f64, room: f64) {
+        let text = &grid.text;
+        let label =
+            |key: &str, x| from_left(text.fill(&format!("solver.picture.{key}"), &[]), x).stress(false);
+        let of_row =
+            |server| (1..).zip(text.log(server)).map(|(index, term)| future.fates[&(index, *term)]).collect();
+        let rows: Vec<Vec<Fate>> = (0..text.picture.servers.len()).map(of_row).collect();
+        let mut legend = Vec::new();
+        if future.safe_index() > 0 {
+            let safe = rows.iter().map(|row| row.iter().filter(|fate| **fate == Fate::Safe).count());
+            self.shapes.insert(0, grid.fence(safe));
+            let word = label("safe", 8.0).bold().class("on-fence");
+            let tag = Rect { left: -1.0, top: -14.0, width: word.width() + 18.0, height: 25.0 };
+            legend.push(piece(vec![word], vec![rectangle("fence-tag", tag, 2.0)], tag.width));
+        }
+        for (fate, key) in [(Fate::MayBeLost, "may-be-lost"), (Fate::Lost, "lost")] {
+            let word = |x| if fate == Fate::Lost { label(key, x).class("alarm") } else { label(key, x) };
+            let ends = rows.iter().enumerate().filter(|(_, row)| row.last() == Some(&fate));
+            let mut ends = ends.map(|(server, row)| (server, grid.edge(row.len()) + 6.0));
+            if let Some((server, x)) = ends.find(|(_, x)| x + word(0.0).width() + 2.0 <= row_end) {
+                self.add(piece(vec![word(0.0)], Vec::new(), 0.0), x, row_y(server));
+            } else if rows.iter().any(|row| row.contains(&fate)) {
+                legend.push(piece(
+                    vec![word(25.0)],
+                    vec![tile(None, Some(fate), 20.0, 18.0).at(Point::new(10.0, 0.0))],
+                    0.0,
+                ));
+            }
+        }
+        if !future.provisional.is_empty() {
+            legend.push(piece(vec![label("provided", 25.0)], vec![star(Point::new(10.0, 0.0))], 0.0));
+        }
+        let (mut x, mut y) = (room, 0.0);
+        for item in legend {
+            if x + item.1 + 2.0 > room {
+                (x, y) = (grid.left, self.new_line(24.0));
             }
             let end = x + item.1;
             self.add(item, x, y);
             x = end + 12.0;
         }
-        if !future.provisional.is_empty() {
-            let label = from_left(text.fill("solver.picture.provided", &[]), 29.0).stress(false);
-            let y = self.new_line(24.0) - 4.0;
-            self.add(piece(vec![label], vec![star(Point::new(12.0, 0.0))], 0.0), 2.0, y);
-        }
     }
 
     fn add_beside(&mut self, notes: Notes, left: f64, servers: usize) {
-        self.add(piece(vec![from_left(notes.heading, 0.0).stress(false)], Vec::new(), 0.0), left, HEAD / 2.0);
+        self.add(
+            piece(vec![from_left(notes.heading, 0.0).stress(false)], Vec::new(), 0.0),
+            left,
+            HEAD / 2.0 - 2.0,
+        );
         notes.rows.into_iter().for_each(|(server, piece)| self.add(piece, left, row_y(server)));
         if let Some(footer) = notes.footer {
             self.add(footer, left, row_y(servers));
@@ -192,9 +203,47 @@ struct Grid<'a> {
     /// Where the first column begins, and the distance between two.
     left: f64,
     step: f64,
+    columns: usize,
 }
 
 impl Grid<'_> {
+    fn new(text: Sentences) -> Grid {
+        let servers = &text.picture.servers;
+        let badge =
+            servers.iter().map(|server| text_width(&server.name, FONT, true) + 14.0).fold(32.0, f64::max);
+        let columns = (0..servers.len()).map(|server| text.log(server).len()).fold(3, usize::max);
+        let left = badge.max(text_width(&text.fill("solver.picture.index", &[]), FONT, false)) + 6.0;
+        Grid { text, badge, left, step: STEPS.1, columns }
+    }
+
+    /// The room beside the logs. It is kept for the votes even while another question is shown.
+    fn reserve(&self, marks: Marks) -> f64 {
+        let refusals = if let Marks::Flaw(flaw) = marks { refusals(&self.text, flaw) } else { None };
+        refusals.or_else(|| votes(&self.text)).map_or(0.0, |notes| notes.width()) + GAP
+    }
+
+    /// Where the column with this index ends.
+    fn edge(&self, index: usize) -> f64 {
+        self.left + index as f64 * self.step
+    }
+
+    /// One outline around so many first entries of each row.
+    fn fence(&self, lengths: impl Iterator<Item = usize>) -> Shape {
+        let side =
+            |(row, length)| [-0.5, 0.5].map(|half| Point::new(self.edge(length), row_y(row) + half * PITCH));
+        let mut corners: Vec<Point> = lengths.enumerate().flat_map(side).collect();
+        corners.extend([corners[corners.len() - 1].y, HEAD].map(|y| Point::new(self.left, y)));
+        path_shape("fence", &format!("{} Z", line(&corners)))
+    }
+
+    /// Outlines what voters compare.
+    fn last_entries(&self) -> impl Iterator<Item = Shape> {
+        let lasts = (0..self.text.picture.servers.len()).map(|server| (server, self.text.log(server).len()));
+        lasts
+            .filter(|(_, last)| *last > 0)
+            .map(|(server, last)| rectangle("cited", self.cells(server, last, last), 8.0))
+    }
+
     /// The rectangle around the entries of a server from one index to another.
     fn cells(&self, server: usize, first: usize, last: usize) -> Rect {
         let (left, top) =
@@ -216,12 +265,13 @@ impl Grid<'_> {
         group("", shapes).at(Point::new((self.left - 6.0) / 2.0, y))
     }
 
-    fn logs(&self, columns: usize, future: Option<&Future>) -> Vec<Shape> {
+    fn logs(&self, future: Option<&Future>) -> Vec<Shape> {
         let picture = self.text.picture;
-        let heading = |text: String, x| Label::new(text, x, HEAD / 2.0).stress(false).shape();
+        let heading = |text: String, x| Label::new(text, x, HEAD / 2.0 - 2.0).stress(false).shape();
         let mut shapes = vec![heading(self.text.fill("solver.picture.index", &[]), (self.left - 6.0) / 2.0)];
         shapes.extend(
-            (1..=columns).map(|index| heading(index.to_string(), self.cells(0, index, index).center().x)),
+            (1..=self.columns)
+                .map(|index| heading(index.to_string(), self.cells(0, index, index).center().x)),
         );
         for (server, Server { log, .. }) in picture.servers.iter().enumerate() {
             shapes.push(self.badge(server, row_y(server)));
@@ -281,17 +331,7 @@ fn tile(term: Option<Term>, fate: Option<Fate>, width: f64, height: f64) -> Shap
         let label = label.map(|label| label.class("alarm").shape());
         return group("", [frame, path_shape("doomed", &stroke)].into_iter().chain(label).collect());
     }
-    let corner = if term.is_some() { Point::new(x - 6.5, 7.5 - y) } else { Point::default() };
-    let lock = path_shape(
-        "padlock",
-        "M-4 -1 h8 v6 h-8 Z M-3 -1 v-2 a3 3 0 0 1 6 0 v2 h-1.5 v-2 a1.5 1.5 0 0 0 -3 0 v2 Z",
-    )
-    .at(corner);
-    // In a narrow tile, the number makes way for the padlock.
-    let shift =
-        if fate == Some(Fate::Safe) && width < 38.0 { Point::new(-3.0, 3.0) } else { Point::default() };
-    let label = label.map(|label| label.shape().at(shift));
-    let content = label.into_iter().chain((fate == Some(Fate::Safe)).then_some(lock)).collect();
+    let content = Vec::from_iter(label.map(Label::shape));
     Tile { term: term.map(u64::from), ..Tile::default() }.with_content(width, height, content)
 }
 
@@ -315,88 +355,4 @@ fn concerned(text: &Sentences, flaw: &Flaw) -> Vec<(usize, usize, usize, &'stati
             rivals.chain([(holder, 1, base, "cited")]).collect()
         }
     }
-}
-
-/// What a socket shows of a name, such as the 2 of "Server 2".
-fn initial(name: &str) -> String {
-    let last = name.rsplit(' ').next().filter(|word| word.chars().count() <= 2);
-    last.map_or_else(|| name.chars().take(1).collect(), str::to_string)
-}
-
-fn sockets(names: &[String], needed: usize, x: f64) -> (Shape, f64) {
-    let (shape, width) = majority::sockets(names, None, needed, 0, f64::MAX);
-    (shape.at(Point::new(x + width / 2.0, 0.0)), x + width)
-}
-
-/// Who can win. The brief form leaves out the votes beyond a majority.
-fn votes(text: &Sentences, is_brief: bool) -> Option<Notes> {
-    let (picture, word) = (text.picture, |key: &str| text.fill(&format!("solver.picture.{key}"), &[]));
-    let needed = picture.majority();
-    let indent =
-        ["yes", "no"].map(|key| text_width(&word(key), FONT, true)).into_iter().fold(0.0, f64::max) + 8.0;
-    let row = |(server, mut voters): (usize, Vec<usize>)| {
-        if voters.is_empty() {
-            return (server, piece(vec![from_left(word("down"), 0.0).stress(false)], Vec::new(), 0.0));
-        }
-        voters.sort_by_key(|voter| *voter != server);
-        let mut names: Vec<String> =
-            voters.iter().map(|voter| initial(&picture.servers[*voter].name)).collect();
-        let (wins, others) = (names.len() >= needed, names.split_off(needed.min(voters.len())));
-        let (shape, end) = sockets(&names, needed, indent);
-        let mut labels = vec![from_left(word(if wins { "yes" } else { "no" }), 0.0).stress(wins)];
-        if !is_brief && !others.is_empty() {
-            labels.push(
-                from_left(text.fill("solver.picture.also", &[("servers", &others.join(", "))]), end + 8.0)
-                    .stress(false),
-            );
-        }
-        (server, piece(labels, vec![shape], end))
-    };
-    let needs =
-        text.fill("solver.picture.needs", &[("needed", &needed), ("servers", &picture.servers.len())]);
-    Some(Notes {
-        heading: word(if is_brief { "wins-brief" } else { "wins" }),
-        rows: future::voters(picture)?.into_iter().enumerate().map(row).collect(),
-        footer: (!is_brief).then(|| piece(vec![from_left(needs, 0.0).stress(false)], Vec::new(), 0.0)),
-    })
-}
-
-/// The election that nobody could have won.
-fn refusals(text: &Sentences, flaw: &Flaw) -> Option<Notes> {
-    let Flaw::MissingVotes { term, holder, base, ref rivals } = *flaw else { return None };
-    let own = text.log(holder)[..base].last().copied().unwrap_or(0);
-    let row = |key: &str, detail: String, class| {
-        let word = from_left(text.fill(&format!("solver.picture.{key}"), &[]), 0.0).bold().class(class);
-        let detail = from_left(detail, word.width() + 6.0);
-        piece(vec![word, detail], Vec::new(), 0.0)
-    };
-    let refusal = |(server, length): &(usize, usize)| {
-        let last = text.log(*server)[length - 1];
-        let key = if last == own {
-            "longer"
-        } else if own == 0 {
-            "not-empty"
-        } else {
-            "later"
-        };
-        (
-            *server,
-            row(
-                "refuses",
-                text.fill(&format!("solver.picture.{key}"), &[("last", &last), ("own", &own)]),
-                "alarm",
-            ),
-        )
-    };
-    let before = text.fill("solver.picture.before", &[("index", &(base + 1))]);
-    let mut rows: Vec<_> =
-        rivals.iter().map(refusal).chain([(holder, row("candidate", before, ""))]).collect();
-    rows.sort_by_key(|(server, _)| *server);
-    let (left, needed) = (text.picture.servers.len() - rivals.len(), text.picture.majority());
-    let (shape, end) = sockets(&vec!["✓".to_string(); left], needed, 0.0);
-    let count =
-        from_left(text.fill("solver.picture.at-most", &[("count", &left), ("needed", &needed)]), end + 8.0)
-            .bold();
-    let heading = text.fill("solver.picture.election", &[("term", &term)]);
-    Some(Notes { heading, rows, footer: Some(piece(vec![count], vec![shape], end)) })
 }

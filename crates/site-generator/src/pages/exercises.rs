@@ -5,7 +5,8 @@ use maud::{Markup, html};
 use model::words::Words;
 use solver::practice::Question;
 
-use super::{noscript_note, share_dialog};
+use super::noscript_note;
+use super::share_dialog::{self, icon};
 
 /// The text key and the logs of each example. The page opens with the first.
 const EXAMPLES: [(&str, &str); 7] = [
@@ -27,30 +28,32 @@ pub fn main(words: &Words) -> Markup {
     html! {
         main #exercises {
             div.sheet {
-                div.top {
-                    h1 #heading { (text("heading")) }
-                    div.modes.live {
-                        @for id in ["check-logs", "practice"] { button id=(id) type="button" { (text(id)) } }
+                div.segments.live {
+                    @for id in ["check-logs", "practice"] { button id=(id) type="button" { (text(id)) } }
+                }
+                h1 #heading { (text("heading")) }
+                div #topics .picks.live role="group" aria-label=(text("questions")) {
+                    @for name in [Question::Occur, Question::Winners, Question::Safe].map(Question::name) {
+                        button type="button" value=(name) { small { (text(&format!("question.{name}"))) } " " b {} }
                     }
                 }
-                p #task {}
-                p #announced .unseen aria-live="polite" {}
-                (noscript_note(words))
                 div.work {
-                    div.input.checking {
-                        label for="logs" { (text("input")) }
-                        textarea #logs wrap="off" spellcheck="false" autocapitalize="off"
-                            aria-describedby="mistake notation" { (EXAMPLES[0].1.replace(" / ", "\n")) }
-                    }
-                    p #mistake role="alert" {}
                     div #figure tabindex="0" role="group" aria-label=(text("picture")) {
                         div #drawing {}
                         ul #spoken .unseen {}
+                        div #choices role="group" aria-labelledby="task" aria-describedby="heading" {}
                     }
-                    div #choices role="group" aria-labelledby="task" aria-describedby="heading" {}
+                    p #mistake role="alert" {}
+                    (input(words))
                 }
-                div.answer.summary role="status" { p #verdict {} div #warnings {} }
-                div.answer { div #notes {} ol #rounds {} div #run-notes {} }
+                div #reasons tabindex="0" role="group" aria-labelledby="heading" {
+                    (noscript_note(words))
+                    p #task {}
+                    p #announced .unseen aria-live="polite" {}
+                    div #answer role="status" { p #verdict {} div #warnings {} div #notes {} }
+                    ol #rounds {}
+                    div #run-notes {}
+                }
                 (actions(words))
             }
             div.help {
@@ -64,7 +67,27 @@ pub fn main(words: &Words) -> Markup {
                 }
             }
         }
-        (share_dialog::dialog(words, html! { div.preview.light {} div.preview-bar { (share_dialog::present(words)) } }))
+        (share_dialog::dialog(words, html! {
+            div.preview.light {}
+            div.preview-bar { a #slide .btn { (text("slide")) } (share_dialog::present(words)) }
+        }))
+    }
+}
+
+fn input(words: &Words) -> Markup {
+    let text = |key: &str| words.text(&format!("exercises.{key}"));
+    html! {
+        div.input.checking {
+            label for="logs" { (text("input")) }
+            textarea #logs .field rows="1" spellcheck="false" autocapitalize="off" aria-describedby="mistake notation" { (EXAMPLES[0].1) }
+            div.btn.live {
+                span aria-hidden="true" { (text("examples")) } (icon("chevron"))
+                select #examples aria-label=(text("examples")) {
+                    option value="" hidden { (text("examples")) }
+                    @for (key, logs) in EXAMPLES { option value=(logs) { (text(&format!("example.{key}"))) } }
+                }
+            }
+        }
     }
 }
 
@@ -72,25 +95,12 @@ fn actions(words: &Words) -> Markup {
     let text = |key: &str| words.text(&format!("exercises.{key}"));
     html! {
         div.actions.live {
-            a #play .main.checking { (text("play")) }
-            a id="continue" .checking { (text("continue")) }
-            a #slide .with-run { (text("slide")) }
-            button #check-answer .main.practising type="button" { (text("check-answer")) }
-            button #new-logs .practising type="button" { (text("new-logs")) }
-            button.without-run type="button" aria-haspopup="dialog" { (text("slide")) }
-            select #examples .checking aria-label=(text("examples")) {
-                option value="" hidden { (text("examples")) }
-                @for (key, logs) in EXAMPLES { option value=(logs) { (text(&format!("example.{key}"))) } }
-            }
-            @for (id, mode) in [("pose", "checking"), ("questions", "practising")] {
-                select id=(id) class=(mode) aria-label=(text(id)) {
-                    option value="" hidden { (text(id)) }
-                    @for name in Question::ALL.map(Question::name) {
-                        option value=(name) { (text(&format!("question.{name}"))) }
-                    }
-                }
-            }
-            button.share type="button" aria-haspopup="dialog" { (text("share")) }
+            a #play .btn.main.large.checking { (icon("play")) (text("play")) }
+            a id="continue" .btn.plain.checking { (text("continue")) }
+            button #hide-answer .btn.plain.checking type="button" { (text("hide-answer")) }
+            button #check-answer .btn.main.large.practising type="button" { (text("check-answer")) }
+            button #new-logs .btn.plain.practising type="button" { (icon("retry")) (text("new-logs")) }
+            button #hand-out .btn.plain type="button" aria-haspopup="dialog" { (icon("share")) (text("share")) }
         }
     }
 }
