@@ -75,11 +75,13 @@ impl World {
         track
     }
 
+    /// The reply to a request that does not move the run.
+    pub fn reply(&mut self, request: ToWorker) -> FromWorker {
+        self.driver.receive(request)
+    }
+
     pub fn history(&mut self) -> History {
-        let FromWorker::History(history) = self.driver.receive(ToWorker::History) else {
-            panic!("the driver must answer with History")
-        };
-        history
+        self.driver.history(u64::MAX)
     }
 
     /// Advances to this time, in milliseconds.

@@ -31,8 +31,8 @@ const INHERITED: [&str; 13] = [
 /// Properties that are not inherited, each with the default that need not be written.
 const NOT_INHERITED: [(&str, &str); 3] = [("opacity", "1"), ("transform", "none"), ("display", "inline")];
 
-/// Elements that exist only for pointer interaction, and are omitted from exports.
-const OMITTED: &str = ".reach, .target, .canvas";
+/// Elements that exist only for the pointer or for the words beside the picture, and are omitted from exports.
+const OMITTED: &str = ".reach, .target, .canvas, .line-number, .everywhere";
 
 /// Pixels of the PNG per unit of the picture.
 const PNG_SCALE: f64 = 2.0;
@@ -97,10 +97,13 @@ fn view_box(svg: &Element) -> Option<(f64, f64)> {
 /// a copy is inserted, read, and removed again before the browser paints.
 fn standalone(live: &Element) -> Option<String> {
     let copy: Element = live.clone_node_with_deep(true).ok()?.unchecked_into();
-    copy_lane_labels(live, &copy);
     for_each_match(&copy, OMITTED, |element| element.remove());
-    // An export shows the whole timeline, so no edge cuts its captions.
-    for_each_match(&copy, ".label.cut", |element| _ = element.class_list().remove_1("cut"));
+    // An exported timeline does not scroll and has no episode beside it, so it shows all its captions and its own heads,
+    // and only a selection fades events.
+    for_each_match(&copy, ".timeline-texts .cut", |element| _ = element.class_list().remove_1("cut"));
+    for_each_match(&copy, "svg:not(:has(.chosen)) :is(.step, .message).dim", |element| {
+        _ = element.class_list().remove_1("dim")
+    });
     // Pictures in the static page have a `display` attribute that hides them unless a style sheet
     // overrides it.
     copy.remove_attribute("display").ok()?;
@@ -110,19 +113,6 @@ fn standalone(live: &Element) -> Option<String> {
     for_each_match(&copy, "*", |element| strip_page_attributes(&element));
     strip_page_attributes(&copy);
     XmlSerializer::new().ok()?.serialize_to_string(&copy).ok()
-}
-
-/// Adds the timeline's lane labels to the copy. On screen they are in a separate SVG, so that they do
-/// not scroll.
-fn copy_lane_labels(live: &Element, copy: &Element) {
-    let heads = live.parent_element().and_then(|run| run.query_selector(".heads > g").ok().flatten());
-    let Some(heads) = heads.and_then(|heads| heads.clone_node_with_deep(true).ok()) else { return };
-    let heads: Element = heads.unchecked_into();
-    let corner = live.get_attribute("viewBox").unwrap_or_default();
-    let corner = corner.split(' ').take(2).collect::<Vec<_>>().join(" ");
-    // Neither call can fail, because both elements were just created.
-    let _ = heads.set_attribute("transform", &format!("translate({corner})"));
-    let _ = copy.append_child(&heads);
 }
 
 fn for_each_match(below: &Element, selector: &str, act: impl Fn(Element)) {

@@ -98,7 +98,7 @@ fn MainFinding(store: Store) -> impl IntoView {
         pass_focus_to("#heading");
     });
     view! {
-        <div class="found" class:violation=is_violation>
+        <div class="found" class:has-violation=is_violation>
             <RunPicker store/>
             <h1 id="heading" tabindex="-1" prop:textContent=heading></h1>
             <p class="why" prop:textContent=why></p>

@@ -60,7 +60,7 @@ pub fn Question(store: Store) -> impl IntoView {
 #[component]
 pub fn Lines(store: Store, episode: Memo<EpisodeView>) -> impl IntoView {
     let chosen = Memo::new(move |_| store.chosen_line().map(|it| it.event_number));
-    let line = move |LineView { event_number, parts }| {
+    let line = move |LineView { event_number, parts, .. }| {
         let is_current = move || {
             let newest = || episode.with(|it| it.lines.last().map(|line| line.event_number));
             chosen.get().or_else(newest) == Some(event_number)
@@ -154,6 +154,7 @@ pub fn Episode(store: Store) -> impl IntoView {
             <p class="takeaway" prop:textContent=move || takeaway.get()></p>
             <p class="extension" prop:textContent=move || extension.get()></p>
             <p class="hint" prop:textContent=move || hint.get()></p>
+            <div class="event-place" node_ref=store.event_place></div>
             <div class="now" prop:textContent=now></div>
         </div>
     }

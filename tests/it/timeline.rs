@@ -3,14 +3,15 @@
 
 use driver::Driver;
 use model::command::Command;
-use model::frame::{Line, Role};
+use model::frame::{Frame, Line, Role, Stride};
 use model::ids::{Endpoint, ServerId};
 use model::time::Time;
 use model::timeline::History;
-use model::wire::{Start, ToWorker};
+use model::wire::{FromWorker, Start, ToWorker};
 use scene::graphics::shape::{Content, Shape};
-use scene::timeline::Diagram;
 use scene::timeline::text_formats;
+use scene::timeline::{Diagram, Told, View};
+use search::Rng;
 use std::collections::{BTreeMap, BTreeSet};
 
 use tests::{CHEOLSU, World, sample_size, words};
@@ -80,7 +81,7 @@ fn the_history_has_every_line_of_the_event_list() {
         let in_timeline: BTreeSet<u64> = history
             .steps
             .iter()
-            .flat_map(|step| &step.line)
+            .filter_map(|step| step.line.as_deref())
             .chain(&history.global_events)
             .map(|line| line.event_number)
             .collect();
@@ -139,40 +140,108 @@ fn an_answer_depends_on_the_election_and_not_the_other_way_round() {
 #[test]
 fn messages_of_the_fast_sandbox_network_have_a_visible_length() {
     let history = World::start(Start::sandbox(1)).history();
-    let axis = scene::timeline::TimeAxis::new(&history);
-    let drawn = history.messages.iter().filter(|message| scene::timeline::is_drawn(&history, message));
+    let axis = Diagram::new(history.clone().into(), View::default()).axis;
+    let drawn = history.messages.iter().filter(|message| history.shows(message));
     let lengths = drawn.map(|message| axis.at(message.ends) - axis.at(history.steps[message.from].at));
     let shortest = lengths.reduce(f64::min).expect("an election and a purchase");
     assert!(shortest >= 20.0, "{shortest}");
 }
 
-/// The text and the class of each caption of a purchase's timeline, if this much of the time axis is visible.
-fn captions_of_a_purchase(is_vertical: bool, visible: f64) -> Vec<(String, String)> {
-    let mut world = World::start(Start::lost_receipt());
-    world.advance(3_000);
-    let words = words("en");
-    let diagram = Diagram::new(world.history().into(), is_vertical, Some(400.0), None, &words);
-    let shapes = diagram.draw_captions(&(0.0..diagram.axis.length), &(0.0..visible), &words);
-    let caption = |shape: Shape| {
-        let (_, class) = shape.attributes.into_iter().find(|(name, _)| *name == "class")?;
-        let Content::Text(text) = shape.content else { return None };
-        (!class.contains("halo")).then_some((text, class))
-    };
-    shapes.into_iter().filter_map(caption).collect()
+fn random_request(frame: &Frame, rng: &mut Rng) -> ToWorker {
+    let server = ServerId::new(rng.below(5) as u8);
+    let message = frame.packets.first().map_or(0, |packet| packet.id);
+    let commands = [
+        Command::Crash { server },
+        Command::Restart { server },
+        Command::Restart { server },
+        Command::TimeOut { server },
+        Command::Retry { client: CHEOLSU },
+        Command::Hold { from: server, to: ServerId::new(0) },
+        Command::Drop { message },
+        Command::Duplicate { message },
+        Command::Delay { message, ms: Some(5_000) },
+        Command::AddServer,
+    ];
+    match rng.below(10) {
+        0 => ToWorker::Undo,
+        1 => ToWorker::Redo,
+        2 => ToWorker::Back(Stride::Raft),
+        3 => ToWorker::Step(Stride::Raft),
+        4 => ToWorker::Seek { at: Time::from_ms(rng.below(frame.end.ms() as u64 + 1) as i64) },
+        5 | 6 => ToWorker::Seek { at: Time::from_ms(frame.end.ms() + rng.below(6_000) as i64) },
+        _ => ToWorker::Press(vec![commands[rng.below(commands.len() as u64) as usize].clone()]),
+    }
 }
 
 #[test]
-fn a_fan_of_replies_is_named_once_and_a_caption_at_the_edge_is_hidden() {
-    for is_vertical in [false, true] {
-        let whole = captions_of_a_purchase(is_vertical, f64::INFINITY);
-        // The followers acknowledge the leader's no-op, and then the purchase.
-        let acknowledgements = whole.iter().filter(|(text, _)| text == "acknowledgement").count();
-        assert!((1..=2).contains(&acknowledgements), "{whole:?}");
-        assert!(whole.iter().all(|(_, class)| !class.contains("cut")), "{whole:?}");
-        let part = captions_of_a_purchase(is_vertical, 400.0);
-        assert!(
-            !part[0].1.contains("cut") && part.iter().any(|(_, class)| class.contains("cut")),
-            "{part:?}"
-        );
+fn the_timeline_equals_that_of_a_full_replay_after_random_actions_seeks_and_undos() {
+    for seed in 0..sample_size(12, 300) {
+        let mut world = World::start([Start::home, Start::sandbox, Start::paper][seed as usize % 3](seed));
+        let (mut shown, mut rng) = (History::default(), Rng::new(seed, 133));
+        for round in 0..25 {
+            for _ in 0..=rng.below(2) {
+                world.ask(random_request(&world.frame(), &mut rng));
+            }
+            let FromWorker::HistoryChange(change) = world.reply(ToWorker::HistoryChange) else { panic!() };
+            change.into_iter().for_each(|change| shown = shown.changed(change));
+            assert!(shown == world.history().without_routine(), "seed {seed}, round {round}");
+        }
+        for export in [text_formats::mermaid, text_formats::shiviz] {
+            assert!(export(&shown, &words("en")) == export(&world.history(), &words("en")), "seed {seed}");
+        }
+    }
+}
+
+#[test]
+fn a_long_run_sends_only_what_is_new() {
+    let mut world = World::start(Start::sandbox(1));
+    for round in 1..=40 {
+        world.advance(2_000 * round);
+        world.buy();
+    }
+    let mut bytes_after = |request, asked| {
+        world.ask(request);
+        model::wire::pack(&world.reply(asked)).len()
+    };
+    let whole = bytes_after(ToWorker::State, ToWorker::History);
+    assert!(bytes_after(ToWorker::FinishEpisode, ToWorker::HistoryChange) < whole / 10);
+    assert!(bytes_after(ToWorker::Back(Stride::Raft), ToWorker::HistoryChange) < 10);
+}
+
+fn visible_texts(shape: Shape) -> Vec<String> {
+    let is_hidden = shape
+        .attributes
+        .iter()
+        .any(|(name, class)| *name == "class" && (class.contains("cut") || class.contains("halo")));
+    match shape.content {
+        Content::Text(text) if !is_hidden => vec![text],
+        Content::Shapes(shapes) if !is_hidden => shapes.into_iter().flat_map(visible_texts).collect(),
+        _ => Vec::new(),
+    }
+}
+
+#[test]
+fn an_election_fills_the_picture_with_its_terms_and_messages_named_once() {
+    for (start, pre_votes) in [(Start::lost_receipt(), 0), (Start::sandbox(1), 1)] {
+        let mut world = World::start(start);
+        world.advance(6_000);
+        world.act(Command::CrashLeader);
+        world.advance(16_000);
+        let lines: Vec<_> =
+            world.frame().episode.as_ref().unwrap().lines.iter().map(|it| (it.event_number, it.at)).collect();
+        let view = View {
+            room: Some((800.0, 500.0)),
+            told: Told { ended_at: lines.last().map(|(_, at)| *at), lines },
+            ..View::default()
+        };
+        let diagram = Diagram::new(world.history().into(), view);
+        let span = diagram.episode_span().unwrap();
+        assert!((700.0..790.0).contains(&(span.end - span.start)), "{span:?}");
+        let shapes =
+            diagram.draw_texts(&(0.0..diagram.axis.length), &(span.start..span.start + 800.0), &words("en"));
+        let texts: Vec<String> = shapes.into_iter().map(|shape| visible_texts(shape).join(" ")).collect();
+        let counts = ["term 1", "term 2", "vote request", "vote", "pre-vote", "asks for votes"]
+            .map(|text| texts.iter().filter(|it| *it == text).count());
+        assert_eq!(counts, [1, 1, 1, 1, pre_votes, 0], "{texts:?}");
     }
 }

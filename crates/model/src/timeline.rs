@@ -39,8 +39,9 @@ pub struct LaneStep {
     pub at: Time,
     /// An index into [`History::lanes`].
     pub lane: usize,
-    /// Absent for events that the event list leaves out, such as most heartbeats.
-    pub line: Option<Line>,
+    /// Absent for events that the event list leaves out, such as most heartbeats. Those are nearly all steps of a
+    /// long run, and the box keeps them small.
+    pub line: Option<Box<Line>>,
     /// A vector clock: how many steps of each lane could have influenced this one, itself included.
     pub vector_clock: Vec<u32>,
     /// The item of a purchase that has just become durable on this server.
@@ -64,7 +65,64 @@ pub struct Message {
     pub is_refusal: bool,
 }
 
+/// How a history differs from the one that the page has.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct HistoryChange {
+    /// How many of the first steps and messages are the same.
+    kept_steps: usize,
+    kept_messages: usize,
+    /// The new history without those.
+    rest: History,
+}
+
 impl History {
+    /// Whether the timeline shows this message. A heartbeat is shown only if it caused a listed event.
+    pub fn shows(&self, message: &Message) -> bool {
+        !message.kind.is_heartbeat() || message.caused.is_some_and(|caused| self.steps[caused].line.is_some())
+    }
+
+    /// Only the steps and messages that the timeline shows. The vector clocks still count the others.
+    pub fn without_routine(&self) -> History {
+        let messages: Vec<&Message> = self.messages.iter().filter(|message| self.shows(message)).collect();
+        let mut kept: Vec<usize> =
+            messages.iter().flat_map(|it| it.caused.into_iter().chain([it.from])).collect();
+        let mut states = vec![None; self.lanes.len()];
+        for (index, step) in self.steps.iter().enumerate() {
+            if states[step.lane].replace(step.state) != Some(step.state) || step.line.is_some() {
+                kept.push(index);
+            }
+        }
+        kept.sort_unstable();
+        kept.dedup();
+        let moved = |step: usize| kept.partition_point(|earlier| *earlier < step);
+        let messages = messages.into_iter().map(|it| Message {
+            from: moved(it.from),
+            caused: it.caused.map(moved),
+            ..*it
+        });
+        self.with(kept.iter().map(|index| self.steps[*index].clone()).collect(), messages.collect())
+    }
+
+    fn with(&self, steps: Vec<LaneStep>, messages: Vec<Message>) -> History {
+        let (lanes, global_events) = (self.lanes.clone(), self.global_events.clone());
+        let (promises, proof) = (self.promises.clone(), self.proof.clone());
+        History { lanes, steps, messages, global_events, promises, proof, ..*self }
+    }
+
+    pub fn change_since(&self, old: &History) -> HistoryChange {
+        let kept_steps = self.steps.iter().zip(&old.steps).take_while(|(new, old)| new == old).count();
+        let kept_messages =
+            self.messages.iter().zip(&old.messages).take_while(|(new, old)| new == old).count();
+        let rest = self.with(self.steps[kept_steps..].to_vec(), self.messages[kept_messages..].to_vec());
+        HistoryChange { kept_steps, kept_messages, rest }
+    }
+
+    pub fn changed(&self, HistoryChange { kept_steps, kept_messages, mut rest }: HistoryChange) -> History {
+        rest.steps.splice(..0, self.steps[..kept_steps].iter().cloned());
+        rest.messages.splice(..0, self.messages[..kept_messages].iter().cloned());
+        rest
+    }
+
     /// The happens-before relation: whether `cause` is `effect` itself, or a chain of local steps and
     /// messages leads from `cause` to `effect`.
     pub fn could_influence(&self, cause: usize, effect: usize) -> bool {

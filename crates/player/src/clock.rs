@@ -16,7 +16,7 @@ use crate::{Action, Effect, Hold, Mode, Player, QuestionStep};
 
 /// How often the clock on the screen is updated while nothing but the time changes.
 const TIME_SHOWN_MS: f64 = 100.0;
-/// How often the slider's marks are refreshed while the run plays.
+/// How often the slider's marks and the timeline are refreshed while the run plays.
 const REFRESH_MS: f64 = 500.0;
 /// How long a whole term takes on a slide.
 const TERM_MS: f64 = 3_500.0;
@@ -147,9 +147,7 @@ impl Player {
         let is_idle = self.worker.pending.is_empty() && self.worker.solving.is_none();
         if is_idle && self.is_animating() && wanted > self.now() {
             self.advance(wanted);
-            // Building the timeline replays the whole run, so a longer run gets it less often.
-            let cost_ms = if self.wants_timeline() { self.now().ms() as f64 / 100.0 } else { 0.0 };
-            if now_ms - self.clock.refreshed_ms >= REFRESH_MS.max(cost_ms) {
+            if now_ms - self.clock.refreshed_ms >= REFRESH_MS {
                 self.clock.refreshed_ms = now_ms;
                 self.refresh();
             }

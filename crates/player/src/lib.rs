@@ -28,7 +28,7 @@ use std::sync::Arc;
 
 use model::frame::{Frame, Line, SliderTrack};
 use model::time::Time;
-use model::timeline::History;
+use model::timeline::{History, HistoryChange};
 use model::wire::{FromWorker, Start, ToWorker};
 use model::words::Words;
 
@@ -79,6 +79,7 @@ pub enum Effect {
     Draw(Time),
     Marks(SliderTrack),
     Timeline(Option<History>),
+    TimelineChange(HistoryChange),
     Notice(Option<Notice>),
     /// Lets the browser's Back button leave the counterexample.
     AddHistoryEntry,

@@ -132,7 +132,10 @@ impl Player {
                 }
                 self.emit(Effect::Timeline(Some(history)));
             }
-            (Purpose::Look, FromWorker::History(_)) => {}
+            (Purpose::Look, FromWorker::HistoryChange(Some(change))) if self.worker.has_timeline => {
+                self.emit(Effect::TimelineChange(change));
+            }
+            (Purpose::Look, FromWorker::History(_) | FromWorker::HistoryChange(_)) => {}
             // The build has played the opening with another seed. The host does not hear of it.
             (Purpose::Precomputed, FromWorker::Done(done)) => {
                 self.frame.event_count = done.frame.event_count;
@@ -169,6 +172,11 @@ impl Player {
             self.emit(Effect::Events(frame.lines[known..].to_vec()));
         }
         self.worker.has_news |= frame.event_count != self.frame.event_count;
+        // The timeline must show what the episode tells.
+        let told = |frame: &Frame| Some(frame.episode.as_ref()?.lines.last()?.event_number);
+        if self.worker.has_timeline && told(&frame) != told(&self.frame) {
+            self.send(ToWorker::HistoryChange, Purpose::Look);
+        }
         self.emit(Effect::Frame(Box::new(frame.clone())));
         self.frame = frame;
     }
@@ -184,10 +192,14 @@ impl Player {
     }
 
     pub(crate) fn refresh(&mut self) {
-        if std::mem::take(&mut self.worker.has_news) {
-            if self.wants_timeline() {
-                self.send(ToWorker::History, Purpose::Look);
-            }
+        let has_news = std::mem::take(&mut self.worker.has_news);
+        // A simulated run also grows while nothing happens, and a recording never does.
+        match self.worker.has_timeline {
+            true if self.page() != Page::Recording => self.send(ToWorker::HistoryChange, Purpose::Look),
+            _ if has_news && self.wants_timeline() => self.send(ToWorker::History, Purpose::Look),
+            _ => {}
+        }
+        if has_news {
             self.send(ToWorker::Marks, Purpose::Look);
         }
         self.keep_session();

@@ -99,7 +99,7 @@ fn picture_as(form: ExportFormat, history: History, words: &Words) -> Option<Str
     Some(match form {
         ExportFormat::Mermaid => text_formats::mermaid(&history, words),
         ExportFormat::Shiviz => text_formats::shiviz(&history, words),
-        ExportFormat::Svg => picture::svg(&Diagram::new(Arc::new(history), false, None, None, words), words),
+        ExportFormat::Svg => picture::svg(&Diagram::new(Arc::new(history), Default::default()), words),
         ExportFormat::Script | ExportFormat::Run | ExportFormat::Trace => return None,
     })
 }

@@ -8,11 +8,9 @@ use scene::timeline::Diagram;
 pub fn svg(picture: &Diagram, words: &Words) -> String {
     let whole = 0.0..picture.axis.length;
     let shapes = [
-        picture.lanes(words),
-        picture.draw_range(&whole),
-        picture.draw_captions(&whole, &whole, words),
-        picture.lane_headers(words),
-    ]
-    .concat();
-    file(shapes, picture.axis.length, picture.breadth(), 0.0)
+        picture.draw(&whole, words),
+        picture.draw_texts(&whole, &whole, words),
+        vec![picture.heads(0.0, words)],
+    ];
+    file(shapes.concat(), picture.axis.length, picture.breadth, 0.0)
 }

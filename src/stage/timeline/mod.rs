@@ -1,34 +1,32 @@
-//! The timeline view, an alternative to the ring of servers. It draws a lane per server with the
-//! messages between them, and shows the causes and effects of a selected event. `scene::timeline`
-//! computes the shapes; this module handles scrolling and selection.
+//! The timeline view, an alternative to the ring of servers. It has a lane per server with the messages between them.
+//! `scene::timeline` computes the shapes, and this module draws those near the visible part.
 
+mod details;
 pub mod export;
+mod keys;
+mod scroller;
 
 use std::ops::Range;
 
-use leptos::html;
 use leptos::prelude::*;
-use leptos::web_sys::{Element, KeyboardEvent, MouseEvent};
-use wasm_bindgen::JsCast;
+use leptos::web_sys::MouseEvent;
 
+use super::episode;
 use crate::store::Store;
-use crate::widgets::aspect_ratio;
-use crate::widgets::clock_memo;
 use crate::widgets::shapes::ShapeGroup;
+use crate::widgets::{around_target, aspect_ratio, clock_memo};
+use details::{EventDetails, sentence};
 use export::ExportButtons;
-use model::frame::Line;
-use model::time::Time;
-use model::words::plain;
+use model::timeline::History;
+use model::words::Words;
 use player::Action;
-use scene::graphics::shape::Shape;
-use scene::text::labels::{self, args};
-use scene::timeline::{Diagram, HEADER_HEIGHT, HEADER_LENGTH, HEADER_WIDTH};
+use player::host::url_params::Page;
+use scene::graphics::shape::{Shape, group};
+use scene::timeline::{Diagram, Told, View};
+use scroller::Scroller;
 
-/// The timeline is rendered in chunks of this length, and only the chunks near the viewport are drawn.
-const CHUNK_LENGTH: f64 = 600.0;
-
-/// The lists of causes and effects name at most this many events, the closest ones.
-const MAX_LISTED: usize = 100;
+/// The drawn part of the time axis grows and shrinks by this length, so that most scrolling redraws no event.
+const CHUNK_LENGTH: f64 = 300.0;
 
 #[component]
 pub fn Timeline(
@@ -36,100 +34,56 @@ pub fn Timeline(
     /// Whether time runs downwards rather than to the right.
     is_upright: Signal<bool>,
 ) -> impl IntoView {
-    let selected = RwSignal::new(None::<usize>);
-    // Clear the selection when the history gets shorter, which means that the run was replaced.
-    Effect::new(move |before: Option<usize>| {
-        let count = store.history.with(|history| history.as_ref().map_or(0, |history| history.steps.len()));
-        if before.is_some_and(|before| count < before) {
-            selected.set(None);
-        }
-        count
-    });
+    let told = told(store);
+    let selected = selection(store, told);
     let scroller =
         Scroller { element: NodeRef::new(), visible_range: RwSignal::new(0.0..1_200.0), is_upright };
     let size = aspect_ratio::size(scroller.element);
-    // The lanes stay where they are when the details of an event take some of their room.
-    let room = Memo::new(move |before: Option<&Option<f64>>| {
-        let room = size.get().map(|(width, height)| if is_upright.get() { width } else { height });
-        before.copied().filter(|_| selected.get().is_some()).unwrap_or(room)
+    let picture = Memo::new(move |_| {
+        let is_vertical = is_upright.get();
+        let room =
+            size.get().map(|(width, height)| if is_vertical { (height, width) } else { (width, height) });
+        // A recording's page grows with its timeline.
+        let room = room.filter(|_| is_vertical || store.page() != Page::Recording);
+        Some(Diagram::new(
+            store.history.get()?,
+            View { is_vertical, room, selected: selected.get(), told: told.get() },
+        ))
     });
-    let picture =
-        Memo::new(move |_| {
-            let history = store.history.get()?;
-            Some(store.words.with_value(|words| {
-                Diagram::new(history, is_upright.get(), room.get(), selected.get(), words)
-            }))
-        });
-    let length = Memo::new(move |_| picture.with(|it| it.as_ref().map_or(0.0, |it| it.axis.length)));
-    let breadth = Memo::new(move |_| picture.with(|it| it.as_ref().map_or(0.0, Diagram::breadth)));
-    let resized = window_event_listener(leptos::ev::resize, move |_| scroller.measure());
-    on_cleanup(move || resized.remove());
+    let measure = move |of: fn(&Diagram) -> f64| Memo::new(move |_| picture.read().as_ref().map_or(0.0, of));
+    let (length, breadth, header) =
+        (measure(|it| it.axis.length), measure(|it| it.breadth), measure(|it| it.axis.spacing.header));
+    Effect::new(move |_| size.with(|_| scroller.measure()));
     let now = clock_memo(store, |frame| frame.at);
-    // Open at the violation or else at the episode's start, and follow the run until the episode is over.
-    Effect::new(move |before: Option<()>| {
-        let (now, is_first) = (now.get(), before.is_none());
-        let episode = store.frame.with_untracked(|frame| {
-            let episode = frame.as_ref()?.episode.as_ref().filter(|_| store.shows_episode.get_untracked())?;
-            Some((episode.lines.first()?.at, episode.takeaway.is_some()))
-        });
-        if is_first || store.playing.get_untracked() && episode.is_none_or(|(_, is_over)| !is_over) {
-            let (start, position) = picture.with_untracked(|picture| {
-                let Some(picture) = picture else { return (None, None) };
-                let start = episode.filter(|_| is_first).map(|(at, _)| picture.axis.at(at));
-                let shown = picture.broken_at().filter(|_| is_first).or(now.filter(|_| start.is_none()));
-                (start, shown.map(|at| picture.axis.at(at)))
-            });
-            request_animation_frame(move || {
-                // The timeline may have been unmounted before this callback runs.
-                if scroller.element.try_get_untracked().flatten().is_some() {
-                    scroller.measure();
-                    start.into_iter().for_each(|start| scroller.scroll_to(start - HEADER_LENGTH - 40.0));
-                    position.into_iter().for_each(|position| scroller.reveal(position));
-                }
-            });
-        }
-    });
-    // The chunks to draw, and the range of the time axis that they cover. Scrolling within that range
-    // redraws nothing.
-    let covered = Memo::new(move |_| {
+    scroller.follow(store, picture, told, now, selected);
+    let span = Memo::new(move |_| {
         let (length, Range { start, end }) = (length.get(), scroller.visible_range.get());
-        let last = (end.min(length) / CHUNK_LENGTH) as usize;
-        // Include the previous chunk, because its messages can extend into this one.
-        let parts = ((start.min(length) / CHUNK_LENGTH) as usize).saturating_sub(1)..last + 1;
-        let stretch = CHUNK_LENGTH * parts.start as f64..(CHUNK_LENGTH * parts.end as f64).min(length);
-        (parts, stretch)
+        let chunk = |position: f64| CHUNK_LENGTH * (position.min(length) / CHUNK_LENGTH).floor();
+        (chunk(start) - CHUNK_LENGTH).max(0.0)..(chunk(end) + 2.0 * CHUNK_LENGTH).min(length)
     });
-    let drawn_from = move || covered.with(|(_, stretch)| stretch.start);
-    let drawn_length = move || covered.with(|(_, stretch)| stretch.end - stretch.start);
-    let view_box = move || match is_upright.get() {
-        true => format!("0 {} {} {}", drawn_from(), breadth.get(), drawn_length()),
-        false => format!("{} 0 {} {}", drawn_from(), drawn_length(), breadth.get()),
+    let (drawn_from, drawn_length) = (move || span.get().start, move || span.get().end - span.get().start);
+    let view_box = move |from: f64, length: f64| match is_upright.get() {
+        true => format!("0 {from} {} {length}", breadth.get()),
+        false => format!("{from} 0 {length} {}", breadth.get()),
     };
-    let part = move |nth: usize| {
-        let span = CHUNK_LENGTH * nth as f64..CHUNK_LENGTH * (nth + 1) as f64;
-        view! { <ShapeGroup class="part" shapes=drawn(picture, move |picture| picture.draw_range(&span))/> }
-    };
-    let lanes = drawn(picture, move |picture| store.words.with_value(|words| picture.lanes(words)));
-    let labels = drawn(picture, move |it| {
-        it.draw_captions(&covered.get().1, &scroller.visible_range.get(), &store.words.read_value())
+    let visible_from = move || scroller.visible_range.get().start;
+    let events = drawn(store, picture, move |it, words| it.draw(&span.get(), words));
+    let heads = drawn(store, picture, move |it, words| vec![it.heads(visible_from(), words)]);
+    let texts = drawn(store, picture, move |it, words| {
+        let exported_heads = group("cut", vec![it.heads(drawn_from(), words)]);
+        [it.draw_texts(&span.get(), &scroller.visible_range.get(), words), vec![exported_heads]].concat()
     });
-    let heads = drawn(picture, move |picture| store.words.with_value(|words| picture.lane_headers(words)));
     // Lengths along the time axis: heights on a phone, widths elsewhere.
     let pixels =
         move |is_height: bool, length: f64| (is_upright.get() == is_height).then(|| format!("{length}px"));
     let size = move |is_height: bool| pixels(is_height, length.get());
-    let heads_box = move || match is_upright.get() {
-        true => format!("0 0 {} {HEADER_HEIGHT}", breadth.get()),
-        false => format!("0 0 {} {}", HEADER_WIDTH, breadth.get()),
-    };
-    let line_of_now = move || picture.with(|picture| Some(picture.as_ref()?.now(now.get()?)));
+    let line_of_now = move || Some(picture.read().as_ref()?.across_lanes(now.get()?));
     let pick = move |event: MouseEvent| {
-        let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-        let step = target.and_then(|target| target.closest("[data-step]").ok().flatten());
+        let step = around_target(&event, "[data-step]");
         store.dispatch(Action::Pause);
         selected.set(step.and_then(|step| step.get_attribute("data-step")?.parse().ok()));
     };
-    let on_key = move |event| on_key(&event, picture, selected, scroller, now.get_untracked());
+    let on_key = move |event| keys::on_key(&event, picture, selected, scroller, now.get_untracked());
     let option_id = move || format!("event-{}", selected.get().map_or(0, |step| step + 1));
     view! {
         <div class="picture long" class:downwards=is_upright style=("--breadth", move || format!("{}px", breadth.get()))>
@@ -150,12 +104,12 @@ pub fn Timeline(
                     }/>
                 </div>
                 <div class="run" style:width=move || size(false) style:height=move || size(true)>
-                    <svg class="heads" viewBox=heads_box aria-hidden="true">
-                        <ShapeGroup class="names" shapes=heads/>
+                    <svg class="heads" viewBox=move || view_box(visible_from(), header.get()) aria-hidden="true">
+                        <ShapeGroup class="" shapes=heads/>
                     </svg>
                     <svg
                         class="cluster"
-                        viewBox=view_box
+                        viewBox=move || view_box(drawn_from(), drawn_length())
                         style:left=move || pixels(false, drawn_from())
                         style:width=move || pixels(false, drawn_length())
                         style:top=move || pixels(true, drawn_from())
@@ -163,168 +117,61 @@ pub fn Timeline(
                         on:click=pick
                         aria-hidden="true"
                     >
-                        <ShapeGroup class="all" shapes=lanes/>
-                        <For each=move || covered.get().0 key=|nth| *nth children=part/>
-                        <ShapeGroup class="part" shapes=labels/>
                         <path class="now" d=line_of_now></path>
+                        <ShapeGroup class="" shapes=events/>
+                        <ShapeGroup class="timeline-texts" shapes=texts/>
                     </svg>
                 </div>
             </div>
-            <div class="told">
-                <EventDetails store picture selected/>
-                {(!store.abilities().share).then(|| view! { <ExportButtons store/> })}
-            </div>
+            <EventDetails store picture selected/>
+            {(!store.abilities().share).then(|| view! { <ExportButtons store/> })}
         </div>
     }
 }
 
-/// The element that scrolls along the time axis.
-#[derive(Clone, Copy)]
-struct Scroller {
-    element: NodeRef<html::Div>,
-    visible_range: RwSignal<Range<f64>>,
-    is_upright: Signal<bool>,
+/// The index of the selected step. It is cleared when the run no longer has that step there. Its details may
+/// cover the episode, so it is also cleared when that goes on or another begins.
+fn selection(store: Store, told: Memo<Told>) -> RwSignal<Option<usize>> {
+    let selected = RwSignal::new(None::<usize>);
+    let step_in = move |history: Option<&History>| history?.steps.get(selected.get_untracked()?).cloned();
+    Effect::watch(
+        move || store.history.get(),
+        move |new, old, _| {
+            if step_in(new.as_deref()) != step_in(old.and_then(Option::as_deref)) {
+                selected.set(None);
+            }
+        },
+        false,
+    );
+    let first_line = Memo::new(move |_| told.read().lines.first().copied());
+    Effect::new(move |_| first_line.with(|_| selected.set(None)));
+    Effect::new(move |_| store.playing.get().then(|| selected.set(None)));
+    selected
 }
 
-impl Scroller {
-    fn measure(self) {
-        let Some(element) = self.element.get_untracked() else { return };
-        let (from, size) = match self.is_upright.get_untracked() {
-            true => (element.scroll_top(), element.client_height()),
-            false => (element.scroll_left(), element.client_width()),
+fn told(store: Store) -> Memo<Told> {
+    let episode = episode::shown(store);
+    Memo::new(move |_| {
+        let episode = episode.read();
+        let lines =
+            episode.lines.iter().filter(|_| store.shows_episode()).map(|line| (line.event_number, line.at));
+        let last = match store.chosen_line() {
+            Some(_) => episode.lines.last().map(|line| line.at),
+            None => {
+                store.frame.with_untracked(|frame| Some(frame.as_ref()?.episode.as_ref()?.lines.last()?.at))
+            }
         };
-        self.visible_range.set(f64::from(from)..f64::from(from + size));
-    }
-
-    fn scroll_to(self, position: f64) {
-        let Some(element) = self.element.get_untracked() else { return };
-        match self.is_upright.get_untracked() {
-            true => element.set_scroll_top(position as i32),
-            false => element.set_scroll_left(position as i32),
-        }
-        self.measure();
-    }
-
-    /// Scrolls a position into view, unless it is visible.
-    fn reveal(self, position: f64) {
-        let Range { start, end } = self.visible_range.get_untracked();
-        if !(start + HEADER_LENGTH + 20.0..end - 40.0).contains(&position) {
-            self.scroll_to((position - 0.7 * (end - start)).max(0.0));
-        }
-    }
-}
-
-/// Moves the selection with the arrow keys, and scrolls with Home and End.
-fn on_key(
-    event: &KeyboardEvent,
-    picture: Memo<Option<Diagram>>,
-    selected: RwSignal<Option<usize>>,
-    scroller: Scroller,
-    now: Option<Time>,
-) {
-    let (along, across) = match event.key().as_str() {
-        "ArrowRight" => (1, 0),
-        "ArrowLeft" => (-1, 0),
-        "ArrowDown" => (0, 1),
-        "ArrowUp" => (0, -1),
-        "Home" | "End" => {
-            event.prevent_default();
-            event.stop_propagation();
-            let end = picture.with_untracked(|it| it.as_ref().map_or(0.0, |it| it.axis.length));
-            return scroller.scroll_to(if event.key() == "Home" { 0.0 } else { end });
-        }
-        "Escape" if selected.get_untracked().is_some() => {
-            event.stop_propagation();
-            return selected.set(None);
-        }
-        _ => return,
-    };
-    event.prevent_default();
-    event.stop_propagation();
-    let (along, across) = if scroller.is_upright.get_untracked() { (across, along) } else { (along, across) };
-    let next = picture.with_untracked(|picture| {
-        let picture = picture.as_ref()?;
-        let Some(here) = selected.get_untracked() else { return picture.latest(now?) };
-        if across == 0 {
-            picture.adjacent_in_lane(here, along > 0)
-        } else {
-            picture.nearest_in_adjacent_lane(here, across)
-        }
-    });
-    if let Some(next) = next {
-        selected.set(Some(next));
-        scroller.reveal(
-            picture.with_untracked(|picture| {
-                picture.as_ref().map_or(0.0, |picture| picture.axis_position(next))
-            }),
-        );
-    }
+        Told { lines: lines.collect(), ended_at: last.filter(|_| !episode.takeaway.is_empty()) }
+    })
 }
 
 /// Derives a layer of shapes that is recomputed whenever the picture changes.
 fn drawn(
-    picture: Memo<Option<Diagram>>,
-    draw: impl Fn(&Diagram) -> Vec<Shape> + Send + Sync + 'static,
-) -> Signal<Vec<Shape>> {
-    Signal::derive(move || picture.with(|picture| picture.as_ref().map(&draw).unwrap_or_default()))
-}
-
-fn timed_text(store: Store, line: &Line) -> String {
-    format!("{} {}", labels::time(line.at, &store.words.read_value()), store.fill(&line.text, &line.args))
-}
-
-/// The selected event, or else a hint.
-fn sentence(store: Store, picture: Memo<Option<Diagram>>) -> String {
-    let selected = picture.with(|picture| Some(timed_text(store, picture.as_ref()?.selected()?)));
-    selected.unwrap_or_else(|| store.text("history.hint"))
-}
-
-/// Describes the selected event, and lists its causes and effects.
-#[component]
-fn EventDetails(
     store: Store,
     picture: Memo<Option<Diagram>>,
-    selected: RwSignal<Option<usize>>,
-) -> impl IntoView {
-    let describe = move |line: &Line| timed_text(store, line);
-    let line = Memo::new(move |_| picture.with(|picture| picture.as_ref()?.selected().cloned()));
-    let heard = Memo::new(move |_| {
-        picture.with(|picture| store.words.with_value(|words| picture.as_ref()?.describe_trigger(words)))
-    });
-    let causes_and_effects = Memo::new(move |_| {
-        picture.with(|picture| {
-            let lists = picture.as_ref().map(Diagram::causes_and_effects).unwrap_or_default();
-            lists.map(|list| list.into_iter().map(|(step, line)| (step, describe(line))).collect::<Vec<_>>())
-        })
-    });
-    let lists = move || {
-        let [causes, effects] = causes_and_effects.get();
-        // The closest events: the last causes and the first effects.
-        let (before, after) = (causes.len().saturating_sub(MAX_LISTED), effects.len().min(MAX_LISTED));
-        let list = move |key: &'static str, count: usize, events: &[(usize, String)]| {
-            let event = |(step, describe): &(usize, String)| {
-                let step = *step;
-                view! { <li><button type="button" on:click=move |_| selected.set(Some(step)) prop:textContent=describe.clone()></button></li> }
-            };
-            view! {
-                <details>
-                    <summary prop:textContent=store.fill(key, &args([("count", plain(count))]))></summary>
-                    <ol>{events.iter().map(event).collect_view()}</ol>
-                </details>
-            }
-        };
-        view! {
-            {list("history.causes", causes.len(), &causes[before..])}
-            {list("history.effects", effects.len(), &effects[..after])}
-        }
-    };
-    view! {
-        <p id="told-step" role="status" aria-live="off" prop:textContent=move || sentence(store, picture)></p>
-        {move || heard.get().map(|heard| view! { <p><b prop:textContent=heard></b></p> })}
-        {move || line.get().map(|line| view! {
-            <p class="quiet">{store.text("history.legend")}</p>
-            <button type="button" on:click=move |_| store.dispatch(Action::GoToEvent(line.event_number))>{store.text("history.go")}</button>
-            {lists()}
-        })}
-    }
+    draw: impl Fn(&Diagram, &Words) -> Vec<Shape> + Send + Sync + 'static,
+) -> Signal<Vec<Shape>> {
+    Signal::derive(move || {
+        picture.read().as_ref().map(|it| draw(it, &store.words.read_value())).unwrap_or_default()
+    })
 }

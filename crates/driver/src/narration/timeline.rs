@@ -2,7 +2,7 @@
 //! has a lane of steps, each step carries a vector clock, and messages connect the lanes.
 
 use model::command::Command;
-use model::frame::{Line, Role};
+use model::frame::{Line, MessageKind, Role};
 use model::ids::{Endpoint, SERVERS_MAX, ServerId};
 use model::shop::Item;
 use model::sorted::{SortedMap, SortedSet};
@@ -20,6 +20,9 @@ pub struct TimelineRecorder {
     history: History,
     /// Maps each message in flight to its index in `history.messages`.
     in_flight: SortedMap<MessageId, usize>,
+    /// The number of the event that added each step, and each message with its id.
+    step_events: Vec<u64>,
+    message_events: Vec<(u64, MessageId)>,
 }
 
 impl TimelineRecorder {
@@ -41,19 +44,53 @@ impl TimelineRecorder {
         recorder
     }
 
-    pub fn finish(mut self, sim: &Sim, promises: &Promises) -> History {
+    /// Forgets all that has happened since this earlier state of the recorded run.
+    pub fn rewind(&mut self, sim: &Sim) {
+        let count = sim.event_count();
+        self.step_events.truncate(self.step_events.partition_point(|event| *event <= count));
+        self.message_events.truncate(self.message_events.partition_point(|(event, _)| *event <= count));
+        self.history.steps.truncate(self.step_events.len());
+        self.history.messages.truncate(self.message_events.len());
+        self.history.global_events.retain(|line| line.event_number <= count);
+        self.in_flight = SortedMap::default();
+        for (id, _) in sim.network().flights() {
+            if let Ok(nth) = self.message_events.binary_search_by_key(&id, |(_, id)| *id) {
+                self.in_flight.insert(id, nth);
+                let message = &mut self.history.messages[nth];
+                (message.caused, message.is_lost) = (None, false);
+            }
+        }
+    }
+
+    pub fn history(&self) -> &History {
+        &self.history
+    }
+
+    pub fn into_history(self) -> History {
+        self.history
+    }
+
+    /// Ends the history at the simulation's present.
+    pub fn finish(&mut self, sim: &Sim, promises: &Promises, is_cut: bool) {
         // Update the arrival times, because a message may have been delayed or held since it was sent.
         for (id, nth) in self.in_flight.iter() {
             if let Some(flight) = sim.network().flight(*id) {
                 self.history.messages[*nth].ends = flight.due.max(sim.now());
             }
         }
-        History { end: sim.now(), promises: verdicts(sim, promises), ..self.history }
+        (self.history.end, self.history.is_cut) = (sim.now(), is_cut);
+        self.history.promises = verdicts(sim, promises);
     }
 
     /// Records an event and its line in the event list.
     pub fn see(&mut self, sim: &Sim, event: &TraceEvent, mut line: Option<Line>) {
         let ended = self.end_message(sim, event);
+        // The event list words both refusals alike, and scripts may read its words.
+        if let Some(line) = &mut line
+            && ended.is_some_and(|ended| self.history.messages[ended].kind == MessageKind::PreVote)
+        {
+            line.text = line.text.replace("refuses-vote", "refuses-pre-vote");
+        }
         let copied = match event.cause {
             Cause::Command(Command::Duplicate { message }) => {
                 self.in_flight.get(&MessageId(message)).copied()
@@ -108,6 +145,7 @@ impl TimelineRecorder {
             let (kind, ends, is_refusal) =
                 (flight.content.kind(), flight.due, flight.content.granted() == Some(false));
             self.in_flight.insert(id, self.history.messages.len());
+            self.message_events.push((sim.event_count(), id));
             self.history.messages.push(Message {
                 kind,
                 from,
@@ -128,7 +166,15 @@ impl TimelineRecorder {
             }
             Endpoint::Client(_) => None,
         };
-        self.history.steps.push(LaneStep { at, lane, line, item: None, vector_clock: clock, state });
+        self.step_events.push(sim.event_count());
+        self.history.steps.push(LaneStep {
+            at,
+            lane,
+            line: line.map(Box::new),
+            item: None,
+            vector_clock: clock,
+            state,
+        });
     }
 
     fn lane(&self, endpoint: Endpoint) -> Option<usize> {

@@ -14,31 +14,31 @@ mod presses;
 mod rest;
 mod saving;
 mod seek;
+mod timeline;
 mod undo;
 mod user_code;
 mod walkthrough;
 
 use crate::counterexample;
 use crate::lesson::{Lesson, Setup, are_one_action};
-use crate::narration::{Focus, TimelineRecorder, TraceWriter};
+use crate::narration::{Focus, TraceWriter};
 use crate::observed_run::{COMMANDS_MAX, Run};
 use crate::script::{self, Script, Unplayable};
 use crate::slide;
 use model::chain::Chain;
 use model::command::{Command, DEFAULT_DELAY_MS, Refusal, Timed};
 use model::frame::{Frame, GoalDone, Line, Mark, Outlook, PassedStep, PastAction, ProgressMarks, Stride};
-use model::ids::SERVERS_MAX;
 use model::lesson::LessonFocus;
 use model::promise::PromiseId;
 use model::rules::{Rule, Rules};
 use model::time::{Span, StoryClock, Time};
-use model::timeline::{History, TIMELINE_EVENTS_MAX};
 use model::wire::{Abilities, Counterexample, FrameReply, FromWorker, Start, ToWorker};
 use search::{Hunt, Plan, Shrunk};
 use simulation::share::{self, SharedRun, Unreadable};
 use simulation::sim::ENGINE;
 
 use latency_causes::LatencyCauses;
+use timeline::Timeline;
 use undo::Version;
 use user_code::code_error;
 
@@ -61,6 +61,7 @@ pub struct Driver {
     commands: Vec<Timed>,
     /// The state of the run at the playback position.
     run: Run,
+    /// In the order of time.
     checkpoints: Vec<Run>,
     /// The lines of the event list, the marks on the slider and the executed commands, up to `end`.
     lines: Vec<Line>,
@@ -92,6 +93,8 @@ pub struct Driver {
     /// The steps that the latest move has passed on the way to its resting place.
     passed_steps: Vec<PassedStep>,
     latency_causes: Option<LatencyCauses>,
+    /// Present once the page has asked for it.
+    timeline: Option<Timeline>,
     /// The number of the last event sent to the page.
     last_sent_event: u64,
     /// Whether the page must clear its event list, because the run was rewound or its later events were
@@ -144,6 +147,7 @@ impl Driver {
             outlook: None,
             passed_steps: Vec::new(),
             latency_causes: None,
+            timeline: None,
             last_sent_event: 0,
             lines_reset: true,
         }
@@ -198,7 +202,8 @@ impl Driver {
                 return FromWorker::SlideSteps(steps.unwrap_or_default());
             }
             ToWorker::Chain { violation } => return FromWorker::Chain(self.chain(violation)),
-            ToWorker::History => return FromWorker::History(self.history(TIMELINE_EVENTS_MAX)),
+            ToWorker::History => return FromWorker::History(self.whole_timeline()),
+            ToWorker::HistoryChange => return FromWorker::HistoryChange(self.timeline_change()),
             ToWorker::StepTime(stride, count) => return FromWorker::StepTime(self.step_time(stride, count)),
             ToWorker::Marks => return FromWorker::Marks(self.track()),
             ToWorker::RunUserCode { code, counterexample: before } => {
@@ -313,23 +318,6 @@ impl Driver {
         Some(chain)
     }
 
-    /// Replays the whole run and records the causal history for the timeline diagram, up to `events_max`
-    /// events.
-    pub fn history(&self, events_max: u64) -> History {
-        let mut run = Run::new(&Setup::of(&self.start), &self.start);
-        let joins =
-            |timed: &&Timed| matches!(timed.command, Command::AddServer | Command::ReplaceServer { .. });
-        let joining = self.commands.iter().filter(joins).count().min(usize::from(SERVERS_MAX)) as u8;
-        run.recorder = Some(TimelineRecorder::new(&run.sim, joining));
-        while run.sim.event_count() <= events_max && run.next(&self.commands, self.end).is_some() {}
-        let is_cut = run.sim.event_count() > events_max;
-        if !is_cut {
-            run.sim.advance_to(self.end);
-        }
-        let history = run.recorder.take().map(|recorder| recorder.finish(&run.sim, &run.promises));
-        History { is_cut, ..history.unwrap_or_default() }
-    }
-
     /// Replays the run and exports it as a trace file in the format of `docs/your-raft.md`.
     pub fn export_trace(&self) -> String {
         let mut run = Run::new(&Setup::of(&self.start), &self.start);
@@ -398,12 +386,13 @@ impl Driver {
 
     fn frame(&mut self) -> Frame {
         let (now, reset) = (self.run.sim.event_count(), self.lines_reset);
-        let first = if reset { 0 } else { self.last_sent_event + 1 };
-        let new = self.lines.iter().filter(|line| (first..=now).contains(&line.event_number));
-        let mut lines: Vec<Line> = new.cloned().collect();
-        if reset {
-            lines.drain(..lines.len().saturating_sub(LINES_AFTER_JUMP));
-        }
+        let until = |event: u64| self.lines.partition_point(|line| line.event_number <= event);
+        let first = if reset {
+            until(now).saturating_sub(LINES_AFTER_JUMP)
+        } else {
+            until(self.last_sent_event.min(now))
+        };
+        let lines = self.lines[first..until(now)].to_vec();
         self.last_sent_event = now;
         self.lines_reset = false;
         let what_if = self.what_if();

@@ -1,5 +1,5 @@
-//! Seeking and checkpoints for the driver. Moving forward simulates one event at a time. Moving backward
-//! restores the nearest earlier checkpoint and simulates forward from there.
+//! Seeking and checkpoints for the driver. A seek in either direction restores the nearest checkpoint before its
+//! target, and simulates forward from there.
 
 use crate::lesson::Setup;
 use model::command::Refusal;
@@ -14,7 +14,7 @@ use crate::observed_run::{EventOutput, Run};
 /// Simulated time between two checkpoints.
 const CHECKPOINT_EVERY: Span = Span::from_ms(2_000);
 
-/// Above this many checkpoints, every second one is dropped, so older ones become sparse. The limit is
+/// Above this many checkpoints, the one that is worth least is dropped. The limit is
 /// low because a cluster checkpoint holds every server's log, which takes megabytes after thousands of
 /// purchases.
 const CLUSTER_CHECKPOINTS_MAX: usize = 24;
@@ -22,6 +22,9 @@ const CLUSTER_CHECKPOINTS_MAX: usize = 24;
 /// The checkpoint limit without a cluster. It is higher because machines have no logs, so their
 /// checkpoints are small, and because replaying the requests of a million users is slow.
 const MACHINE_CHECKPOINTS_MAX: usize = 200;
+
+/// Checkpoints are denser within one of this many parts of the run around the playback position, and even elsewhere.
+const NEAR_PARTS: u64 = 16;
 
 impl Driver {
     /// Executes the next command or event and returns its event list line, if it has one. The outer
@@ -46,20 +49,33 @@ impl Driver {
     }
 
     fn checkpoint_if_due(&mut self) {
-        let last = self.checkpoints.last().map_or(Time::ZERO, |run| run.sim.now());
-        if self.run.sim.now() < last + CHECKPOINT_EVERY {
+        let now = self.run.sim.now();
+        let place = self.checkpoints.partition_point(|run| run.sim.now() <= now);
+        if now < self.time_before(place) + CHECKPOINT_EVERY {
             return;
         }
-        self.checkpoints.push(self.run.clone());
+        self.checkpoints.insert(place, self.run.clone());
         let has_machines = self.run.sim.machines().is_some();
         let limit = if has_machines { MACHINE_CHECKPOINTS_MAX } else { CLUSTER_CHECKPOINTS_MAX };
         if self.checkpoints.len() > limit {
-            let mut keep = false;
-            self.checkpoints.retain(|_| {
-                keep = !keep;
-                keep
-            });
+            let spare = (0..limit).filter(|nth| *nth != place).min_by_key(|nth| self.worth(*nth));
+            self.checkpoints.remove(spare.expect("there are other checkpoints"));
         }
+    }
+
+    /// The time of the checkpoint before this one, or else of the start.
+    fn time_before(&self, nth: usize) -> Time {
+        self.checkpoints[..nth].last().map_or(Time::ZERO, |run| run.sim.now())
+    }
+
+    /// The gap that a checkpoint would leave. It counts for more near the playback position, where the next step back
+    /// will be.
+    fn worth(&self, nth: usize) -> u64 {
+        let now = self.run.sim.now();
+        let gap = self.checkpoints[nth + 1].sim.now().since(self.time_before(nth));
+        let distance = self.checkpoints[nth].sim.now().ms().abs_diff(now.ms());
+        let far = self.end.max(now).since(Time::ZERO).ms() / NEAR_PARTS;
+        gap.us() / (distance.min(far) + CHECKPOINT_EVERY.ms())
     }
 
     /// Advances to `to`. Does nothing if `to` is in the past.
@@ -77,6 +93,7 @@ impl Driver {
         if at < self.run.sim.now() {
             self.rewind(|run| run.sim.now() <= at);
         }
+        self.skip_ahead(|run| run.sim.now() <= at);
         self.run_to(at);
     }
 
@@ -99,7 +116,17 @@ impl Driver {
             self.rewind(|run| run.sim.event_count() <= event_number);
         }
         let end = self.end;
+        self.skip_ahead(|run| run.sim.event_count() <= event_number && run.sim.now() <= end);
         while self.run.sim.event_count() < event_number && self.next(end).is_some() {}
+    }
+
+    /// Goes to the latest checkpoint that satisfies `predicate`, if that lies ahead.
+    fn skip_ahead(&mut self, predicate: impl Fn(&Run) -> bool) {
+        if let Some(ahead) = self.checkpoints.iter().rfind(|run| predicate(run))
+            && ahead.sim.now() > self.run.sim.now()
+        {
+            self.run = ahead.clone();
+        }
     }
 
     /// Rewinds to the latest checkpoint that satisfies `predicate`, or to the start of the run.
@@ -160,6 +187,19 @@ mod tests {
     use model::wire::Start;
 
     use super::*;
+
+    #[test]
+    fn checkpoints_cover_a_long_run_and_gather_before_the_playback_position() {
+        let mut driver = Driver::of(&Start::home(1));
+        for seconds in [3_000, 1_500, 400, 2_400, 2_390, 900] {
+            driver.seek(Time::from_ms(seconds * 1_000));
+            let replayed = |to: i64| {
+                to - driver.checkpoint(|run| run.sim.now().ms() < to * 1_000).sim.now().ms() / 1_000
+            };
+            let longest = (1..=60).map(|nth| replayed(nth * 50)).max();
+            assert!(longest < Some(3_000 / 8) && replayed(seconds) <= 4, "at {seconds} s: {longest:?}");
+        }
+    }
 
     #[test]
     fn checkpoints_of_a_long_run_hold_few_copies_of_the_log() {

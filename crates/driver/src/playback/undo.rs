@@ -85,9 +85,7 @@ impl Driver {
     /// Replaces the run's commands. Checkpoints, lines and marks before the first differing command are
     /// kept, and the run rewinds to the last remaining checkpoint.
     pub(super) fn replace_commands(&mut self, commands: Vec<Timed>) {
-        let same = self.commands.iter().zip(&commands).take_while(|(one, other)| one == other).count();
-        let differing = [&self.commands, &commands].into_iter().filter_map(|commands| commands.get(same));
-        let first = differing.map(|timed| timed.at).min().unwrap_or(self.run.sim.now());
+        let first = first_difference(&self.commands, &commands).unwrap_or(self.run.sim.now());
         self.checkpoints.retain(|checkpoint| checkpoint.sim.now() < first);
         self.lines.retain(|line| line.at < first);
         self.marks.retain(|mark| mark.at < first);
@@ -119,4 +117,10 @@ impl Driver {
         self.end = run.sim.now();
         self.run = run;
     }
+}
+
+/// The time from which two runs with these commands differ.
+pub(super) fn first_difference(one: &[Timed], other: &[Timed]) -> Option<Time> {
+    let same = one.iter().zip(other).take_while(|(one, other)| one == other).count();
+    [one, other].into_iter().filter_map(|commands| commands.get(same)).map(|timed| timed.at).min()
 }

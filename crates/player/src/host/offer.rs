@@ -113,6 +113,8 @@ pub struct Choices {
     pub is_plain: bool,
     /// Whether code names files beside the deck although the site has a public address.
     pub is_offline: bool,
+    /// Whether a printed question shows its answer.
+    pub with_answers: bool,
 }
 
 impl Default for Choices {
@@ -125,6 +127,7 @@ impl Default for Choices {
             fills_slide: true,
             is_plain: false,
             is_offline: false,
+            with_answers: false,
         }
     }
 }

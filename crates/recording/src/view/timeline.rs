@@ -81,7 +81,7 @@ impl Recorder<'_> {
             if !std::mem::take(&mut self.awaits_effect[lane]) || !is_soon {
                 self.add_step(nth, lane, &[]);
             }
-            self.history.steps[self.latest[lane]].line = Some(line);
+            self.history.steps[self.latest[lane]].line = Some(Box::new(line));
         }
         match (event.kind, event.message) {
             (Kind::Sends, Some(message)) => {

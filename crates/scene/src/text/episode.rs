@@ -5,6 +5,7 @@ use model::frame::{
     Suggestion, Takeaway,
 };
 use model::ids::ServerId;
+use model::time::Time;
 use model::words::{Args, Words, plain, word};
 
 use super::explanation::{Reason, Source, reason, source};
@@ -37,6 +38,7 @@ pub struct EpisodeView {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct LineView {
     pub event_number: u64,
+    pub at: Time,
     /// Pieces of text. A server's letter comes with the CSS classes of its chip.
     pub parts: Vec<(String, Option<String>)>,
 }
@@ -44,7 +46,11 @@ pub struct LineView {
 impl LineView {
     /// A fact about this frame as a line.
     pub(super) fn of_fact(fact: &Fact, frame: &Frame, words: &Words) -> LineView {
-        LineView { event_number: 0, parts: parts(&wording(fact, marked, words)[0], &chips(frame)) }
+        LineView {
+            event_number: 0,
+            at: frame.at,
+            parts: parts(&wording(fact, marked, words)[0], &chips(frame)),
+        }
     }
 
     /// `headline` is the one that came with the step.
@@ -62,7 +68,11 @@ impl LineView {
             (_, Some(fact)) if step.line.stride <= Stride::Story => wording(fact, marked, words),
             _ => wording(&Fact::Event(Box::new(step.line.clone())), marked, words),
         };
-        LineView { event_number: step.line.event_number, parts: parts(&text, &chips(frame)) }
+        LineView {
+            event_number: step.line.event_number,
+            at: step.line.at,
+            parts: parts(&text, &chips(frame)),
+        }
     }
 
     /// The steps of this stride that the run has just passed without resting.
@@ -162,7 +172,7 @@ fn question(question: Question, words: &Words) -> Option<String> {
 
 fn line_view(line: &EpisodeLine, words: &Words) -> LineView {
     let parts = parts(&wording(&line.fact, marked, words)[0], &line.chips);
-    LineView { event_number: line.event_number, parts }
+    LineView { event_number: line.event_number, at: line.at, parts }
 }
 
 fn chips(frame: &Frame) -> Vec<Chip> {

@@ -5,7 +5,7 @@ use model::frame::EventKind;
 use model::timeline::{History, LaneStep};
 use model::words::Words;
 
-use super::is_drawn;
+use super::message_name;
 use crate::text::labels;
 
 /// Mermaid refuses longer texts, and a diagram cannot raise the limit itself.
@@ -18,11 +18,10 @@ pub fn mermaid(timeline: &History, words: &Words) -> String {
         format!("  participant P{lane} as {}\n", escape_mermaid(&labels::place(*endpoint, words)))
     });
     // The sort key puts each message before the step that it caused.
-    let messages = timeline.messages.iter().filter(|message| is_drawn(timeline, message)).map(|message| {
+    let messages = timeline.messages.iter().filter(|message| timeline.shows(message)).map(|message| {
         let arrow = if message.is_lost { "-x" } else { "->>" };
-        let kind = format!("kind.{}", message.kind.name());
         let from = timeline.steps[message.from].lane;
-        let (ends, text) = (message.ends, escape_mermaid(words.text(&kind)));
+        let (ends, text) = (message.ends, escape_mermaid(message_name(message, words)));
         let line = format!("  P{from}{arrow}P{}: {ends} {text}\n", message.to);
         ((message.ends, message.caused.unwrap_or(usize::MAX), 0), line)
     });
@@ -51,15 +50,17 @@ fn escape_mermaid(text: &str) -> String {
 /// each event. The second is the delimiter between executions, which is empty here.
 pub fn shiviz(timeline: &History, words: &Words) -> String {
     // Only events with a text are exported, so the clocks count only those.
-    let mut counted: Vec<Vec<u32>> = vec![vec![0]; timeline.lanes.len()];
-    for step in &timeline.steps {
-        let counts = &mut counted[step.lane];
-        counts.push(counts[counts.len() - 1] + u32::from(step.line.is_some()));
+    let mut listed: Vec<Vec<u32>> = vec![Vec::new(); timeline.lanes.len()];
+    for step in timeline.steps.iter().filter(|step| step.line.is_some()) {
+        listed[step.lane].push(step.vector_clock[step.lane]);
     }
     let host = |lane: usize| labels::place(timeline.lanes[lane], words).replace(' ', "-");
     let events = described_steps(timeline).map(|(_, step, text)| {
-        let known =
-            step.vector_clock.iter().enumerate().map(|(lane, known)| (lane, counted[lane][*known as usize]));
+        let known = step
+            .vector_clock
+            .iter()
+            .enumerate()
+            .map(|(lane, known)| (lane, listed[lane].partition_point(|own| own <= known)));
         let known = known.filter(|(_, known)| *known > 0);
         let clock: Vec<String> = known.map(|(lane, known)| format!("{:?}:{known}", host(lane))).collect();
         format!("{}\n{} {{{}}}\n", text(words), host(step.lane), clock.join(","))
