@@ -5,7 +5,7 @@ use leptos::web_sys::{Element, KeyboardEvent};
 use wasm_bindgen::JsCast;
 
 use crate::store::Store;
-use crate::widgets::focus::focus;
+use crate::widgets::focus::{focus, focus_on};
 use player::Action;
 use scene::sandbox::conditions::{Choice, Conditions, Segment, Word};
 
@@ -32,10 +32,6 @@ pub fn Sentences(store: Store) -> impl IntoView {
             {move || sentences.get().into_iter().flatten().filter(|pieces| !pieces.is_empty()).map(sentence).collect_view()}
         </div>
     }
-}
-
-fn focus_on(selector: &str) {
-    document().query_selector(selector).ok().flatten().iter().for_each(focus);
 }
 
 /// Down moves the focus from a highlighted word to its choices, and Up moves it back. Left and Right

@@ -38,6 +38,10 @@ pub fn pass_focus_to(selector: &str) -> bool {
     true
 }
 
+pub fn focus_on(selector: &str) {
+    document().query_selector(selector).ok().flatten().iter().for_each(focus);
+}
+
 /// Focuses an element without scrolling the window.
 pub fn focus_without_scroll(element: &Element) {
     let options = FocusOptions::new();

@@ -6,7 +6,7 @@ use leptos::web_sys::Element;
 
 use crate::store::Store;
 use crate::widgets::Icon;
-use crate::widgets::focus::pass_focus_to;
+use crate::widgets::focus::focus_on;
 use model::frame::Line;
 use model::words::plain;
 use player::Action;
@@ -64,7 +64,7 @@ fn details(store: Store, picture: Memo<Option<Diagram>>, selected: RwSignal<Opti
     let go =
         move |_| event_number.get().into_iter().for_each(|number| store.dispatch(Action::GoToEvent(number)));
     let close = move |_| {
-        pass_focus_to(".picture.long .lanes");
+        focus_on(".picture.long .lanes");
         selected.set(None);
     };
     view! {
