@@ -20,6 +20,15 @@ const REPORT_US: i64 = 1_000_000;
 /// A candidate wins within this time after it gets a vote.
 const VOTE_US: i64 = 2_000_000;
 
+/// A transfer to a named server leads to its election within this time, or is given up.
+const TRANSFER_US: i64 = 5_000_000;
+
+/// Other requests may take longer. Vault first ends its own work, and MongoDB first holds a trial election.
+const REQUEST_US: i64 = 10_000_000;
+
+/// etcd announces a requested election in the words of a timeout, within this time.
+const ANNOUNCEMENT_US: i64 = 100_000;
+
 /// An election win, with its likely reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LeaderChange {
@@ -94,6 +103,35 @@ impl<'a> Reasons<'a> {
         LeaderChange { nth, leader, before: before.map(|(before, _)| before), reason, is_learned, shown_by }
     }
 
+    /// Whether the win of `leader`, which the event `nth` shows, can be the effect of the event `request`. It is not if
+    /// something else has caused an election in between.
+    fn follows_request(&self, request: usize, nth: usize, leader: Member) -> bool {
+        let (asked, win) = (&self.events[request], &self.events[nth]);
+        let is_named = asked.symptom.is_some_and(|symptom| symptom.other.is_some());
+        let has_crashed = self
+            .next_own_event(asked.server, request + 1)
+            .is_some_and(|next| self.events[next].kind == Kind::Starts);
+        let limit = match () {
+            () if has_crashed => REPORT_US,
+            () if is_named => TRANSFER_US,
+            () => REQUEST_US,
+        };
+        let mut asked_at = asked.at;
+        for event in &self.events[request..nth] {
+            // Without the winner's own log, the timeout of any server shows that the leader was gone.
+            let is_witness = event.server == leader || win.server != leader;
+            match event.symptom.map(|symptom| symptom.kind) {
+                Some(SymptomKind::AskedToLead) => asked_at = event.at,
+                Some(SymptomKind::ElectionTimeout) if is_witness && event.at - asked_at > ANNOUNCEMENT_US => {
+                    return false;
+                }
+                Some(SymptomKind::NoMajority) => return false,
+                _ => {}
+            }
+        }
+        win.at - asked.at <= limit
+    }
+
     /// Whether the server of the event `nth` has just cast its vote for this leader.
     fn has_just_voted(&self, nth: usize, leader: Member) -> bool {
         let event = &self.events[nth];
@@ -107,7 +145,7 @@ impl<'a> Reasons<'a> {
     }
 }
 
-/// Searches the previous leader's tenure for a reason. Planned handovers rank first, then restarts, then
+/// Searches the previous leader's tenure for a reason. Handovers that have worked rank first, then restarts, then
 /// the old leader's symptoms, then the new leader's, and last the event `loss`, in which any follower
 /// lost the old leader.
 fn reason(
@@ -135,13 +173,18 @@ fn reason(
     let earlier =
         earlier.rev().find(|nth| events[*nth].server == before && events[*nth].kind == Kind::Starts);
     let restarts = next.filter(|nth| events[*nth].kind == Kind::Starts).or(earlier);
-    let asked = find(leader, SymptomKind::AskedToLead).map(|(shown, symptom)| match symptom.other {
+    let request =
+        |server, kind| find(server, kind).filter(|(shown, _)| reasons.follows_request(*shown, nth, leader));
+    let asked = request(leader, SymptomKind::AskedToLead).map(|(shown, symptom)| match symptom.other {
         Some(other) if other == before => {
             (shown, Symptom { kind: SymptomKind::TransfersLeadership, ..symptom })
         }
         _ => (shown, symptom),
     });
-    let planned = find(before, SymptomKind::TransfersLeadership).or_else(|| find(before, SymptomKind::Stops));
+    let transfer = request(before, SymptomKind::TransfersLeadership);
+    let planned = transfer
+        .filter(|(_, symptom)| symptom.other.is_none_or(|target| target == leader))
+        .or_else(|| find(before, SymptomKind::Stops));
     // Nomad logs a transfer once it is complete.
     let is_transfer =
         |symptom: &Symptom| (symptom.kind, symptom.other) == (SymptomKind::TransfersLeadership, Some(leader));
@@ -153,8 +196,8 @@ fn reason(
         .or_else(|| find(before, SymptomKind::Sealed))
         .or(reported)
         .or(asked)
-        .or_else(|| find(leader, SymptomKind::PriorityTakeover))
-        .or_else(|| find(leader, SymptomKind::CatchupTakeover));
+        .or_else(|| request(leader, SymptomKind::PriorityTakeover))
+        .or_else(|| request(leader, SymptomKind::CatchupTakeover));
     if let Some(found) = planned.filter(|_| leader != before) {
         return to_reason(found);
     }

@@ -253,6 +253,9 @@ impl Story<'_> {
     fn see_step_down(&mut self, nth: usize, event: &Event, is_repeated: bool) {
         let (server, at) = (event.server, event.at);
         let trouble = self.writer(server).trouble.filter(|(since, _)| at - since <= SILENCE_US);
+        // A transfer that works deposes the leader at once.
+        let trouble = trouble
+            .filter(|&(since, kind)| kind != SymptomKind::TransfersLeadership || at - since < SAME_MOMENT_US);
         let cause = match event.kind {
             Kind::Starts => Cause::Restarts,
             _ => Cause::StepsDown(trouble.map(|(_, kind)| kind)),

@@ -283,3 +283,49 @@ fn slow_requests_are_thinned_out() {
     let text = log(&lines.iter().map(String::as_str).collect::<Vec<_>>(), plain);
     assert_eq!(crate::parse::logs::selection::election_lines(&["a"], &[&text]).unwrap().0.len(), 3);
 }
+
+#[test]
+fn a_failed_transfer_changes_nothing_in_the_story() {
+    type Format = fn(&str, &str) -> String;
+    // The old leader's win and its request, and the new leader's timeout and its win.
+    let products: [(Format, [&str; 4]); 3] = [
+        (
+            plain,
+            [
+                "a1 became leader at term 2",
+                "a1 [term 2] starts to transfer leadership to b2",
+                "b2 is starting a new election at term 2",
+                "b2 became leader at term 3",
+            ],
+        ),
+        (
+            plain,
+            [
+                r#"entering leader state: leader="Node at 10.0.0.1:1 [Leader]""#,
+                "starting leadership transfer: id=<nil> address=<nil>",
+                "heartbeat timeout reached, starting election: last-leader-addr=10.0.0.1:1",
+                r#"entering leader state: leader="Node at 10.0.0.2:1 [Leader]""#,
+            ],
+        ),
+        (
+            mongodb,
+            [
+                r#"Election succeeded, assuming primary role|"term":2"#,
+                "Handing off election",
+                "Starting an election, since we've seen no PRIMARY in election timeout period",
+                r#"Election succeeded, assuming primary role|"term":3"#,
+            ],
+        ),
+    ];
+    for (format, [leads, asks, times_out, wins]) in products {
+        let (leads, asks) = (format!("00:01 {leads}"), format!("05:00 {asks}"));
+        for at in ["05:03", "05:20"] {
+            let new = log(&[&format!("{at} {times_out}"), &format!("{at} {wins}")], format);
+            let told = story(&[log(&[&leads, &asks], format), new.clone()]);
+            assert_eq!(told, story(&[log(&[&leads], format), new]));
+            assert!(told.concat().contains("stopped hearing"), "{told:?}");
+        }
+        let told = story(&[log(&[&leads, &asks], format), log(&[&format!("05:00 {wins}")], format)]);
+        assert!(told.concat().contains("transfers"), "{told:?}");
+    }
+}

@@ -63,7 +63,26 @@ pub fn read(line: &str) -> Option<(Kind, ParsedLine<'_>)> {
         () if range.is_some() => Kind::CockroachDb,
         () => Kind::Etcd,
     };
-    Some((kind, ParsedLine { group: region.or(range).or(number_after(&["group"])), ..parsed }))
+    let group = region.or(range).or(number_after(&["group"])).or_else(|| named_group(line, &words));
+    Some((kind, ParsedLine { group, ..parsed }))
+}
+
+/// The value of a field such as Hyperledger Fabric's `channel=sales`. A `region` that is a word is a place.
+fn named_group<'a>(line: &'a str, words: &[&'a str]) -> Option<&'a str> {
+    let around = |word: &str| line.split_at(word.as_ptr() as usize - line.as_ptr() as usize);
+    let is_field = |word: &str| {
+        let (before, rest) = around(word);
+        let has_value = before.ends_with('[') && rest[word.len()..].starts_with(' ')
+            || rest[word.len()..].trim_start_matches(['\\', '"']).starts_with(['=', ':']);
+        has_value && {
+            let key = word.to_lowercase().replace(['_', '-', '.'], "");
+            let name = key.trim_start_matches("raft").trim_end_matches("id").trim_end_matches("name");
+            key == "regionid" || ["channel", "group", "shard", "partition", "range"].contains(&name)
+        }
+    };
+    let value = words.windows(2).find(|pair| is_field(pair[0]))?[1];
+    let (before, rest) = around(value);
+    if before.ends_with('"') { rest.split(['"', '\\']).next() } else { Some(value) }
 }
 
 /// Parses an election message whose verb is the word at `nth`.
@@ -268,6 +287,21 @@ mod tests {
             ),
         ] {
             assert_eq!(parsed(old), parsed(new), "{old}");
+        }
+    }
+
+    #[test]
+    fn a_field_can_name_a_raft_group_by_a_word() {
+        for (field, group) in [
+            ("channel=sales node=1", Some("sales")),
+            ("raftGroup=sales", Some("sales")),
+            ("[group sales]", Some("sales")),
+            (r#"{"shard_id": "eu sales"}"#, Some("eu sales")),
+            ("region=seoul", None),
+            ("in a group of three", None),
+        ] {
+            let line = format!("1 became leader at term 2 {field}");
+            assert_eq!(named_group(&line, &words(&line)), group, "{field}");
         }
     }
 
