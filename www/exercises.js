@@ -8,6 +8,7 @@
    * @typedef {{label: string, mark: string, is_mistake: boolean}} Choice
    * @typedef {object} Screen
    * @property {string} [mistake] The input is invalid, and no other field is present.
+   * @property {string | null} [warning] A line that was read as a log may be a header.
    * @property {string} heading The question.
    * @property {string} task How to answer an exercise.
    * @property {string} question The question's name in the URL.
@@ -253,7 +254,7 @@
   /** @param {Screen} screen */
   function show(screen) {
     const main = byId('exercises');
-    setText('mistake', screen.mistake ?? '');
+    setText('mistake', screen.mistake ?? screen.warning ?? '');
     field().ariaInvalid = String(Boolean(screen.mistake) && !('is_unreachable' in screen));
     main.toggleAttribute('data-outdated', Boolean(screen.mistake));
     showLinks(screen);

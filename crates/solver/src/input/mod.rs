@@ -69,6 +69,14 @@ impl Picture {
     /// # Errors
     /// Returns the first mistake.
     pub fn read(text: &str) -> Result<Picture> {
+        Picture::read_with_warning(text).map(|(picture, _)| picture)
+    }
+
+    /// The warning names a line that was read as a log, but may be a header.
+    ///
+    /// # Errors
+    /// Returns the first mistake.
+    pub fn read_with_warning(text: &str) -> Result<(Picture, Option<Mistake>)> {
         if text.len() > BYTES_MAX {
             return mistake("too-long", BYTES_MAX);
         }
@@ -76,7 +84,7 @@ impl Picture {
         // A remark may name a server whose log comes later.
         let (remarks, lines): (Vec<_>, Vec<_>) =
             lines::read(text).into_iter().partition(|line| is_remark(&line.text));
-        let rows = table::rows(&lines)?;
+        let (rows, warning) = table::rows(&lines)?;
         rows.iter().try_for_each(|row| picture.add(row, &rows).map_err(at(row.line)))?;
         remarks
             .iter()
@@ -89,7 +97,7 @@ impl Picture {
             return mistake("term-zero", 0);
         }
         drop(first_entries);
-        Ok(picture)
+        Ok((picture, warning))
     }
 
     fn add(&mut self, row: &Row, all: &[Row]) -> Result<()> {

@@ -1,15 +1,16 @@
 //! Decides which lines are the logs of servers. Titles and index rows are skipped. A line that could be
-//! either is refused, because one server more or less changes the majority.
+//! either is refused or gets a warning, because one server more or less changes the majority.
 
 use super::lines::{Line, cells, words};
 use super::row::Row;
 use super::vocabulary::{
     EMPTY_SLOTS, HEADER, INDEX, SERVER, STATE, TITLE, is_keyword, is_number, is_one_of, stem,
 };
-use super::{Result, SERVERS_MAX, SERVERS_MIN, at, mistake};
+use super::{Mistake, Result, SERVERS_MAX, SERVERS_MIN, at, mistake};
 use crate::letter;
 
-pub fn rows(lines: &[Line]) -> Result<Vec<Row<'_>>> {
+/// Also returns a warning if the first row may be a header.
+pub fn rows(lines: &[Line]) -> Result<(Vec<Row<'_>>, Option<Mistake>)> {
     let is_dashes =
         |line: &Line| line.text.contains('|') && words(&line.text).iter().all(|word| *word == "-");
     let second_of_table = lines.iter().filter(|line| line.text.contains('|')).nth(1).map(|line| line.number);
@@ -18,22 +19,37 @@ pub fn rows(lines: &[Line]) -> Result<Vec<Row<'_>>> {
         words(&line.text).is_empty() && !line.text.contains('[')
             || Some(line.number) == second_of_table && is_dashes(line)
     });
-    let (mut rows, mut has_header) = (Vec::new(), false);
+    let (mut rows, mut has_header, mut has_indexes) = (Vec::new(), false, false);
     let named = lines.iter().filter(|line| Row::read(line).is_ok_and(|row| is_serial(&row.name))).count();
     for (nth, line) in lines.iter().enumerate() {
         let is_top = rows.is_empty();
         if let Some(first) = first_index(&line.text, is_top) {
             check_first_index(first).map_err(at(line))?;
             has_header = true;
+            has_indexes |= line.text.contains(char::is_numeric);
         } else if !((is_top || nth + 1 == lines.len())
             && is_title(&line.text, is_top && named >= SERVERS_MIN))
         {
             rows.push(Row::read(line).map_err(at(line))?);
         }
     }
+    let mut warning = None;
     if !has_header && begins_with_indexes(&rows) {
         let top = rows.remove(0);
         check_first_index(top.entries()[0].into()).map_err(at(top.line))?;
+    } else if !has_indexes && may_head_columns(&rows) {
+        let is_underlined = |row: &Row| {
+            row.line.is_underlined
+                || vacant.iter().any(|line| line.number == row.line.number + 1 && line.text.contains('-'))
+        };
+        // A rule under the last row is the table's border.
+        let is_set_apart = is_underlined(&rows[0]) && !rows[1..rows.len() - 1].iter().any(is_underlined);
+        let has_series = rows[1..].iter().all(|row| place_in_series(&row.name).is_some() || row.is_leader());
+        if is_set_apart && has_series && rows[0].entries()[0] == 1 && rows.len() > SERVERS_MIN {
+            rows.remove(0);
+        } else {
+            warning = mistake::<()>("may-be-header", "").map_err(at(rows[0].line)).err();
+        }
     }
     if let Some(row) = rows.get(SERVERS_MAX) {
         return mistake("too-many-servers", SERVERS_MAX).map_err(at(row.line));
@@ -42,7 +58,42 @@ pub fn rows(lines: &[Line]) -> Result<Vec<Row<'_>>> {
         check_unnamed(&rows, &vacant, has_header)?;
     }
     (0..rows.len()).try_for_each(|nth| check_belongs(&rows, nth).map_err(at(rows[nth].line)))?;
-    Ok(rows)
+    Ok((rows, warning))
+}
+
+/// Whether the first row counts up, and its name does not show that it is a server like those below it.
+fn may_head_columns(rows: &[Row]) -> bool {
+    let [top, second, ..] = rows else { return false };
+    let entries = top.entries();
+    if entries.len() < 2
+        || !counts_up(entries)
+        || !top.remarks.is_empty()
+        || is_one_of(&top.name, "L primary master")
+    {
+        return false;
+    }
+    let counts_all = entries[0] <= 1 && rows.iter().all(|row| row.entries().len() <= entries.len());
+    match (place_in_series(&top.name), place_in_series(&second.name)) {
+        // Clusters usually have an odd size.
+        _ if top.name.is_empty() => counts_all && entries.len() > 2 && rows.len().is_multiple_of(2),
+        // A picture may leave out a few letters.
+        (Some((series, own)), Some((other, next))) => {
+            series != other || series.is_empty() && own.abs_diff(next) > 3
+        }
+        (None, Some(_)) => true,
+        (_, None) => counts_all,
+    }
+}
+
+/// Splits a name such as `b`, `S2` or `Node B` into what its series shares and its own number or letter.
+fn place_in_series(name: &str) -> Option<(String, u32)> {
+    let name = name.trim_end_matches('.').to_lowercase();
+    let series = name.trim_end_matches(|it: char| it.is_ascii_digit());
+    if let Ok(number) = name[series.len()..].parse() {
+        return Some((format!("{series}#"), number));
+    }
+    let (series, last) = name.rsplit_once([' ', '-', '_']).unwrap_or(("", &name));
+    Some((series.to_string(), last.parse::<char>().ok()?.into()))
 }
 
 fn counts_up<T: Copy + Into<u64>>(numbers: &[T]) -> bool {

@@ -144,3 +144,22 @@ fn a_line_that_could_mean_something_else_is_refused() {
         assert_eq!(read(text), Err((Some(line), expected)), "{text}");
     }
 }
+
+#[test]
+fn a_row_that_counts_the_columns_is_never_silently_a_log_unless_its_name_is_in_the_series() {
+    let series = [["A", "B", "C", "D"], ["S1", "S2", "S3", "S4"], ["Node A", "Node B", "Node C", "Node D"]];
+    for [own, b, c, d] in series {
+        for top in [own, "i", "k", "Follower", "Server role", "City", "순서"] {
+            let read = |text: String| {
+                Picture::read_with_warning(&text)
+                    .map(|(picture, warning)| (picture.servers.len(), warning.is_some()))
+            };
+            for rule in ["|---|---|---|", "|-|-|-|"] {
+                let table = read(format!("|{top}|1|2|\n{rule}\n|{b}|1|1|\n|{c}|1|1|\n|{d}|1||"));
+                assert_eq!(table, Ok((if top == own { 4 } else { 3 }, false)), "{top} above {b}");
+            }
+            let plain = read(format!("{top}: 1 2\n{b}: 1 1\n{c}: 1 1\n{d}: 1"));
+            assert_eq!(plain == Ok((4, false)), top == own, "{top} above {b}");
+        }
+    }
+}
