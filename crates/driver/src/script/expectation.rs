@@ -3,8 +3,8 @@
 //!
 //! - No subject: `leader` (a server or `none`), or a promise (`kept`, `waiting`, `broken`).
 //! - `events`: a kind of event. The value is the number of its lines in the event list.
-//! - A server: `role`, `generation`, `voted`, `leader`, `log` (the term of each entry), `start`
-//!   (the last entry in the snapshot), `last`, `durable`, `mark`, `applied`, `members` and `lease`
+//! - A server: `role`, `term` or `generation`, `voted`, `leader`, `log` (the term of each entry), `start`
+//!   (the last entry in the snapshot), `last`, `durable`, `commit` or `mark`, `applied`, `members` and `lease`
 //!   (the milliseconds left, by its own clock).
 //! - A server and an owner: `money`, or an item.
 //! - A customer: the number of a request, with its outcome as the value; or `saw`, the balance that the
@@ -50,8 +50,9 @@ enum Subject {
     Client(ClientId),
 }
 
-const SERVER_KEYS: [&str; 12] = [
+const SERVER_KEYS: [&str; 14] = [
     "role",
+    "term",
     "generation",
     "voted",
     "leader",
@@ -59,6 +60,7 @@ const SERVER_KEYS: [&str; 12] = [
     "start",
     "last",
     "durable",
+    "commit",
     "mark",
     "applied",
     "members",
@@ -219,14 +221,14 @@ fn node_value(node: &Node, key: &str) -> Option<String> {
     let log = node.log();
     Some(match key {
         "role" => role(node.role()).to_string(),
-        "generation" => node.term().to_string(),
+        "term" | "generation" => node.term().to_string(),
         "voted" => name_or_none(node.voted_for()),
         "leader" => name_or_none(node.leader()),
         "log" => terms(node),
         "start" => log.start().index.to_string(),
         "last" => log.last().index.to_string(),
         "durable" => log.durable().to_string(),
-        "mark" => node.commit_index().to_string(),
+        "commit" | "mark" => node.commit_index().to_string(),
         "applied" => node.last_applied().to_string(),
         "members" => node.members().iter().map(ServerId::letter).collect(),
         _ => return None,

@@ -323,7 +323,7 @@ mod tests {
             ("drop kind=letter", "there is no `letter`, only `heartbeat`, "),
             ("expect", "nothing is expected"),
             ("expect A", "nothing is expected"),
-            ("expect A leads=1", "a server has no leads, only role, generation, "),
+            ("expect A leads=1", "a server has no leads, only role, term, generation, "),
             ("until A role=leeder", "role cannot be \"leeder\", only follower, "),
             ("until leader=Cheolsu", "leader is a server, or none, not \"Cheolsu\""),
             ("until events lead=1", "there is no `lead`, only `aborts-transfer`, "),
