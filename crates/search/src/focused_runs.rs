@@ -25,7 +25,7 @@ pub fn run(seed: u32, rules: Rules) -> RunResult {
 }
 
 /// Overlapping purchases and reads without any fault. Elsewhere, a needless election breaks no promise, and a retry
-/// hides a lost answer.
+/// hides a lost answer. In half of the runs, only a bare majority is up, so that the leader needs every follower.
 fn busy(seed: u32, rules: Rules, rng: &mut Rng) -> RunResult {
     let Options { queue_limit, session, .. } = Options::default();
     let (customers, client_timeout) = (3, Span::from_ms(600_000));
@@ -39,6 +39,12 @@ fn busy(seed: u32, rules: Rules, rng: &mut Rng) -> RunResult {
     // With tight timing, another server may have timed out before the first heartbeat.
     if world.counters.campaigns > 1 || world.sim.nodes().any(|(_, node)| node.leader() != Some(leader)) {
         return result(world, None);
+    }
+    if rng.below(2) == 0 {
+        let ids = world.sim.server_ids();
+        for &server in &ids[ids.len() / 2 + 1..] {
+            world.execute(Command::Crash { server });
+        }
     }
     for _ in 0..40 {
         let customer = &world.sim.clients()[rng.below(customers.into()) as usize];
