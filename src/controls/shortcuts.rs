@@ -116,8 +116,9 @@ fn shift_shortcut(store: Store, key: &str) -> Shortcut {
 fn plain_shortcut(store: Store, key: &str) -> Shortcut {
     let action = move |action: Action| dispatching(store, action);
     match key {
+        // On a slide, these belong to the presenter's clicker.
+        " " | "ArrowRight" | "ArrowLeft" if store.presses().is_some() => None,
         " " => action(play_pause_action(store)),
-        "ArrowRight" | "ArrowLeft" if store.presses().is_some() => None,
         "ArrowRight" => action(Action::Step),
         "ArrowLeft" => action(Action::Back),
         "PageDown" if takes_page_keys(store) => action(Action::Step),

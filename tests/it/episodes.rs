@@ -15,7 +15,7 @@ use model::promise::PromiseId;
 use model::rules::PAPER;
 use model::rules::Rule;
 use model::shop::Item;
-use model::time::Time;
+use model::time::{Span, Time};
 use model::wire::{FromWorker, Part, Start, ToWorker};
 use player::Action;
 use player::host::incoming;
@@ -289,6 +289,17 @@ const LINES: &[(&str, Claim)] = &[
         let is_it = |change: &ChangeKind| matches!(change, ChangeKind::Truncated { removed } if removed.iter().any(is_sword));
         frame.changes(server(frame, is[0]).id).any(is_it)
     }),
+    ("_ discards its unconfirmed copy.", |frame, is| {
+        let is_committed = |entry: &Entry| {
+            entry.item.is_some()
+                && frame
+                    .servers
+                    .iter()
+                    .any(|one| entry.index <= one.commit_index && one.entry(entry.index) == Some(entry))
+        };
+        let is_it = |change: &ChangeKind| matches!(change, ChangeKind::Truncated { removed } if !removed.iter().any(is_committed));
+        frame.changes(server(frame, is[0]).id).any(is_it)
+    }),
     ("_ shows Cheolsu _ swords in stock.", |frame, is| {
         frame.clients[0].last_stock.as_ref().is_some_and(|it| {
             (it.server, it.items[&Item::LegendarySword]) == (server(frame, is[0]).id, number(is[1]) as i64)
@@ -474,7 +485,7 @@ fn under_the_papers_rules_a_split_explains_both_crowns_the_retry_and_the_deleted
     for (command, expected) in [
         (split, "C has not heard of the new term"),
         (buy, "Cheolsu retries order #2"),
-        (Command::HealAll, "Cheolsu’s sword"),
+        (Command::HealAll, "unconfirmed copy"),
     ] {
         let told = told(&mut world, command).join(" ");
         assert!(told.contains(expected), "{told}");
@@ -603,44 +614,135 @@ pub fn press_at_random(mut world: World, seed: u32, mut look: impl FnMut(&Frame)
     look(&world.ask(ToWorker::FinishEpisode).frame);
 }
 
+/// Plays each chapter of a lesson by its main button, and passes each frame after an event to `look`.
+pub fn play_lesson(lesson: LessonId, mut look: impl FnMut(&Frame)) {
+    let mut driver = driver::Driver::new();
+    driver.receive(ToWorker::Load(Start { lesson: Some(lesson), seed: LessonId::SEED, ..Start::default() }));
+    // Lessons 1 and 2 have no cluster.
+    while let FromWorker::Done(done) = driver.receive(ToWorker::State)
+        && done.frame.episode.is_some()
+    {
+        let frame = done.frame;
+        look(&frame);
+        assert!(frame.at < Time::from_ms(600_000), "{lesson} does not end");
+        let request = match frame.game.as_ref().and_then(|game| game.main_button.clone()) {
+            Some(MainButton::Move(name)) if name != "go" => ToWorker::Choose { name },
+            Some(MainButton::Move(_) | MainButton::Resume(_)) | None => ToWorker::AdvanceToStep {
+                to: frame.at + Span::from_ms(60_000),
+                stride: Stride::Line,
+                stops_at_heartbeats: false,
+            },
+            Some(button) => match button.start() {
+                Some(start) => ToWorker::Load(start.clone()),
+                None => return,
+            },
+        };
+        driver.receive(request);
+    }
+}
+
+pub fn lessons_and_incidents() -> Vec<LessonId> {
+    LessonId::ALL.iter().chain(LessonId::INCIDENTS).copied().collect()
+}
+
+/// Parts of the sentences that say why an account has changed.
+const REASONS: &[&str] = &[
+    "tells",
+    "gets his sword",
+    "saved reply",
+    "only once",
+    "Yes. The shop",
+    "charges",
+    "purchase is lost",
+    "lacks",
+    "earlier",
+    "their reply",
+    "a reply",
+    "applies the order",
+];
+
+/// The rules that this episode breaks, among those that concern more than one sentence.
+fn broken_rules(before: &Frame, frame: &Frame, episode: &EpisodeView) -> Vec<&'static str> {
+    let lines: Vec<String> = episode.lines.iter().map(LineView::text).collect();
+    let old = episode.lines.iter().filter(|line| line.event_number <= before.event_count).count();
+    let chapter = |frame: &Frame| frame.game.as_ref().map(|game| game.chapter.clone());
+    let is_new_episode = chapter(before) != chapter(frame)
+        || frame.event_count < before.event_count
+        || old == 0 && frame.game.is_none();
+    let has_changed = before.clients.iter().zip(&frame.clients).take(2).any(|(old, new)| {
+        (old.account.money, old.account.items.values().sum::<i64>())
+            != (new.account.money, new.account.items.values().sum())
+    });
+    let mut news = lines[old..].iter().chain([&episode.takeaway]);
+    let is_explained = news.any(|text| REASONS.iter().any(|reason| text.contains(reason)))
+        || frame.game.is_some() && lines.last().is_some_and(|line| line.contains("reply cache"))
+        || frame.clients.len() > 5;
+    let pronoun = lines.iter().position(|line| line.contains("have it") || line.starts_with("It "));
+    let names_order = |line: &String| line.contains('#') || line.contains(" for a ");
+    let deletes_sale = lines.iter().any(|line| line.contains(" delete") && !line.contains("conflict"));
+    let is_safe = frame.rules.are_correct() && frame.promises.iter().all(|it| it.broken_at.is_none());
+    let rules = [
+        ("a line says why an account changes", !has_changed || is_new_episode || is_explained),
+        ("“it” follows the order’s name", pronoun.is_none_or(|nth| lines[..nth].iter().any(names_order))),
+        ("correct Raft deletes no sale", !(deletes_sale && is_safe)),
+    ];
+    rules.into_iter().filter(|(_, holds)| !holds).map(|(rule, _)| rule).collect()
+}
+
+fn random_world(seed: u32) -> World {
+    let wrong: Vec<_> = Rule::all_wrong().collect();
+    let mut start =
+        if seed.is_multiple_of(4) { Start::home(seed) } else { Start { seed, ..Start::lost_receipt() } };
+    // Most wrong rules seldom harm Cheolsu, but these two do.
+    start.rules.extend(match seed % 9 {
+        0 => Some(rule("quorum:one")),
+        1 => Some(rule("dedupe:off")),
+        2 | 3 => Some(wrong[seed as usize % wrong.len()]),
+        _ => None,
+    });
+    // A sale is lost only if it was made in a minority, which random presses seldom arrange.
+    if seed.is_multiple_of(36) {
+        let groups = vec![vec![ServerId::new(0)], ServerId::all(5).skip(1).collect()];
+        let buy = start.commands.last().expect("the first purchase").command.clone();
+        let commands = [Command::Partition { groups, customers: None }, buy];
+        start.commands.extend(commands.map(|command| Timed { at: Start::PURCHASED_AT, command }));
+        start.at = Time::from_ms(5_000);
+    }
+    // Lessons 4 to 10 have a challenge with a cluster.
+    if seed % 10 == 5 {
+        start = Start {
+            lesson: Some(LessonId::ALL[3 + seed as usize / 10 % 7]),
+            part: Part::Challenge,
+            seed,
+            ..Start::default()
+        };
+    }
+    let mut world = World::start(start);
+    if seed % 10 == 9 {
+        world.ask(ToWorker::CompareRight);
+    }
+    world
+}
+
 #[test]
 fn every_line_is_true_of_its_moment_and_every_takeaway_of_the_present() {
-    let (languages, wrong) = (["en", "ko"].map(words), Rule::all_wrong().collect::<Vec<_>>());
+    let (languages, lessons, runs) =
+        (["en", "ko"].map(words), lessons_and_incidents(), sample_size(400, 5_000));
     let (seen, false_ones) = (Mutex::new(BTreeSet::new()), Mutex::new(BTreeMap::new()));
     let indexed = Mutex::new(BTreeSet::new());
-    parallel_for_each(0..sample_size(400, 5_000), |seed| {
-        let mut start =
-            if seed % 4 == 0 { Start::home(seed) } else { Start { seed, ..Start::lost_receipt() } };
-        // Most wrong rules seldom harm Cheolsu, but these two do.
-        start.rules.extend(match seed % 9 {
-            0 => Some(rule("quorum:one")),
-            1 => Some(rule("dedupe:off")),
-            2 | 3 => Some(wrong[seed as usize % wrong.len()]),
-            _ => None,
-        });
-        // A sale is lost only if it was made in a minority, which random presses seldom arrange.
-        if seed % 36 == 0 {
-            let groups = vec![vec![ServerId::new(0)], ServerId::all(5).skip(1).collect()];
-            let buy = start.commands.last().expect("the first purchase").command.clone();
-            let commands = [Command::Partition { groups, customers: None }, buy];
-            start.commands.extend(commands.map(|command| Timed { at: Start::PURCHASED_AT, command }));
-            start.at = Time::from_ms(5_000);
-        }
-        // Lessons 4 to 10 have a challenge with a cluster.
-        if seed % 10 == 5 {
-            start = Start {
-                lesson: Some(LessonId::ALL[3 + seed as usize / 10 % 7]),
-                part: Part::Challenge,
-                seed,
-                ..Start::default()
-            };
-        }
-        let mut world = World::start(start);
-        if seed % 10 == 9 {
-            world.ask(ToWorker::CompareRight);
-        }
-        press_at_random(world, seed, |frame| {
+    parallel_for_each(0..runs + lessons.len() as u32, |seed| {
+        let lesson = seed.checked_sub(runs).map(|nth| lessons[nth as usize]);
+        let mut before: Option<Frame> = None;
+        let look = |frame: &Frame| {
             let [episode, korean] = languages.each_ref().map(|words| EpisodeView::of(frame, words).unwrap());
+            let report = |claim: &'static str| {
+                let (rules, texts) = (frame.rules.non_default(), texts(episode.clone()));
+                let example = format!("seed {seed} at {}, {rules:?}: {texts:?}", frame.at);
+                false_ones.lock().unwrap().entry((claim, lesson.map(|it| it.to_string()))).or_insert(example);
+            };
+            if let Some(before) = before.replace(frame.clone()) {
+                broken_rules(&before, frame, &episode).into_iter().for_each(report);
+            }
             assert!(answers_its_question(&episode), "seed {seed}: {:?}", texts(episode));
             assert!(!texts(korean).concat().contains(|it: char| it == '{' || it.is_control()), "seed {seed}");
             let stepped = episode.clone().with_step(frame, Stride::Story, &languages[0]);
@@ -660,17 +762,15 @@ fn every_line_is_true_of_its_moment_and_every_takeaway_of_the_present() {
                     let Some(found) = text.as_ref().and_then(|text| matches(pattern, text)) else { continue };
                     seen.lock().unwrap().insert(*pattern);
                     if !claim(frame, &found) {
-                        let example = format!(
-                            "seed {seed} at {}, {:?}: {:?}",
-                            frame.at,
-                            frame.rules.non_default(),
-                            texts(episode.clone())
-                        );
-                        false_ones.lock().unwrap().entry(*pattern).or_insert(example);
+                        report(pattern);
                     }
                 }
             }
-        });
+        };
+        match lesson {
+            Some(lesson) => play_lesson(lesson, look),
+            None => press_at_random(random_world(seed), seed, look),
+        }
     });
     let (seen, false_ones) = (seen.into_inner().unwrap(), false_ones.into_inner().unwrap());
     assert!(false_ones.is_empty(), "{false_ones:#?}");
@@ -695,4 +795,22 @@ fn lesson_3_shows_the_payment_that_cheolsu_was_never_told_of() {
     let mut run = driver::Driver::play(LessonId::WriteAheadLog, "1600 pull", LessonId::SEED);
     let FromWorker::Done(done) = run.receive(ToWorker::State) else { panic!("no frame") };
     assert_eq!(done.frame.clients[0].account.money, 90_000);
+}
+
+#[test]
+fn lesson_10_plays_the_heartbeat_with_which_the_followers_save_the_reply() {
+    for (rules, receipts, expected) in [
+        (vec![], 1, "B, C, D and E apply the order, but save no reply."),
+        (vec![rule("dedupe:replicated")], 5, "B, C, D and E apply the order and save the reply."),
+    ] {
+        let lesson = Some(LessonId::IdempotentReceiver);
+        let mut world = World::start(Start { lesson, rules, seed: LessonId::SEED, ..Start::default() });
+        world.ask(ToWorker::Choose { name: "catch".into() });
+        let pressed = world.ask(ToWorker::Choose { name: "crash-first".into() }).frame;
+        assert_eq!((pressed.answers.len(), pressed.game.unwrap().waits), (1, false));
+        world.advance(1_390);
+        let frame = world.frame();
+        assert_eq!((frame.servers[0].role, frame.answers.len()), (Role::Leader, receipts));
+        assert_eq!(EpisodeView::of(&frame, &words("en")).unwrap().lines.last().unwrap().text(), expected);
+    }
 }

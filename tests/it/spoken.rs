@@ -1,7 +1,10 @@
 //! The texts for screen readers: the announcements of an episode, and the description of a frame.
 
+use std::collections::BTreeMap;
+
 use driver::Driver;
-use model::frame::Role;
+use model::frame::{Frame, Role};
+use model::ids::Endpoint;
 use model::lesson::LessonId;
 use model::wire::Start;
 use scene::cluster::layout::{Form, Layout};
@@ -11,7 +14,7 @@ use scene::text::description::{Detail, describe, describe_story};
 use scene::text::episode::EpisodeView;
 use tests::{World, sample_size, words};
 
-use crate::episodes::press_at_random;
+use crate::episodes::{lessons_and_incidents, play_lesson, press_at_random};
 
 #[test]
 fn each_line_and_takeaway_is_announced_whole_when_it_appears() {
@@ -55,6 +58,40 @@ fn the_description_has_each_role_log_and_cache() {
             }
         });
     }
+}
+
+#[test]
+fn the_description_has_each_cut_link_and_only_the_numbers_that_are_drawn() {
+    let words = words("en");
+    let mut faults = BTreeMap::new();
+    let mut look = |frame: &Frame| {
+        let scene = story_view::draw(frame, &Layout::of(frame, Form::Wide));
+        let sentences = describe_story(frame, &scene, &words);
+        let split = sentences.iter().find_map(|it| it.strip_prefix("The network is split: "));
+        for link in frame.links.iter().filter(|link| link.cut && scene.operations.is_none()) {
+            let (Endpoint::Server(from), Endpoint::Server(to)) = (link.from, link.to) else { continue };
+            let names_both = |text: &str| [from, to].iter().all(|id| text.contains(&id.to_string()));
+            let is_split = split.is_some_and(|groups| !groups.split(';').any(names_both));
+            if !is_split && !sentences.iter().any(|it| it.ends_with("is cut.") && names_both(it)) {
+                faults.insert(format!("a link in {:?}", frame.lesson), sentences.join(" "));
+            }
+        }
+        let Some(picture) = &scene.lesson_picture else { return };
+        let (drawn, text) = (format!("{:?}", picture.paint(&words)), sentences.join(" ").to_lowercase());
+        for rest in text.split("entry ").skip(1) {
+            let number: String = rest.chars().take_while(char::is_ascii_digit).collect();
+            if !number.is_empty() && !drawn.contains(&format!("{number:?}")) {
+                faults.insert(format!("a number in {:?}", frame.lesson), text.clone());
+            }
+        }
+    };
+    lessons_and_incidents().into_iter().for_each(|lesson| play_lesson(lesson, &mut look));
+    for seed in 0..sample_size(12, 200) {
+        let lesson = (seed % 2 == 0).then_some(LessonId::HighWaterMark);
+        let start = lesson.map_or_else(Start::lost_receipt, |_| Start { lesson, ..Start::default() });
+        press_at_random(World::start(start), seed, &mut look);
+    }
+    assert!(faults.is_empty(), "{faults:#?}");
 }
 
 #[test]

@@ -48,3 +48,15 @@ fn no_text_uses_an_avoided_word() {
     }
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
+
+/// At the start of a line, the 대만 of "한 대만" would read as Taiwan.
+#[test]
+fn no_line_can_break_between_a_korean_numeral_and_the_counter_for_servers() {
+    for (key, text) in words("ko").iter() {
+        let mut pairs = text.split(' ').zip(text.split(' ').skip(1));
+        let is_count = |(numeral, next): (&str, &str)| {
+            ["한", "두", "네", "다섯", "여섯"].contains(&numeral) && next.starts_with('대')
+        };
+        assert!(!pairs.any(is_count), "{key} needs \\u00A0 before 대");
+    }
+}

@@ -47,7 +47,7 @@ pub fn MoveSlider(store: Store, slider: Slider) -> impl IntoView {
                 aria-valuetext=value_text
                 on:input:target=move |event| drag(event.target().value())
             />
-            <output prop:textContent=value_text></output>
+            <output aria-hidden="true" prop:textContent=value_text></output>
         </label>
     }
 }

@@ -64,6 +64,7 @@ pub const LESSON: Lesson = Lesson {
                 // on his own until a server replies.
                 steps: |_, _| {
                     vec![
+                        LessonStep::Open,
                         LessonStep::After(heartbeat_fired),
                         LessonStep::Later(400),
                         LessonStep::Do(Command::Crash { server: A }),

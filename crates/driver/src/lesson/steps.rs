@@ -29,7 +29,8 @@ pub enum LessonStep {
     /// Executes a command that is computed from the current state. It is skipped if it is `None` or
     /// refused.
     Choose(fn(&Sim) -> Option<Command>),
-    /// Marks the time at which the page opens. The default is after the last step.
+    /// Marks the time at which the page opens. The default is after the last step. A move that begins with it
+    /// plays the time before its first command, which other moves skip.
     Open,
 }
 

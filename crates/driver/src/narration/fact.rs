@@ -75,7 +75,8 @@ fn of_cause(sim: &Sim, cause: &Cause, ledger: &mut Ledger) -> Option<Fact> {
                     Some(Fact::RequestLost { client, server })
                 }
                 (_, Endpoint::Client(client)) if message.kind == MessageKind::Answer => {
-                    (!ledger.newest_sale(client)?.is_acknowledged).then_some(Fact::LosesReply { client })
+                    let (RequestNumber(number), order) = ledger.newest_sale(client)?;
+                    (!order.is_acknowledged).then_some(Fact::LosesReply { client, number })
                 }
                 _ => None,
             };
@@ -192,22 +193,34 @@ fn of_line(
     }
     if let Some(lost) = super::steps::arrival(event).filter(|it| it.is_lost && it.kind == MessageKind::Answer)
         && let Endpoint::Client(client) = lost.to
-        && ledger.newest_sale(client).is_some()
+        && let Some((RequestNumber(number), _)) = ledger.newest_sale(client)
         && sim
             .clients()
             .iter()
             .any(|it| it.id == client && it.reading.is_none_or(|read| read.waiting.is_none()))
     {
-        return Some(Fact::LosesReply { client });
+        return Some(Fact::LosesReply { client, number });
     }
     event.details.iter().rev().find_map(|detail| {
         let Detail::Noted { server, ref note } = *detail else { return None };
         let (servers, has_led) = (vec![server], ledger.leaders.contains(&server));
         match (line.kind, note) {
-            (_, &Note::Truncates { from, is_conflict: true, .. }) => {
+            (_, &Note::Truncates { from, is_conflict, .. }) => {
                 let mut trades = changes.remembered(server).entries_from(from.index);
                 trades.retain(|entry| entry.item.is_some());
-                Some(Fact::Deletes { servers, term: from.term.0, trades, has_led })
+                // Without a conflict, the same message may bring the entries back.
+                let last = sim.node(server)?.log().last().index.0;
+                trades.retain(|entry| is_conflict || entry.index > last);
+                let is_sold = trades.iter().any(|entry| ledger.is_sold(entry));
+                trades.retain(|entry| !is_sold || ledger.is_sold(entry));
+                (is_conflict || is_sold).then_some(Fact::Deletes {
+                    servers,
+                    term: from.term.0,
+                    trades,
+                    has_led,
+                    is_sold,
+                    is_late: false,
+                })
             }
             (_, &Note::RejectsOldTerm { from, theirs, .. }) => {
                 Some(Fact::RefusesOldTerm { servers, sender: from, term: theirs.0 })

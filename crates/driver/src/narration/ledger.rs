@@ -86,7 +86,7 @@ impl Ledger {
 
     /// How many servers were known to hold a client's latest purchase when it was applied.
     pub fn confirmed(&self, client: ClientId) -> Option<u8> {
-        self.newest_sale(client)?.sale.as_ref().map(|sale| sale.confirmed)
+        self.newest_sale(client)?.1.sale.as_ref().map(|sale| sale.confirmed)
     }
 
     pub fn order(&self, id: OrderId) -> Option<&Order> {
@@ -101,18 +101,26 @@ impl Ledger {
         self.orders.get_mut(&order)?.sale.as_mut()
     }
 
-    pub(super) fn newest_sale(&self, client: ClientId) -> Option<&Order> {
-        self.orders_of(client).rfind(|order| order.sale.is_some())
+    pub(super) fn newest_sale(&self, client: ClientId) -> Option<(RequestNumber, &Order)> {
+        self.orders_of(client).rfind(|(_, order)| order.sale.is_some())
     }
 
-    fn orders_of(&self, client: ClientId) -> impl DoubleEndedIterator<Item = &Order> {
+    /// Whether this very entry has made a sale. A retry may have left other copies of the same order.
+    pub(super) fn is_sold(&self, entry: &model::frame::Entry) -> bool {
+        let id = entry.client.zip(entry.number.map(RequestNumber));
+        let Some(order) = id.and_then(|id| self.order(id)) else { return false };
+        let is_this = |sale: &Sale| (sale.entry.index.0, sale.entry.term.0) == (entry.index, entry.term);
+        order.is_lost || order.sale.as_ref().map_or(order.is_acknowledged, is_this)
+    }
+
+    fn orders_of(&self, client: ClientId) -> impl DoubleEndedIterator<Item = (RequestNumber, &Order)> {
         let of = self.orders.range((client, RequestNumber(0))..=(client, RequestNumber(u64::MAX)));
-        of.map(|(_, order)| order)
+        of.map(|(id, order)| (id.1, order))
     }
 
     /// Whether the client has an acknowledged purchase that no server has applied.
     pub fn has_unapplied_acknowledgment(&self, client: ClientId) -> bool {
-        self.orders_of(client).any(|order| order.is_acknowledged && order.sale.is_none())
+        self.orders_of(client).any(|(_, order)| order.is_acknowledged && order.sale.is_none())
     }
 
     pub(super) fn begin(&mut self, sim: &Sim, event: &TraceEvent) {
@@ -291,7 +299,7 @@ impl Ledger {
     }
 }
 
-fn has_asked_to_sell(sim: &Sim, client: ClientId) -> bool {
+pub(super) fn has_asked_to_sell(sim: &Sim, client: ClientId) -> bool {
     let mut requests = sim.clients().iter().filter(|it| it.id == client).flat_map(|it| &it.requests);
     requests.any(|request| matches!(request.trade, Trade::Sell(_)))
 }

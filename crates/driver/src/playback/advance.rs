@@ -24,6 +24,20 @@ impl Driver {
     /// Sets the stride for a request, and forgets the outlook unless the run goes on as expected.
     pub(super) fn note_stride(&mut self, request: &ToWorker) {
         use ToWorker::*;
+        // A user who rewinds or acts gets to choose a move again.
+        if matches!(
+            request,
+            Back(_)
+                | PreviousKey
+                | Seek { .. }
+                | SeekWithinLimits { .. }
+                | SeekLine { .. }
+                | Do(_)
+                | Press(_)
+                | Undo
+        ) {
+            self.awaited_command = None;
+        }
         self.stride = match *request {
             AdvanceToStep { stride, .. } if stride == self.stride => return self.passed_steps.clear(),
             AdvanceToStep { stride, .. } | Step(stride) | Back(stride) => stride,

@@ -28,8 +28,10 @@ impl Driver {
 
     pub(super) fn possible_moves(&self) -> impl Iterator<Item = &'static Move> {
         let now = self.situation();
-        // A move discards all later commands, so none is offered until the opening has finished.
-        let game = self.game().filter(|_| now.sim.now() >= self.opens_at);
+        // A move discards all later commands, so none is offered until the opening has finished, or while
+        // another has yet to act.
+        let is_awaited = self.awaited_command.is_some_and(|nth| self.run.commands_done <= nth);
+        let game = self.game().filter(|_| now.sim.now() >= self.opens_at && !is_awaited);
         let moves = game.map(|game| game.moves).unwrap_or_default();
         moves.iter().filter(move |chosen| (chosen.is_possible)(&now))
     }
@@ -105,13 +107,18 @@ impl Driver {
             choice.map(|(_, position)| (chosen.steps, position))
         });
         let (steps, position) = chosen.ok_or(Refusal::NotInThisLesson)?;
-        let Resolved { commands, .. } = resolve(self.run.sim.clone(), steps(&self.run.sim, position));
+        let Resolved { commands, opens } = resolve(self.run.sim.clone(), steps(&self.run.sim, position));
         let Some(first) = commands.first().map(|timed| timed.at) else { return Ok(()) };
         self.push_undo();
         self.commands.truncate(self.run.commands_done);
         self.commands.extend(commands);
         self.fork(self.run.clone(), self.run.sim.event_count(), Vec::new());
-        self.run_to_first_line(first);
+        // The presses of a slide are counted from the command.
+        if opens < first && !self.is_slide {
+            self.awaited_command = Some(self.run.commands_done);
+        } else {
+            self.run_to_first_line(first);
+        }
         Ok(())
     }
 

@@ -70,6 +70,8 @@ pub struct Driver {
     /// The earliest time at which a loaded run is shown, which is after the game's opening if it has
     /// one.
     opens_at: Time,
+    /// The position among `commands` of the first one of a move that is playing up to it.
+    awaited_command: Option<usize>,
     /// How far the run has been simulated.
     end: Time,
     undo: Vec<Version>,
@@ -136,6 +138,7 @@ impl Driver {
             undo: Vec::new(),
             redo: Vec::new(),
             opens_at,
+            awaited_command: None,
             comparison: None,
             is_one_episode: false,
             hunt: None,

@@ -26,16 +26,21 @@ pub enum Fact {
     /// The leader has appended a purchase, and not committed it yet.
     Copies { leader: ServerId, reach: Reach },
     /// The leader has committed the purchase at `index`, and counts `have` copies on `of` servers: those of the
-    /// `holders`. Under a wrong rule, that is not safe, and fewer may be saved on disk.
-    Commits { leader: ServerId, index: u64, have: u8, of: u8, holders: Vec<ServerId>, is_saved: bool, is_safe: bool },
+    /// `holders`. Under a wrong rule, that is not safe, and fewer may be saved on disk. The purchase is `named` if
+    /// the lines before this one are not about it.
+    Commits { leader: ServerId, index: u64, have: u8, of: u8, holders: Vec<ServerId>, is_saved: bool, is_safe: bool, named: Option<(ClientId, (Item, u32))> },
+    /// Followers apply a committed purchase.
+    FollowersApply { servers: Vec<ServerId>, saves_reply: bool },
     /// A client gets the reply to a purchase. It `is_cached` if a retry has found it in a reply cache.
     Tells { server: ServerId, client: ClientId, number: u64, answer: Answer, is_cached: bool },
     /// This many customers of a crowd have their reply.
     Served { count: u32, of: u32 },
-    LosesReply { client: ClientId },
+    LosesReply { client: ClientId, number: u64 },
     GivesUp { client: ClientId },
     FindsInCache { server: ServerId, client: ClientId, number: u64 },
     ChargesAgain { client: ClientId },
+    /// The customer sees other items or another balance, and no other fact of that event says why.
+    AccountChanges { client: ClientId, why: AccountChange },
     /// The leader lacks a purchase that was confirmed. `winner` is that leader, if it has just been elected.
     SaleLost { client: ClientId, goods: (Item, u32), winner: Option<ServerId> },
 
@@ -46,8 +51,11 @@ pub enum Fact {
     /// Followers get entries that are committed already.
     CatchesUp { servers: Vec<ServerId> },
     /// Followers remove conflicting entries, the first of which has this `term`. `trades` are those among them that the
-    /// Story view shows. A server that `has_led` steps down in the same event.
-    Deletes { servers: Vec<ServerId>, term: u64, trades: Vec<Entry>, has_led: bool },
+    /// Story view shows. A server that `has_led` steps down in the same event. If any of them `is_sold`,
+    /// only the sales are listed. `is_late` if a delayed message is the cause.
+    Deletes { servers: Vec<ServerId>, term: u64, trades: Vec<Entry>, has_led: bool, is_sold: bool, is_late: bool },
+    /// A delayed append arrives, and leaves the log as it is.
+    ArrivesLate { server: ServerId },
 
     /// The user makes a timer fire that cannot start an election.
     CannotCampaign { server: ServerId, why: Obstacle },
@@ -86,6 +94,23 @@ pub enum Fact {
     /// The only server has nothing to do.
     Alone { leader: ServerId },
     Stuck(Stuck),
+}
+
+/// Why a customer's account looks different.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum AccountChange {
+    /// A retry has brought the reply from a reply cache.
+    SavedReply,
+    /// A reply has come from a server that is down by now.
+    LastReply,
+    /// A reply has come, and the account also shows an order whose reply never did.
+    TwoOrders,
+    /// Without a reply, the account shows an order that has been applied.
+    EarlierOrder,
+    /// The same, but the item is missing.
+    PaymentOnly,
+    /// The leader lacks a purchase that the account has shown.
+    Undone,
 }
 
 /// How many servers a leader can send an entry to.
@@ -133,7 +158,8 @@ impl Fact {
             | Fact::RequestLost { client, .. }
             | Fact::Redirects { client, .. }
             | Fact::Tells { client, .. }
-            | Fact::LosesReply { client }
+            | Fact::LosesReply { client, .. }
+            | Fact::AccountChanges { client, .. }
             | Fact::GivesUp { client }
             | Fact::FindsInCache { client, .. }
             | Fact::ChargesAgain { client }

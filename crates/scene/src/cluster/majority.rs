@@ -53,7 +53,7 @@ pub struct Majority {
     /// Its own vote or copy does not count until it is on disk. Until then it takes a pale socket.
     is_own_pending: bool,
     pub term: u64,
-    /// False in a lesson, which may be asking how many are needed, and for an entry of an older term, which
+    /// False in the lesson that asks how many are needed, and for an entry of an older term, which
     /// no number of copies commits.
     names_need: bool,
 }
@@ -67,7 +67,8 @@ impl Majority {
         let term = server.term;
         let is_old =
             matches!(subject, Subject::Copies(index) if server.entry(index).is_none_or(|it| it.term < term));
-        let names_need = frame.game.is_none() && !is_old;
+        let names_need =
+            frame.game.as_ref().is_none_or(|game| game.lesson != LessonId::MajorityQuorum) && !is_old;
         let is_own_pending = server.has_vote && !members.contains(&server.id) && members.len() < needed;
         let (of, is_committed) =
             (frame.voters(), matches!(subject, Subject::Copies(index) if index <= server.commit_index));

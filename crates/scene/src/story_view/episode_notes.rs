@@ -34,6 +34,11 @@ pub enum Note {
     },
     /// "cut off", around this point.
     CutOff(Point),
+    /// The place of the name "late message", and the way of that message.
+    Late {
+        at: Point,
+        path: Vec<Point>,
+    },
     /// "log", above this point.
     Log(Point),
     /// "reply cache", beside this receipt or, on a phone, above it.
@@ -75,6 +80,7 @@ pub(super) struct Occupied<'a> {
 
 pub(super) fn notes(episode: &Episode, frame: &Frame, layout: &Layout, occupied: Occupied) -> Vec<Note> {
     let mut notes = counts_and_names(episode, frame, layout, occupied);
+    notes.extend(late_message(frame, layout));
     notes.extend(cut_off(&notes, occupied, layout));
     notes
 }
@@ -98,7 +104,7 @@ fn counts_and_names(episode: &Episode, frame: &Frame, layout: &Layout, occupied:
     notes
 }
 
-/// The votes of each candidate or, if those have no room, the one count that the story is about.
+/// The votes of each candidate or, if those have no room, their numbers or the one count that the story is about.
 fn counts(frame: &Frame, layout: &Layout, occupied: Occupied) -> Vec<Note> {
     let mut counts = Majority::of_votes(frame);
     counts.retain(|votes| frame.servers.iter().all(|it| it.role == Role::Down || it.term <= votes.term));
@@ -111,6 +117,10 @@ fn counts(frame: &Frame, layout: &Layout, occupied: Occupied) -> Vec<Note> {
         beside(one.server).zip(beside(other.server)).is_none_or(|(a, b)| one != other && a.overlaps(&b))
     };
     if counts.is_empty() || counts.iter().any(|one| counts.iter().any(|other| collides(one, other))) {
+        counts.retain(|it| it.subject == Subject::Votes);
+        if counts.len() > 1 && layout.has_room_inside() && leader(frame).is_none() {
+            return vec![evidence::tally(counts, layout)];
+        }
         counts = Vec::from_iter(Majority::of_story(frame));
     }
     // A comparison has no line for a pre-vote.
@@ -160,8 +170,7 @@ fn customers_receipt(episode: &Episode, frame: &Frame, layout: &Layout) -> Optio
         matches!(episode.takeaway, Some(Takeaway::SavedReceipt | Takeaway::Done)) || super::has_ended(frame);
     let is_hand_full = client.account.items.values().filter(|count| **count > 0).count() > 1;
     match *fact {
-        Fact::LosesReply { .. } if frame.packets.iter().all(|packet| packet.term.is_some()) => {
-            let number = client.requests.first()?.number;
+        Fact::LosesReply { number, .. } if frame.packets.iter().all(|packet| packet.term.is_some()) => {
             Some(Note::LostReceipt { at, number, is_small: layout.form.is_small() })
         }
         Fact::FindsInCache { number, .. } if is_answered && !is_hand_full => {
@@ -171,6 +180,22 @@ fn customers_receipt(episode: &Episode, frame: &Frame, layout: &Layout) -> Optio
         }
         _ => None,
     }
+}
+
+/// Names a message that a game has delayed, which would otherwise seem to hang in the air.
+fn late_message(frame: &Frame, layout: &Layout) -> Option<Note> {
+    let packet = frame.packets.iter().find(|it| !it.delays.is_empty() && frame.game.is_some())?;
+    let path = layout.path(packet.from, packet.to, Lane::Inner)?;
+    let ends = frame.servers.iter().take(2).map(|server| Endpoint::Server(server.id));
+    let has_place = has_room_for_names(frame, layout) && ends.eq([packet.from, packet.to]);
+    has_place.then(|| Note::Late { at: name_of_way(&path, layout), path })
+}
+
+/// The name of the way from the first server to the second stands between the first one's strip and the second.
+fn name_of_way(path: &[Point], layout: &Layout) -> Point {
+    let middle = along(path, 0.5);
+    let (x, y) = if layout.form.is_small() { (100.0, 18.0) } else { (116.0, 37.0) };
+    Point::new(middle.x + x, middle.y - y)
 }
 
 /// Names the outline of the first server that is cut off, if there is room beside it.
@@ -196,14 +221,7 @@ fn heartbeats_and_timer(frame: &Frame, layout: &Layout) -> Option<[Note; 2]> {
     let [first, second, third, ..] = frame.servers.as_slice() else { return None };
     leader(frame).filter(|leader| leader.id == first.id && third.timer.is_some())?;
     let path = layout.path(Endpoint::Server(first.id), Endpoint::Server(second.id), Lane::Inner)?;
-    let middle = along(&path, 0.5);
-    // The name stands between the leader's strip and the follower.
-    let is_small = layout.form.is_small();
-    let at = if is_small {
-        Point::new(middle.x + 100.0, middle.y - 18.0)
-    } else {
-        Point::new(middle.x + 116.0, middle.y - 37.0)
-    };
+    let (at, is_small) = (name_of_way(&path, layout), layout.form.is_small());
     let (spot, pointer) = spot(layout, third.id, layout.spot_beside(layout.at(Endpoint::Server(third.id))?))?;
     Some([Note::Heartbeats { path, at, is_small }, Note::Timer { spot, pointer }])
 }
@@ -225,7 +243,24 @@ impl Note {
     }
 
     pub(super) fn covers(&self, point: Point) -> bool {
-        matches!(self, Note::Count { spot, .. } | Note::Timer { spot, .. } if spot.distance(point) == 0.0)
+        match self {
+            Note::Count { spot, .. } | Note::Timer { spot, .. } => spot.distance(point) == 0.0,
+            Note::Captions { at, .. } => *at == point,
+            _ => false,
+        }
+    }
+
+    /// The words of a count or of the evidence.
+    pub(crate) fn describe(&self, words: &Words) -> Option<String> {
+        match self {
+            Note::Count { majority, .. } => {
+                Some(format!("{}: {}.", majority.server, majority.caption_beside(f64::MAX, words)))
+            }
+            Note::Captions { captions, .. } => {
+                Some(Vec::from_iter(captions.iter().map(|it| it.text(words))).join(", ") + ".")
+            }
+            _ => None,
+        }
     }
 
     pub(super) fn saved_receipt(&self) -> Option<Point> {
@@ -258,6 +293,17 @@ impl Note {
             Note::Captions { at, size, ref captions } => vec![evidence::paint(captions, at, size, words)],
             Note::CutOff(at) => {
                 vec![Label::new(words.text("part.cut-off"), at.x, at.y).bold().class("alarm").shape()]
+            }
+            Note::Late { at, ref path } => {
+                let middle = along(path, 0.5);
+                let start = Point::new(
+                    middle.x.clamp(at.x - 50.0, at.x + 50.0),
+                    middle.y.clamp(at.y - 10.0, at.y + 10.0),
+                );
+                vec![
+                    pointer(&[start, Point::new(middle.x + 14.0, middle.y - 8.0)]),
+                    name("part.late", at.x, at.y),
+                ]
             }
             Note::Log(at) => vec![name("strip.log", at.x, at.y - 26.0)],
             Note::Cache { at, is_small, is_new } => {

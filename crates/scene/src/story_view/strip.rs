@@ -8,11 +8,12 @@ use model::words::Words;
 use crate::cluster::is_refused;
 use crate::cluster::layout::{Layout, STRIP_STEP};
 use crate::cluster::message::{receipt, request_number};
-use crate::cluster::queries::leader;
+use crate::cluster::queries::{is_isolated, leader};
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::Label;
 use crate::graphics::shape::{Shape, group, path_shape, rounded_square, translate};
 use crate::graphics::tile::Tile;
+use crate::paint::SERVER_HALF_SIZE;
 
 const TILE_SIZE: f64 = 27.0;
 
@@ -90,6 +91,7 @@ pub(super) fn strips(frame: &Frame, layout: &Layout) -> Vec<Strip> {
         _ => None,
     };
     let strip = |(server, (_, area)): (&Server, &(ServerId, Rect))| {
+        let area = &if layout.form.is_comparison() { closer(*area, frame, server, layout) } else { *area };
         let hit = hit.filter(|(id, _)| *id == server.id).map(|(_, number)| number);
         let cached = frame.answers.iter().filter(|saved| saved.server == server.id);
         // The strip omits refused orders, so the receipt of one would seem to belong to the purchase beside it.
@@ -149,11 +151,40 @@ pub(super) fn strips(frame: &Frame, layout: &Layout) -> Vec<Strip> {
     frame.servers.iter().zip(&layout.strips).map(strip).collect()
 }
 
+/// A comparison draws no timers, so a strip moves in until its first tile stands at a side of its server.
+fn closer(area: Rect, frame: &Frame, server: &Server, layout: &Layout) -> Rect {
+    let Some(at) = layout.at(Endpoint::Server(server.id)) else { return area };
+    let size = match server.role {
+        _ if is_isolated(frame, server.id) => 1.45,
+        Role::Leader => 1.28,
+        _ => 1.0,
+    };
+    let half = size * SERVER_HALF_SIZE * layout.scale;
+    let first = if area.right() < layout.middle.x { area.right() - STRIP_STEP } else { area.left };
+    let (x, y) = (first + STRIP_STEP / 2.0 - at.x, area.center().y - at.y);
+    let (across, along) = (half + STRIP_STEP / 2.0, 0.6 * half);
+    let (limit_x, limit_y) = match x.abs() > y.abs() {
+        true => (across, along),
+        // The place above a leader belongs to its crown.
+        false if server.role == Role::Leader && y < 0.0 => return area,
+        false => (along, across),
+    };
+    Rect {
+        left: area.left + x.clamp(-limit_x, limit_x) - x,
+        top: area.top + y.clamp(-limit_y, limit_y) - y,
+        ..area
+    }
+}
+
 /// The place of the name "reply cache", below its receipt or above it. The messages of the ring's top server pass below.
 fn name_place(layout: &Layout, strip: Rect, receipt: Point, scale: f64) -> Option<Point> {
     let size = Point::new(88.0, 14.0);
-    let others: Vec<Rect> =
-        layout.strips.iter().map(|(_, other)| *other).filter(|other| *other != strip).collect();
+    let others: Vec<Rect> = layout
+        .strips
+        .iter()
+        .map(|(_, other)| *other)
+        .filter(|other| other.distance(strip.center()) > 0.0)
+        .collect();
     let first = if others.iter().all(|other| other.top >= strip.top) { -1.0 } else { 1.0 };
     // The name is wider than the receipt, so it reaches towards the log or, in a short strip, away from it.
     let away = 14.0 * (strip.center().x - layout.middle.x).signum();
@@ -206,7 +237,7 @@ pub fn paint(strip: &Strip, words: &Words) -> Shape {
     let column = |nth: usize| Point::new(strip.log_at.x + STRIP_STEP * nth as f64, strip.log_at.y);
     let purchases = strip.purchases.iter().enumerate().map(|(nth, tile)| match tile {
         Some((tile, None)) if let (0, Some(count)) = (nth, &strip.older) => tile
-            .with_content(TILE_SIZE, TILE_SIZE, vec![Label::new(count, 0.0, -1.0).bold().shape()])
+            .without_tick(TILE_SIZE, TILE_SIZE, vec![Label::new(count, 0.0, -1.0).bold().shape()])
             .at(column(0)),
         Some((tile, mark)) => {
             let mark = mark.map(|mark| mark.shape(TILE_SIZE));

@@ -1,7 +1,7 @@
 //! Describes the picture of a frame for those who cannot see it: a sentence or two for each server and each customer.
 
-use model::frame::{Client, DETAILED_CLIENTS_MAX, Entry, Frame, Role, Server};
-use model::ids::{ClientId, ServerId};
+use model::frame::{Client, DETAILED_CLIENTS_MAX, Entry, Frame, Link, Role, Server};
+use model::ids::{ClientId, Endpoint, ServerId};
 use model::words::{Words, plain, word};
 
 use super::labels::{args, entry, money, role};
@@ -30,6 +30,7 @@ pub fn describe_story(frame: &Frame, scene: &Scene, words: &Words) -> Vec<String
         (_, Some(picture)) => picture.describe(frame, words),
         _ => describe_servers(frame, Detail::Orders, words),
     };
+    sentences.extend(scene.notes.iter().filter_map(|note| note.describe(words)));
     sentences.extend(scene.shelves.iter().map(|shelf| shelf.describe(words)));
     sentences.extend(scene.prices.iter().map(|prices| prices.describe(words)));
     let is_shown = |client: &&Client| scene.clients.iter().any(|it| it.id == client.id && it.shows_balance);
@@ -47,13 +48,36 @@ pub fn describe(frame: &Frame, detail: Detail, words: &Words) -> Vec<String> {
 }
 
 pub(crate) fn describe_servers(frame: &Frame, detail: Detail, words: &Words) -> Vec<String> {
+    let servers = frame.servers.iter().map(|server| describe_server(frame, server, detail, words));
+    describe_network(frame, words).into_iter().chain(servers).collect()
+}
+
+/// The sides of a partition, and every other link that is cut or held.
+pub(crate) fn describe_network(frame: &Frame, words: &Words) -> Vec<String> {
     let groups = partition::groups(frame);
     let sides: Vec<String> =
         groups.iter().map(|group| Vec::from_iter(group.iter().map(ServerId::to_string)).join(", ")).collect();
     let split = (sides.len() > 1)
         .then(|| words.fill("described.split", &args([("groups", plain(sides.join("; ")))])));
-    let servers = frame.servers.iter().map(|server| of_server(frame, server, detail, words));
-    split.into_iter().chain(servers).collect()
+    let end = |end| match end {
+        Endpoint::Server(id) => plain(id),
+        Endpoint::Client(id) => plain(name(id, words)),
+    };
+    let of_link = |link: &Link| {
+        if let (Endpoint::Server(from), Endpoint::Server(to)) = (link.from, link.to) {
+            groups.iter().find(|group| group.contains(&from) && group.contains(&to))?;
+        }
+        let is_mutual =
+            frame.links.iter().any(|back| back.cut && (back.to, back.from) == (link.from, link.to));
+        let key = match (link.cut, is_mutual) {
+            (true, true) if link.from > link.to => return None,
+            (true, true) => "described.cut",
+            (true, false) => "described.cut-one-way",
+            (false, _) => "described.held",
+        };
+        Some(words.fill(key, &args([("from", end(link.from)), ("to", end(link.to))])))
+    };
+    split.into_iter().chain(frame.links.iter().filter_map(of_link)).collect()
 }
 
 /// A part of a picture with its labels, such as "queue: 12 waiting".
@@ -61,7 +85,7 @@ pub(crate) fn labelled(name: &str, labels: &[String]) -> String {
     format!("{name}: {}.", labels.join(", "))
 }
 
-fn of_server(frame: &Frame, server: &Server, detail: Detail, words: &Words) -> String {
+pub(crate) fn describe_server(frame: &Frame, server: &Server, detail: Detail, words: &Words) -> String {
     let values = args([
         ("server", plain(server.id)),
         ("role", plain(role(server.role, server.paused, words))),

@@ -5,6 +5,7 @@ use model::frame::{
     Suggestion, Takeaway,
 };
 use model::ids::ServerId;
+use model::lesson::LessonId;
 use model::time::Time;
 use model::words::{Args, Words, plain, word};
 
@@ -111,6 +112,11 @@ impl EpisodeView {
 
     /// Makes the current step the last line, if this stride stops there, and adds the steps that were passed.
     pub fn with_step(mut self, frame: &Frame, stride: Stride, words: &Words) -> EpisodeView {
+        // Until its first line, an incident's heading tells what has been prepared.
+        let is_incident = frame.game.as_ref().is_some_and(|game| LessonId::INCIDENTS.contains(&game.lesson));
+        if is_incident && stride == Stride::Story && self.lines.is_empty() {
+            return self;
+        }
         for line in LineView::of_passed_steps(frame, stride, words) {
             if let Err(nth) = self.lines.binary_search_by_key(&line.event_number, |it| it.event_number) {
                 self.lines.insert(nth, line);

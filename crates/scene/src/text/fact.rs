@@ -1,6 +1,6 @@
 //! Puts a fact into words, for a headline or for a line of an episode.
 
-use model::frame::{Entry, EntryKind, Fact, Objection, Obstacle, Reach, Stuck};
+use model::frame::{AccountChange, Entry, EntryKind, Fact, Objection, Obstacle, Reach, Stuck};
 use model::ids::{ClientId, ServerId};
 use model::shop::Item;
 use model::words::{Arg, Args, Words, plain, word};
@@ -57,11 +57,28 @@ fn text_name(fact: &Fact) -> &'static str {
         Fact::Redirects { leader: None, .. } => "turns-away",
         Fact::Copies { reach: Reach::Enough, .. } => "copies-to-some",
         Fact::Copies { reach: Reach::TooFew, .. } => "cannot-copy",
+        Fact::Commits { is_saved: false, named: Some(_), .. } => "commits-named-unsaved",
+        Fact::Commits { is_safe: true, named: Some(_), .. } => "commits-named-safely",
+        Fact::Commits { named: Some(_), .. } => "commits-named",
         Fact::Commits { is_saved: false, .. } => "commits-unsaved",
         Fact::Commits { is_safe: true, .. } => "commits-safely",
         Fact::Tells { is_cached: true, .. } => "charged-once",
         Fact::SaleLost { winner: Some(_), .. } => "wins-without-sale",
         Fact::Crashes { ref servers, has_led: true } if servers.len() == 1 => "leader-crashes",
+        Fact::FollowersApply { saves_reply: false, .. } => "followers-save-nothing",
+        Fact::AccountChanges { why: AccountChange::SavedReply, .. } => "gets-saved-reply",
+        Fact::AccountChanges { why: AccountChange::LastReply, .. } => "gets-last-reply",
+        Fact::AccountChanges { why: AccountChange::TwoOrders, .. } => "gets-two-orders",
+        Fact::AccountChanges { why: AccountChange::PaymentOnly, .. } => "only-pays",
+        Fact::AccountChanges { why: AccountChange::Undone, .. } => "loses-purchase",
+        Fact::Deletes { is_sold: false, has_led, ref trades, .. } if !trades.is_empty() => {
+            if has_led {
+                "steps-down-and-discards"
+            } else {
+                "discards"
+            }
+        }
+        Fact::Deletes { is_late: true, has_led: false, .. } => "deletes-late",
         Fact::Deletes { has_led: true, .. } => "steps-down-and-deletes",
         Fact::Campaigns { ref rivals, .. } if rivals.len() > 1 => "many-campaign",
         Fact::Campaigns { ref rivals, .. } if rivals.len() == 1 => "two-campaign",
@@ -113,14 +130,16 @@ fn values(fact: &Fact, letter: fn(ServerId) -> String, words: &Words) -> Args {
         Fact::Tells { server, client, answer, .. } => {
             args([at(server), name(client), ("answer", word(format!("say.answer-{}", answer.name())))])
         }
-        Fact::LosesReply { client }
+        Fact::LosesReply { client, .. }
+        | Fact::AccountChanges { client, .. }
         | Fact::GivesUp { client }
         | Fact::ChargesAgain { client }
         | Fact::SaleLost { client, .. }
         | Fact::Replying { client }
         | Fact::Waiting { client } => args([name(client)]),
-        Fact::Commits { leader, have, of, .. } => {
-            args([at(leader), ("have", plain(have)), ("of", plain(of))])
+        Fact::Commits { leader, have, of, named, .. } => {
+            let named = named.map(|(client, goods)| purchase(client, goods, words)).unwrap_or_default();
+            args([at(leader), ("have", plain(have)), ("of", plain(of)), ("purchase", plain(named))])
         }
         Fact::Wins { leader, votes, of, term } => {
             args([at(leader), ("have", plain(votes)), ("of", plain(of)), ("term", plain(term))])
@@ -130,6 +149,7 @@ fn values(fact: &Fact, letter: fn(ServerId) -> String, words: &Words) -> Args {
         Fact::Stuck(Stuck::NoMajority { together }) => args([("count", plain(together))]),
         Fact::Crashes { ref servers, .. }
         | Fact::CutOff { ref servers }
+        | Fact::FollowersApply { ref servers, .. }
         | Fact::CatchesUp { ref servers }
         | Fact::TimeOutTogether { ref servers } => args([all(servers), count(servers)]),
         Fact::Refuses { ref servers, candidate, why: Objection::HasLeader(Some(leader)) } => {
@@ -141,9 +161,12 @@ fn values(fact: &Fact, letter: fn(ServerId) -> String, words: &Words) -> Args {
         Fact::Refuses { ref servers, candidate, .. } => {
             args([all(servers), count(servers), other(candidate)])
         }
-        Fact::Deletes { ref servers, ref trades, .. } => {
-            args([all(servers), count(servers), ("entries", plain(deleted(trades, words)))])
-        }
+        Fact::Deletes { ref servers, ref trades, .. } => args([
+            all(servers),
+            count(servers),
+            ("entries", plain(deleted(trades, words))),
+            ("copies", plain(trades.len())),
+        ]),
         Fact::Campaigns { server, ref rivals, .. } => {
             let candidates = [&rivals[..], &[server]].concat();
             args([all(&candidates), count(&candidates)])
@@ -158,6 +181,7 @@ fn values(fact: &Fact, letter: fn(ServerId) -> String, words: &Words) -> Args {
         | Fact::Heartbeats { leader }
         | Fact::Alone { leader } => args([at(leader)]),
         Fact::Restarts { server }
+        | Fact::ArrivesLate { server }
         | Fact::PreVote { server }
         | Fact::CannotCampaign { server, .. }
         | Fact::OldLeader { server }
@@ -203,8 +227,14 @@ mod tests {
             count: Some(count),
         };
         let sentence = |servers, trades, lang| {
-            let fact =
-                Fact::Deletes { servers: ServerId::all(servers).collect(), term: 1, trades, has_led: false };
+            let fact = Fact::Deletes {
+                servers: ServerId::all(servers).collect(),
+                term: 1,
+                trades,
+                has_led: false,
+                is_sold: true,
+                is_late: false,
+            };
             wording(&fact, |id| id.to_string(), &words(lang))[0].clone()
         };
         assert_eq!(sentence(1, vec![swords(1)], "en"), "A deletes Cheolsu’s sword.");

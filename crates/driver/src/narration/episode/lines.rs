@@ -1,12 +1,18 @@
 //! Adds facts to an episode. No line is dropped, but a repetition joins the line that has said it before.
 
 use model::command::Command;
-use model::frame::{Chip, DETAILED_CLIENTS_MAX, EpisodeLine, EventKind, Fact, Obstacle, Question, Role};
-use model::ids::{Index, ServerId};
-use simulation::sim::{Answer, Cause, Sim, TraceEvent};
+use model::frame::{
+    Chip, DETAILED_CLIENTS_MAX, EpisodeLine, EventKind, Fact, MessageKind, Obstacle, Question, Role,
+};
+use model::ids::{Endpoint, Index, ServerId};
+use model::rules::Dedupe;
+use raft::shop::Trade;
+use raft::{Note, Payload};
+use simulation::sim::{Answer, Cause, Detail, Sim, TraceEvent};
 
 use super::takeaway::newest_request;
 use super::{CHEOLSU, Episodes};
+use crate::narration::event_list::has_note;
 use crate::narration::frame::role;
 use crate::narration::steps::routine::concerns_one_customer;
 
@@ -32,7 +38,9 @@ pub fn kind_of(fact: &Fact, of_line: EventKind) -> EventKind {
         Fact::LosesReply { .. } => EventKind::Drop,
         Fact::FindsInCache { .. } => EventKind::AnswersFromCache,
         Fact::CatchesUp { .. } => EventKind::CatchesUp,
-        Fact::Deletes { .. } => EventKind::Truncates,
+        Fact::Deletes { .. } | Fact::ArrivesLate { .. } => EventKind::Truncates,
+        Fact::FollowersApply { .. } => EventKind::Applies,
+        Fact::AccountChanges { .. } => EventKind::Learns,
         Fact::Campaigns { .. } | Fact::SplitVote => EventKind::Campaigns,
         Fact::RefusesOldTerm { .. } => EventKind::RejectsOldTerm,
         Fact::Detour { .. } => EventKind::Redirects,
@@ -66,9 +74,7 @@ impl Episodes {
             Fact::RequestLost { .. } | Fact::Redirects { .. } | Fact::Retries { .. } => {
                 self.as_detour(sim, fact)
             }
-            Fact::Commits { leader, index, .. } => {
-                self.is_about_entry(sim, leader, Index(index)).then_some(fact)
-            }
+            Fact::Commits { .. } => self.as_commit(sim, fact),
             Fact::PreVote { .. }
                 if self.has(|it| is_election(it) || matches!(it, Fact::TimeOutTogether { .. })) =>
             {
@@ -104,17 +110,75 @@ impl Episodes {
         }
     }
 
-    /// The line of a commit says "it", so the entry must be the newest order of the customer in question.
-    fn is_about_entry(&self, sim: &Sim, leader: ServerId, index: Index) -> bool {
-        let entry = sim.node(leader).and_then(|node| node.log().get(index));
-        let Some((client, number)) = entry.and_then(|entry| entry.payload.request()) else { return false };
+    /// A commit is told if it is that of the newest order of the customer in question. Its line says "it" only if
+    /// that is also the order that the lines have named last.
+    fn as_commit(&self, sim: &Sim, mut fact: Fact) -> Option<Fact> {
+        let Fact::Commits { leader, index, ref mut named, .. } = fact else { return Some(fact) };
+        let entry = sim.node(leader)?.log().get(Index(index))?;
+        let Payload::Request { client, number, trade: Trade::Buy(goods), .. } = entry.payload else {
+            return None;
+        };
         let asker = match self.episode.question {
             _ if self.subject.is_some() => client,
             Question::Arrival | Question::Order | Question::Retry => CHEOLSU,
             Question::Request(asker) => asker,
             _ => client,
         };
-        asker == client && newest_request(sim, client).is_some_and(|newest| newest.number == number)
+        let named_last = self.episode.lines.iter().rev().find_map(|line| match line.fact {
+            Fact::Orders { client, number, .. }
+            | Fact::Resends { client, number }
+            | Fact::Retries { client, number, .. }
+            | Fact::FindsInCache { client, number, .. } => Some(Some((client, number))),
+            Fact::Commits { named: Some(_), .. } | Fact::Deletes { .. } => Some(None),
+            _ => None,
+        });
+        *named =
+            (named_last.flatten() != Some((client, number.0))).then_some((client, (goods.item, goods.count)));
+        (asker == client && newest_request(sim, client)?.number == number).then_some(fact)
+    }
+
+    /// Tells what a delayed append does to its receiver's log.
+    pub(super) fn as_late_arrival(
+        &mut self,
+        sim: &Sim,
+        event: &TraceEvent,
+        mut fact: Option<Fact>,
+    ) -> Option<Fact> {
+        if let Cause::Command(Command::Delay { message, .. }) = event.cause {
+            self.delayed = Some(message);
+        }
+        let has_landed =
+            self.delayed.take_if(|id| sim.network().flights().all(|(it, _)| it.0 != *id)).is_some();
+        if has_landed
+            && let Cause::Arrived(message) = event.cause
+            && let (MessageKind::Append, Endpoint::Server(server)) = (message.kind, message.to)
+        {
+            if let Some(Fact::Deletes { is_late, .. }) = &mut fact {
+                *is_late = true;
+            } else if !has_note(&event.details, |note| {
+                matches!(note, Note::Appends { .. } | Note::Truncates { .. })
+            }) {
+                return fact.or(Some(Fact::ArrivesLate { server }));
+            }
+        }
+        fact
+    }
+
+    /// What the followers do after a lost reply decides how a new leader will answer the retry.
+    pub(super) fn followers_apply(&self, sim: &Sim, event: &TraceEvent) -> Option<Fact> {
+        let is_due =
+            matches!(self.episode.newest_fact()?, Fact::LosesReply { .. } | Fact::FollowersApply { .. });
+        if !is_due || !self.lists(EventKind::Applies) {
+            return None;
+        }
+        let server = event.details.iter().find_map(|detail| match *detail {
+            Detail::Noted { server, note: Note::Applies { outcome: Some(_), duplicate: false, .. } } => {
+                Some(server)
+            }
+            _ => None,
+        })?;
+        let saves_reply = !matches!(sim.rules().dedupe, Dedupe::LeaderMemory | Dedupe::Off);
+        (sim.leader()? != server).then(|| Fact::FollowersApply { servers: vec![server], saves_reply })
     }
 
     /// Adds to a campaign what has started it, and whether an earlier round has failed.
@@ -154,7 +218,14 @@ impl Episodes {
         if joined.is_none() || changes_its_words(&fact) {
             self.since = event.number;
         }
-        if let Some(nth) = joined.or_else(|| self.surplus_line(kind)) {
+        if let Some(nth) = joined {
+            self.episode.lines.remove(nth);
+        }
+        self.push(sim, event, fact, kind);
+    }
+
+    pub(super) fn push(&mut self, sim: &Sim, event: &TraceEvent, fact: Fact, kind: EventKind) {
+        if let Some(nth) = self.surplus_line(kind) {
             self.episode.lines.remove(nth);
         }
         let line = EpisodeLine { event_number: event.number, at: event.at, kind, fact, chips: chips(sim) };
@@ -222,10 +293,11 @@ fn join(new: &mut Fact, old: &Fact) -> bool {
             Fact::Refuses { servers, candidate, why },
             Fact::Refuses { servers: others, candidate: same, why: reason },
         ) if (*candidate, *why) == (*same, *reason) => add(servers, others),
-        (Fact::CatchesUp { servers }, Fact::CatchesUp { servers: others }) => add(servers, others),
+        (Fact::FollowersApply { servers, .. }, Fact::FollowersApply { servers: others, .. })
+        | (Fact::CatchesUp { servers }, Fact::CatchesUp { servers: others }) => add(servers, others),
         (
             Fact::Deletes { servers, trades, has_led: false, .. },
-            Fact::Deletes { servers: others, trades: same, has_led: false, .. },
+            Fact::Deletes { servers: others, trades: same, has_led: false, is_late: false, .. },
         ) if trades == same => add(servers, others),
         (
             Fact::RefusesOldTerm { servers, sender, term },

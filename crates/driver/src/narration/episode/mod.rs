@@ -5,6 +5,7 @@
 //! An episode depends only on the events so far, so seeking, undo and a shared link show the same one as
 //! playing did.
 
+mod accounts;
 mod extensions;
 mod kinds;
 mod lines;
@@ -13,7 +14,7 @@ mod takeaway;
 
 use model::command::Command;
 use model::frame::{DETAILED_CLIENTS_MAX, Episode, EventKind, Fact, Line, Question, Reach, Takeaway};
-use model::ids::{ClientId, ServerId};
+use model::ids::{ClientId, RequestNumber, ServerId};
 use model::time::Time;
 use model::wire::Start;
 use raft::{Note, ReadResult};
@@ -46,6 +47,9 @@ pub struct Episodes {
     read: Option<ReadResult>,
     /// Whether so many customers have ordered at once that single orders are not told.
     is_crowd: bool,
+    /// The newest message that a command has delayed, while it is on its way.
+    delayed: Option<u64>,
+    accounts: accounts::Accounts,
     extensions: extensions::Extensions,
     subject: Option<Subject>,
 }
@@ -136,26 +140,30 @@ impl Episodes {
                 _ => {}
             }
         }
-        if let Some((fact, line)) = fact.zip(line)
+        let fact = self.as_late_arrival(sim, event, fact);
+        let fact = self.followers_apply(sim, event).or(fact);
+        let can_tell = line.is_some() && !is_press && sim.clients().len() <= DETAILED_CLIENTS_MAX;
+        let difference = if can_tell { self.accounts.update(sim, ledger) } else { None };
+        match fact {
+            Some(Fact::ChargesAgain { .. }) => self.harm = Some(Takeaway::PaidTwice),
+            Some(Fact::SaleLost { .. }) => self.harm = Some(Takeaway::SaleLost),
+            _ => {}
+        }
+        if let Some(line) = line
             && self.subject.is_none_or(|subject| event.at >= subject.opens)
-            && let Some(fact) =
-                if is_press { Some(self.as_press(event, fact)) } else { self.in_context(sim, fact) }
         {
-            match fact {
-                Fact::ChargesAgain { .. } => self.harm = Some(Takeaway::PaidTwice),
-                Fact::SaleLost { .. } => self.harm = Some(Takeaway::SaleLost),
-                _ => {}
-            }
-            let kind = lines::kind_of(&fact, line.kind);
-            // In a whole run, copying is news only if it must fail.
-            let is_listed = match fact {
-                Fact::Copies { reach, .. } if self.subject.is_some() && reach != Reach::TooFew => false,
-                // Any list says why a timer that was made to fire starts no election.
-                Fact::CannotCampaign { .. } => true,
-                Fact::Refuses { candidate, .. } if self.timed_out.first() == Some(&candidate) => true,
-                _ => self.lists(kind),
+            let reason = difference.and_then(|it| self.reason_for(it, (sim, ledger), event, fact.as_ref()));
+            let fact = match fact {
+                Some(fact) if is_press => Some(self.as_press(event, fact)),
+                Some(fact) => self.in_context(sim, fact).filter(|fact| self.is_listed(sim, fact, line)),
+                None => None,
             };
-            if is_press || is_listed {
+            if let Some(reason) = reason {
+                let kind = lines::kind_of(&reason, line.kind);
+                self.since = event.number;
+                self.push(sim, event, reason, kind);
+            } else if let Some(fact) = fact {
+                let kind = lines::kind_of(&fact, line.kind);
                 self.add(sim, event, fact, kind);
             }
         }
@@ -163,6 +171,21 @@ impl Episodes {
             self.extensions.see(sim, event);
             self.is_stale |= line.is_some() || !event.details.is_empty();
             self.update_takeaway(sim, ledger, event);
+        }
+    }
+
+    fn is_listed(&self, sim: &Sim, fact: &Fact, line: &Line) -> bool {
+        match *fact {
+            // In a whole run, copying is news only if it must fail.
+            Fact::Copies { reach, .. } if self.subject.is_some() && reach != Reach::TooFew => false,
+            // Any list says why a timer that was made to fire starts no election.
+            Fact::CannotCampaign { .. } => true,
+            Fact::Refuses { candidate, .. } if self.timed_out.first() == Some(&candidate) => true,
+            // A request from before the press gets its ending too.
+            Fact::Tells { client, number, .. } if self.subject.is_none() => {
+                !self.asks_about(sim, client, RequestNumber(number))
+            }
+            _ => self.lists(lines::kind_of(fact, line.kind)),
         }
     }
 
@@ -215,6 +238,7 @@ impl Episodes {
             episode,
             is_crowd,
             timed_out,
+            accounts: std::mem::take(&mut self.accounts),
             extensions: std::mem::take(&mut self.extensions).after_press(sim, question),
             pressed_at: event.at,
             since: event.number,

@@ -75,7 +75,16 @@ pub fn sale(sim: &Sim, leader: ServerId, index: Index) -> Option<Fact> {
     let is_committed = node.commit_index() >= index && node.has_committed_in_own_term();
     let is_safe = is_saved && sim.rules().are_correct() && of > 1 && 2 * have > of;
     let holders = node.servers_with(index).iter().collect();
-    is_committed.then_some(Fact::Commits { is_safe, leader, index: index.0, have, of, holders, is_saved })
+    is_committed.then_some(Fact::Commits {
+        is_safe,
+        leader,
+        index: index.0,
+        have,
+        of,
+        holders,
+        is_saved,
+        named: None,
+    })
 }
 
 pub fn copies(sim: &Sim, leader: &Node) -> Fact {

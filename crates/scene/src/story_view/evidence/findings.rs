@@ -7,6 +7,7 @@ use model::words::{Arg, plain, word};
 
 use super::{Caption, Evidence, SETS};
 use crate::cluster::leader;
+use crate::cluster::queries::is_cut;
 use crate::text::labels::args;
 
 const ALARM: &str = "alarm";
@@ -18,7 +19,12 @@ pub(super) fn of(frame: &Frame, episode: &Episode) -> Option<Evidence> {
         .find_map(|find| find(frame, episode, leader))
 }
 
-fn caption<const N: usize>(
+/// A fault that has decided the run, even if that was long before its ending and nobody leads now.
+pub(super) fn cause(frame: &Frame, episode: &Episode) -> Option<Evidence> {
+    [members, cut_link, late_message].into_iter().find_map(|find| find(frame, episode))
+}
+
+pub(super) fn caption<const N: usize>(
     name: &'static str,
     class: &'static str,
     values: [(&'static str, Arg); N],
@@ -194,4 +200,57 @@ fn orders(frame: &Frame, episode: &Episode, _: &Server) -> Option<Evidence> {
     }
     evidence.captions.insert(0, caption(how, "faint", []));
     Some(evidence)
+}
+
+/// After servers were switched off in a change of members, how many of the members still run.
+fn members(frame: &Frame, episode: &Episode) -> Option<Evidence> {
+    let has = |kind| episode.lines.iter().any(|line| line.kind == kind);
+    if !has(EventKind::ChangesMembers) || !has(EventKind::Crash) && !has(EventKind::SwitchedOff) {
+        return None;
+    }
+    let running = servers(frame, |it| it.has_vote && it.role != Role::Down);
+    let needed = usize::from(frame.quorum.as_ref()?.votes);
+    let captions = vec![
+        caption("members-running", "", [count(running.len()), ("of", plain(frame.voters()))]),
+        caption("members-needed", if running.len() < needed { ALARM } else { "" }, [count(needed)]),
+    ];
+    Some(Evidence { captions, ..Evidence::default() })
+}
+
+/// The only cut link, and what the server that could not hear the leader has done about it.
+fn cut_link(frame: &Frame, episode: &Episode) -> Option<Evidence> {
+    let ends = servers(frame, |one| frame.servers.iter().any(|other| is_cut(frame, one.id, other.id)));
+    let [one, other] = ends[..] else { return None };
+    let (deaf, has_campaigned) = facts(episode).find_map(|it| match *it {
+        Fact::PreVote { server } => Some((server, false)),
+        Fact::Campaigns { server, .. } => Some((server, true)),
+        _ => None,
+    })?;
+    let first_leader = if deaf == one { other } else { one };
+    let is_deposed =
+        facts(episode).any(|it| matches!(*it, Fact::Deposed { server, .. } if server == first_leader));
+    let outcome = match (has_campaigned, is_deposed) {
+        _ if !ends.contains(&deaf) => return None,
+        (true, true) => {
+            [caption("raised-term", "", [named(deaf)]), caption("deposed", ALARM, [named(first_leader)])]
+        }
+        (false, false) if leader(frame)?.id == first_leader => {
+            [caption("kept-term", "", [named(deaf)]), caption("still-leads", "", [named(first_leader)])]
+        }
+        _ => return None,
+    };
+    let cut = caption("cannot-hear", "", [named(deaf), ("other", plain(first_leader))]);
+    Some(Evidence { captions: std::iter::once(cut).chain(outcome).collect(), ..Evidence::default() })
+}
+
+fn late_message(_: &Frame, episode: &Episode) -> Option<Evidence> {
+    let (server, outcome) = facts(episode).find_map(|it| match it {
+        Fact::Deletes { servers, is_late: true, is_sold: true, .. } => {
+            Some((*servers.first()?, caption("deleted-sale", ALARM, [])))
+        }
+        Fact::ArrivesLate { server } => Some((*server, caption("kept-log", "", []))),
+        _ => None,
+    })?;
+    let captions = vec![caption("got-late", SETS[0], [named(server)]), outcome];
+    Some(Evidence { sets: vec![vec![server]], captions, ..Evidence::default() })
 }

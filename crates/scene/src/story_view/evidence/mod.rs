@@ -5,13 +5,15 @@ mod findings;
 
 use model::frame::{Client, ClientAccount, Frame, Role};
 use model::ids::{Endpoint, ServerId};
+use model::sort::SortFew;
 use model::time::Span;
-use model::words::{Args, Words};
+use model::words::{Args, Words, plain};
 
 use super::episode_notes::Note;
 use crate::cluster::ServerShape;
 use crate::cluster::customer::ClientShape;
 use crate::cluster::layout::{Lane, Layout};
+use crate::cluster::majority::Majority;
 use crate::graphics::arrow::{Arrow, ArrowKind};
 use crate::graphics::geometry::Point;
 use crate::graphics::label::{FONT, Label};
@@ -19,6 +21,9 @@ use crate::graphics::shape::{Shape, group, line, path_shape, units};
 
 /// If the user plays on, the ordinary picture returns this long after the last line.
 const LASTS: Span = Span::from_ms(2_000);
+
+/// Some endings come only after several quiet seconds.
+const CAUSE_LASTS: Span = Span::from_ms(8_000);
 
 /// The CSS classes of the two sets, and of their captions.
 const SETS: [&str; 2] = ["first-set", "second-set"];
@@ -39,16 +44,33 @@ pub struct Caption {
     class: &'static str,
 }
 
+impl Caption {
+    pub(super) fn text(&self, words: &Words) -> String {
+        words.fill(&format!("finding.{}", self.name), &self.values)
+    }
+}
+
+/// The votes of several candidates in the middle of the ring, such as "B 2, C 1, D 1".
+pub(super) fn tally(mut counts: Vec<Majority>, layout: &Layout) -> Note {
+    counts.sort_few_by_key(|it| it.server);
+    let row = |row: &[Majority]| {
+        let votes: Vec<String> = row.iter().map(|it| format!("{} {}", it.server, it.members.len())).collect();
+        findings::caption("tally", "", [("votes", plain(votes.join(", ")))])
+    };
+    let heading = findings::caption("votes-to-win", "faint", [("count", plain(counts[0].needed))]);
+    let captions = std::iter::once(heading)
+        .chain(counts.chunks(if counts.len() == 4 { 2 } else { 3 }).map(row))
+        .collect();
+    Note::Captions { at: layout.middle, size: layout.term_size.unwrap_or(FONT), captions }
+}
+
 impl Evidence {
     /// `None` unless a game on the ring has just ended.
     pub fn of(frame: &Frame, layout: &Layout) -> Option<Evidence> {
-        let episode = frame.episode.as_ref()?;
-        let is_recent = frame.at.since(episode.lines.last()?.at) <= LASTS;
-        if super::has_ended(frame) && is_recent && layout.ring.is_some() {
-            findings::of(frame, episode)
-        } else {
-            None
-        }
+        let episode = frame.episode.as_ref().filter(|_| super::has_ended(frame) && layout.ring.is_some())?;
+        let age = frame.at.since(episode.lines.last()?.at);
+        let cause = findings::cause(frame, episode).filter(|_| age <= CAUSE_LASTS);
+        cause.or_else(|| findings::of(frame, episode).filter(|_| age <= LASTS))
     }
 
     pub fn arrows(&self, layout: &Layout) -> Vec<Arrow> {
@@ -110,8 +132,11 @@ fn band(servers: &[ServerShape], set: &[ServerId], nth: usize) -> Shape {
 pub(super) fn paint(captions: &[Caption], at: Point, size: f64, words: &Words) -> Shape {
     let top = at.y - 1.3 * size * (captions.len() - 1) as f64 / 2.0;
     let label = |(nth, it): (usize, &Caption)| {
-        let text = words.fill(&format!("finding.{}", it.name), &it.values);
-        Label::new(text, at.x, top + 1.3 * size * nth as f64).size(size).bold().class(it.class).shape()
+        Label::new(it.text(words), at.x, top + 1.3 * size * nth as f64)
+            .size(size)
+            .bold()
+            .class(it.class)
+            .shape()
     };
     group("findings", captions.iter().enumerate().map(label).collect())
 }

@@ -6,6 +6,7 @@ pub mod lane;
 pub mod machines;
 mod parts;
 mod rounds;
+mod row_description;
 mod row_notes;
 pub mod rows;
 mod shared;
@@ -160,7 +161,7 @@ impl LessonPicture {
             Picture::SingleServer(picture) => (Detail::Roles, picture.describe(words)),
             Picture::WebServers(picture) => (Detail::Roles, picture.describe(words)),
             Picture::SingleDisk(picture) => return picture.describe(words),
-            Picture::Rows(_) => (Detail::Entries, Vec::new()),
+            Picture::Rows(picture) => return row_description::describe(picture, frame, words),
             Picture::Workers(picture) => (Detail::Roles, picture.describe(words)),
             Picture::Rounds(picture) => (Detail::Roles, picture.describe(words)),
         };

@@ -72,6 +72,11 @@ pub(super) fn of(frame: &Frame, rows: &[Row], grid: &Grid) -> Vec<RowNote> {
     notes
 }
 
+/// The words of this row's note.
+pub(super) fn text_of(notes: &[RowNote], row: usize, words: &Words) -> Option<String> {
+    notes.iter().find(|note| note.row == row).map(|note| note.kind.text(words))
+}
+
 impl Kind {
     fn text(self, words: &Words) -> String {
         let (name, term) = match self {

@@ -119,6 +119,8 @@ pub(super) struct Grid {
     pub plan: &'static Plan,
     /// The log index of the first column.
     first: u64,
+    /// How many older columns have made room for the newest.
+    pub hidden: usize,
     count: usize,
     pub width: f64,
     pub columns: Columns,
@@ -142,12 +144,14 @@ impl Grid {
         let first = entries.filter(|entry| entry.kind == EntryKind::Buy).map(|entry| entry.index).min();
         let last = frame.servers.iter().map(|server| server.last_index).max().unwrap_or(0);
         let first = first.unwrap_or(last);
-        let count = ((last + 1).saturating_sub(first) as usize).clamp(1, COLUMNS_MAX);
+        let all = (last + 1).saturating_sub(first) as usize;
+        let (count, hidden) = (all.clamp(1, COLUMNS_MAX), all.saturating_sub(COLUMNS_MAX));
         let columns = if frame.lesson == Some(LessonId::Boss) { Columns::Terms } else { Columns::Purchases };
         let room = (plan.size.x - plan.corner.x - 6.0) / count as f64;
         Grid {
             plan,
-            first,
+            first: first + hidden as u64,
+            hidden,
             count,
             width: plan.column_widths[usize::from(columns == Columns::Terms)].min(room),
             columns,
@@ -156,7 +160,7 @@ impl Grid {
 
     fn indexed(plan: &'static Plan, columns: u8) -> Grid {
         let width = (plan.size.x - plan.corner.x - 4.0) / f64::from(columns);
-        Grid { plan, first: 1, count: columns.into(), width, columns: Columns::Indexes }
+        Grid { plan, first: 1, hidden: 0, count: columns.into(), width, columns: Columns::Indexes }
     }
 
     /// The right edge of this many columns.
@@ -171,6 +175,11 @@ impl Grid {
     /// The number of columns up to this log index.
     fn columns_up_to(&self, index: u64) -> usize {
         (index + 1).saturating_sub(self.first) as usize
+    }
+
+    /// The number that the column of this log index has, even if it is hidden.
+    fn number(&self, index: u64) -> usize {
+        (index + 1 + self.hidden as u64).saturating_sub(self.first) as usize
     }
 
     fn tile_size(&self) -> Point {
@@ -205,7 +214,7 @@ impl Grid {
 pub(super) struct Row {
     pub server: ServerId,
     /// The number of columns that a snapshot has replaced. The entries follow them.
-    snapshot: usize,
+    pub snapshot: usize,
     pub entries: Vec<(Tile, Option<Mark>)>,
     /// How many of these entries the server treats as committed.
     pub committed: usize,
@@ -221,10 +230,12 @@ impl Row {
         let entries = server.log.iter().filter(is_shown).take(grid.count.saturating_sub(snapshot));
         let entry = |entry: &Entry| (Tile::of(server, entry), entry.item.and(Mark::of(frame, server, entry)));
         let entries: Vec<_> = entries.map(entry).collect();
-        let deleted = deletions(frame).find(|(servers, _)| servers.contains(&server.id)).map(|(_, entry)| {
-            let tile = Tile { term: Some(entry.term), item: entry.item, ..Tile::default() };
-            (tile, grid.columns_up_to(entry.index) - 1)
-        });
+        let deleted = deletions(frame)
+            .find(|(servers, entry)| servers.contains(&server.id) && entry.index >= grid.first)
+            .map(|(_, entry)| {
+                let tile = Tile { term: Some(entry.term), item: entry.item, ..Tile::default() };
+                (tile, grid.columns_up_to(entry.index) - 1)
+            });
         // Once the row has the purchase again, or reaches the edge, the deleted one has no place.
         let has_room = grid.edge(entries.len() + 1) <= grid.plan.size.x;
         let is_back =
@@ -247,11 +258,11 @@ impl Row {
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Rows {
-    grid: Grid,
-    rows: Vec<Row>,
+    pub grid: Grid,
+    pub rows: Vec<Row>,
     /// The name of the text on the first row's bar.
-    flag: &'static str,
-    notes: Vec<RowNote>,
+    pub flag: &'static str,
+    pub notes: Vec<RowNote>,
     /// The purchase that a heartbeat in flight announces to a server that does not know of its commit.
     announced: Option<usize>,
     /// The places that a message in flight compares, each as a row and a column.
@@ -353,14 +364,15 @@ impl Rows {
             if packet.kind != MessageKind::Heartbeat || grid.columns != Columns::Purchases {
                 return None;
             }
-            let purchases = grid.columns_up_to(packet.rpc.leader_commit?);
+            let purchases = grid.number(packet.rpc.leader_commit?);
             (purchases > 0).then_some(purchases)
         };
         let packets = messages(shared, plan, |packet| Some(numbered_heartbeat(carried(packet)?, plan.font)));
         let announced = frame.packets.iter().find_map(|packet| {
             let row = rows.iter().find(|row| packet.to == Endpoint::Server(row.server) && !row.is_down)?;
-            carried(packet)
-                .filter(|purchases| row.committed < row.entries.len().min(*purchases) && !packet.cut)
+            carried(packet).filter(|purchases| {
+                row.committed < row.entries.len().min(purchases.saturating_sub(grid.hidden)) && !packet.cut
+            })
         });
         let flag = match frame.rules.commit_index {
             CommitIndexRule::ApplyOnAppend => "applied",
@@ -459,6 +471,8 @@ impl Rows {
                 group("", vec![rectangle("snapshot", block, 0.24 * size.y), name.shape()])
                     .at(grid.cell(nth, 0)),
             );
+        } else if row.entries.is_empty() && grid.hidden > 0 {
+            tiles.push(label("…", grid.cell(nth, 0)).shape());
         } else if row.entries.is_empty() {
             tiles.push(rectangle("empty-slot", outline, 0.24 * size.y).at(grid.cell(nth, 0)));
         }
@@ -505,9 +519,9 @@ impl Rows {
         let plan = self.grid.plan;
         let number = |column: usize| {
             let at = Point::new(self.grid.cell(0, column).x, plan.corner.y - 0.65 * plan.font);
-            label(column + 1, at).size(plan.font).stress(false).shape()
+            label(self.grid.hidden + column + 1, at).size(plan.font).stress(false).shape()
         };
-        (0..self.grid.count).take_while(has_purchase).map(number).collect()
+        (0..self.grid.count).filter(has_purchase).map(number).collect()
     }
 
     /// Beside the lane or, on a phone, at the end of the last row.
@@ -553,13 +567,13 @@ impl Chooser {
 
     /// The number of purchases to the left of a line at this position.
     pub fn value_at(&self, x: f64) -> u32 {
-        ((x - self.grid.plan.corner.x) / self.grid.width).round() as u32
+        ((x - self.grid.plan.corner.x) / self.grid.width).round() as u32 + self.grid.hidden as u32
     }
 
     /// The line after this many purchases, and a handle that says how many servers have the last of them.
     pub fn shapes(&self, purchases: u32, copies: usize, words: &Words) -> Vec<Shape> {
         let plan = self.grid.plan;
-        let x = self.grid.edge(purchases as usize);
+        let x = self.grid.edge((purchases as usize).saturating_sub(self.grid.hidden));
         let y = (plan.y(self.rows - 1) + plan.row_height / 2.0 + plan.size.y) / 2.0;
         let name = Label::new(counted("copies", copies as u32, words), 0.0, 0.0).bold().class("on-gold");
         let half = name.width() / 2.0 + 26.0;

@@ -404,9 +404,11 @@ impl WebServers {
         };
         let [orders_unit, sales_unit] = ["orders-unit", "sales-unit"].map(|name| text(name, words));
         if self.plan == &PHONE {
+            let rate = |name, rate: u32, x| Label::new(counted(name, rate, words), x, 364.0).bold();
+            let sales = rate("sales-a-second", self.sales_per_second, 398.0).anchor(Anchor::End);
             return vec![
-                number(self.orders_per_second, 4.0, 364.0).anchor(Anchor::Start).remark(orders_unit),
-                sales(398.0, 364.0).anchor(Anchor::End).remark(sales_unit),
+                rate("orders-a-second", self.orders_per_second, 4.0).anchor(Anchor::Start),
+                if self.sales_per_second == 0 { alarm(sales) } else { sales },
             ];
         }
         vec![
