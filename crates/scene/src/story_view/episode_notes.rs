@@ -118,7 +118,9 @@ fn counts(frame: &Frame, layout: &Layout, occupied: Occupied) -> Vec<Note> {
     };
     if counts.is_empty() || counts.iter().any(|one| counts.iter().any(|other| collides(one, other))) {
         counts.retain(|it| it.subject == Subject::Votes);
-        if counts.len() > 1 && layout.has_room_inside() && leader(frame).is_none() {
+        // In a larger ring, messages pass through the middle.
+        let has_room = layout.has_room_inside() && frame.servers.len() <= 5;
+        if counts.len() > 1 && has_room && leader(frame).is_none() {
             return vec![evidence::tally(counts, layout)];
         }
         counts = Vec::from_iter(Majority::of_story(frame));

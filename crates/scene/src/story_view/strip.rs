@@ -154,12 +154,15 @@ pub(super) fn strips(frame: &Frame, layout: &Layout) -> Vec<Strip> {
 /// A comparison draws no timers, so a strip moves in until its first tile stands at a side of its server.
 fn closer(area: Rect, frame: &Frame, server: &Server, layout: &Layout) -> Rect {
     let Some(at) = layout.at(Endpoint::Server(server.id)) else { return area };
-    let size = match server.role {
-        _ if is_isolated(frame, server.id) => 1.45,
-        Role::Leader => 1.28,
-        _ => 1.0,
+    let half_size = |server: &Server| {
+        let size = match server.role {
+            _ if is_isolated(frame, server.id) => 1.45,
+            Role::Leader => 1.28,
+            _ => 1.0,
+        };
+        size * SERVER_HALF_SIZE * layout.scale
     };
-    let half = size * SERVER_HALF_SIZE * layout.scale;
+    let half = half_size(server);
     let first = if area.right() < layout.middle.x { area.right() - STRIP_STEP } else { area.left };
     let (x, y) = (first + STRIP_STEP / 2.0 - at.x, area.center().y - at.y);
     let (across, along) = (half + STRIP_STEP / 2.0, 0.6 * half);
@@ -169,11 +172,16 @@ fn closer(area: Rect, frame: &Frame, server: &Server, layout: &Layout) -> Rect {
         false if server.role == Role::Leader && y < 0.0 => return area,
         false => (along, across),
     };
-    Rect {
+    let moved = Rect {
         left: area.left + x.clamp(-limit_x, limit_x) - x,
         top: area.top + y.clamp(-limit_y, limit_y) - y,
         ..area
-    }
+    };
+    let others = frame.servers.iter().filter(|other| other.id != server.id);
+    let is_taken = others
+        .filter_map(|other| Some((layout.at(Endpoint::Server(other.id))?, half_size(other))))
+        .any(|(at, half)| Rect::around(at, 2.0 * half, 2.0 * half).overlaps(&moved));
+    if is_taken { area } else { moved }
 }
 
 /// The place of the name "reply cache", below its receipt or above it. The messages of the ring's top server pass below.
