@@ -81,7 +81,8 @@ pub fn number(word: &str) -> usize {
 }
 
 pub fn server<'a>(frame: &'a Frame, letter: &str) -> &'a Server {
-    frame.servers.iter().find(|server| server.id.to_string() == letter).expect("a server")
+    let found = frame.servers.iter().find(|server| server.id.to_string() == letter);
+    found.unwrap_or_else(|| panic!("{letter} is not drawn at {:?}", frame.step))
 }
 
 pub fn running(frame: &Frame) -> impl Iterator<Item = &Server> {

@@ -55,7 +55,9 @@ impl Episodes {
             _ if says_why => return own.cloned(),
             Some((_, count)) if items.abs() > count => AccountChange::TwoOrders,
             Some((number, _))
-                if self.asks_about(sim, client, number) && self.takeaway_is_reply(sim, ledger) =>
+                if self.asks_about(sim, client, number)
+                    && !self.is_too_early(event)
+                    && self.takeaway_is_reply(sim, ledger) =>
             {
                 return None;
             }

@@ -13,7 +13,9 @@ mod question;
 mod takeaway;
 
 use model::command::Command;
-use model::frame::{DETAILED_CLIENTS_MAX, Episode, EventKind, Fact, Line, Question, Reach, Takeaway};
+use model::frame::{
+    DETAILED_CLIENTS_MAX, Episode, EventKind, Fact, Line, Objection, Question, Reach, Takeaway,
+};
 use model::ids::{ClientId, RequestNumber, ServerId};
 use model::time::Time;
 use model::wire::Start;
@@ -181,6 +183,8 @@ impl Episodes {
             // Any list says why a timer that was made to fire starts no election.
             Fact::CannotCampaign { .. } => true,
             Fact::Refuses { candidate, .. } if self.timed_out.first() == Some(&candidate) => true,
+            // Otherwise a candidate would lose without any visible reason.
+            Fact::Refuses { why: Objection::LogBehind, .. } if self.subject.is_none() => true,
             // A request from before the press gets its ending too.
             Fact::Tells { client, number, .. } if self.subject.is_none() => {
                 !self.asks_about(sim, client, RequestNumber(number))
@@ -250,9 +254,8 @@ impl Episodes {
     /// A new takeaway waits for an instant after the newest line, so that the two are not read at once. Once no
     /// server runs, that instant may never come.
     fn update_takeaway(&mut self, sim: &Sim, ledger: &Ledger, event: &TraceEvent) {
-        let is_early = !self.is_settled() && self.episode.lines.last().is_none_or(|line| line.at == event.at);
         let is_silent = sim.nodes().all(|(id, _)| sim.server(id).paused);
-        if !self.is_stale || is_early && !is_silent {
+        if !self.is_stale || self.is_too_early(event) && !is_silent {
             return;
         }
         let takeaway = self.takeaway(sim, ledger);
@@ -260,5 +263,9 @@ impl Episodes {
             self.since = event.number;
         }
         self.is_stale = false;
+    }
+
+    fn is_too_early(&self, event: &TraceEvent) -> bool {
+        !self.is_settled() && self.episode.lines.last().is_none_or(|line| line.at == event.at)
     }
 }
