@@ -1,5 +1,6 @@
 //! Packages the translations that the app needs at run time as JSON. Most go into two cacheable files per
-//! language, and the rest are embedded in the pages.
+//! language, and the rest are embedded in the pages. The texts of other lessons and slides load last. A key without a
+//! text logs an error, which fails every browser test.
 
 use std::collections::BTreeMap;
 

@@ -1,5 +1,8 @@
 //! Chooses where a run for experiments comes to rest. Commands have whole milliseconds and come before the events of
 //! theirs, but events can have any time. So a picture is safe to act on only at the start of a millisecond.
+//!
+//! "Time out now" is an exception, because it takes effect after the commands of its instant. An action on that server
+//! or on its vote requests therefore comes one millisecond later.
 
 use model::frame::{PassedStep, Stride};
 use model::time::{Span, Time};

@@ -1,4 +1,6 @@
-//! Chooses the size of the type and the panels that fit into the space on the screen.
+//! Chooses the size of the type and the panels that fit into the space on the screen. If an iframe has no room for
+//! both the ring and the logs, the current step decides which it shows. The type shrinks below its usual minimum only
+//! if not even one panel fits.
 
 use model::frame::{ChangeKind, Frame, Role};
 

@@ -1,4 +1,7 @@
 //! The sizes in which the picture exists. The page chooses one, and scales it to its place.
+//!
+//! Most labels have one type size and fixed places. A picture is scaled as a whole, so that its type has at least 20 px
+//! on a 1280×720 slide and 14 px on a phone. A text that does not fit is replaced by a shorter one or left out.
 
 use crate::graphics::geometry::{Point, Rect};
 
