@@ -58,7 +58,7 @@ fn Users(store: Store) -> impl IntoView {
                 aria-valuetext=value_text
                 on:change:target=move |event| choose(event.target().value())
             />
-            <output prop:textContent=value_text></output>
+            <output aria-hidden="true" prop:textContent=value_text></output>
         </label>
     }
 }

@@ -137,7 +137,9 @@ impl Drawing {
             let safe = rows.iter().map(|row| row.iter().filter(|fate| **fate == Fate::Safe).count());
             self.shapes.insert(0, grid.fence(safe));
             let word = label("safe", 8.0).bold().class("on-fence");
-            let tag = Rect { left: -1.0, top: -14.0, width: word.width() + 18.0, height: 25.0 };
+            // The tag spans the safe columns, so that it does not seem to name only the first.
+            let width = (grid.edge(future.safe_index()) - grid.left + 2.0).max(word.width() + 18.0);
+            let tag = Rect { left: -1.0, top: -14.0, width, height: 25.0 };
             legend.push(piece(vec![word], vec![rectangle("fence-tag", tag, 2.0)], tag.width));
         }
         for (fate, key) in [(Fate::MayBeLost, "may-be-lost"), (Fate::Lost, "lost")] {

@@ -22,6 +22,9 @@ const BAND_HEIGHT: u32 = 10;
 const BRANCH_Y: u32 = 24;
 const BRANCH_HEIGHT: u32 = 4;
 
+/// This many icons fit side by side on the slider of a phone.
+const ICONS_MAX: i64 = 25;
+
 /// The minimum length of the slider, in seconds.
 const SHORTEST_S: i64 = 10;
 
@@ -78,7 +81,7 @@ pub fn bands(marks: &[Mark], end: Time, length: Time) -> Vec<Band> {
 /// Draws the track.
 pub fn draw(track: &SliderTrack, end: Time, length: Time) -> Vec<Shape> {
     let bands = bands(&track.run, end, length);
-    let icons = track.run.iter().filter_map(|mark| icon(mark, length));
+    let icons = spaced(&track.run, length).into_iter().filter_map(|mark| icon(mark, length));
     let replaced = track.replaced.as_ref().map(|branch| replaced(&track.run, branch, length));
     let divergence = track.diverges_at.map(|at| parting(at, length));
     std::iter::once(rail())
@@ -87,6 +90,27 @@ pub fn draw(track: &SliderTrack, end: Time, length: Time) -> Vec<Shape> {
         .chain(icons)
         .chain(divergence)
         .collect()
+}
+
+/// The marks whose icons have room. Of those that would cover each other, the most important stays.
+fn spaced(marks: &[Mark], length: Time) -> Vec<&Mark> {
+    let rank = |mark: &Mark| match mark.kind {
+        MarkKind::Breaks => Some(0),
+        MarkKind::Crash => Some(1),
+        MarkKind::Leads { .. } => Some(2),
+        MarkKind::Answers => Some(3),
+        MarkKind::Commits => Some(4),
+        MarkKind::Ends { .. } => None,
+    };
+    let ranked =
+        (0..Icon::ALL.len()).flat_map(|nth| marks.iter().filter(move |mark| rank(mark) == Some(nth)));
+    let mut kept: Vec<&Mark> = Vec::new();
+    for mark in ranked {
+        if kept.iter().all(|other| (other.at.us() - mark.at.us()).abs() >= length.us() / ICONS_MAX) {
+            kept.push(mark);
+        }
+    }
+    kept
 }
 
 /// Draws a fork at the time when the comparison run diverges from this one.
@@ -248,6 +272,17 @@ mod tests {
         forms.dedup();
         assert_eq!(forms.len(), 5);
         assert!(icons.iter().all(|shape| shape.attributes.contains(&("x", "10%".to_string()))));
+    }
+
+    #[test]
+    fn of_icons_that_would_cover_each_other_the_most_important_stays() {
+        let marks = [
+            mark(900, MarkKind::Commits),
+            mark(1_000, MarkKind::Crash),
+            leads(1_100, 1, 2),
+            leads(3_000, 2, 3),
+        ];
+        assert_eq!(spaced(&marks, Time::from_ms(10_000)), [&marks[1], &marks[3]]);
     }
 
     #[test]

@@ -92,7 +92,10 @@ fn caption(canvas: &Canvas, count: &Majority, area: Rect) -> Option<Shape> {
         true => canvas.words.fill("count.copies", &args([("count", plain(count.members.len()))])),
         false => count.caption_beside(area.width - text_width(&owner, FONT, true), canvas.words),
     };
-    let texts = [format!("{owner}{text}"), format!("{owner}{}/{}", count.members.len(), count.needed)];
+    // A candidate's own vote counts once it is on disk, but "0 votes" would contradict the step's caption.
+    let [needs, _] = count.captions(canvas.words);
+    let whole = if count.members.is_empty() && !owner.is_empty() { needs } else { format!("{owner}{text}") };
+    let texts = [whole, format!("{owner}{}/{}", count.members.len(), count.needed)];
     let label = Label::fitting(texts, Point::new(area.right() - 2.0, area.top + LINE / 2.0), area.width)?;
     Some(label.anchor(Anchor::End).bold().class("tally").shape())
 }
@@ -101,8 +104,7 @@ fn caption(canvas: &Canvas, count: &Majority, area: Rect) -> Option<Shape> {
 fn legend(canvas: &Canvas, area: Rect) -> Vec<Shape> {
     let has_removed =
         canvas.frame.servers.iter().any(|server| notes::removed(canvas, server).next().is_some());
-    let has_bars = canvas.layout.is_free_play
-        && canvas.frame.servers.iter().any(|server| marks::is_cut_off(canvas, server));
+    let has_bars = canvas.frame.servers.iter().any(|server| marks::is_cut_off(canvas, server));
     let leader = canvas.marked_leader().map(|leader| leader.id.to_string()).unwrap_or_default();
     let (names, class): (&[&str], _) = match canvas.focus.is_story {
         false if has_removed => (&["removed-legend"], "alarm"),

@@ -137,6 +137,11 @@ fn in_episode(client: ClientShape, episode: &Episode, layout: &Layout) -> Client
     let is_open = episode.takeaway.is_none() && !episode.lines.is_empty();
     let is_dimmed = match episode.question {
         Question::Given => false,
+        _ if is_subject
+            && matches!(episode.newest_fact(), Some(Fact::AccountChanges { .. } | Fact::Tells { .. })) =>
+        {
+            false
+        }
         Question::Read(reader) => reader != client.id,
         _ => is_idle && (is_open || subject.is_some() && !is_subject),
     };

@@ -190,7 +190,10 @@ fn late_message(frame: &Frame, layout: &Layout) -> Option<Note> {
     let path = layout.path(packet.from, packet.to, Lane::Inner)?;
     let ends = frame.servers.iter().take(2).map(|server| Endpoint::Server(server.id));
     let has_place = has_room_for_names(frame, layout) && ends.eq([packet.from, packet.to]);
-    has_place.then(|| Note::Late { at: name_of_way(&path, layout), path })
+    // On a phone, the descenders of this name would touch the follower's timer.
+    let at = name_of_way(&path, layout)
+        .plus(Point::new(0.0, -1.0), if layout.form.is_small() { 5.0 } else { 0.0 });
+    has_place.then_some(Note::Late { at, path })
 }
 
 /// The name of the way from the first server to the second stands between the first one's strip and the second.

@@ -136,9 +136,11 @@ impl Layout {
                 [Point::new(end.x, start.y), Point::new(start.x, end.y), start.middle(end)]
                     .map(|control| Route { start, control, end })
             });
+            // Among gaps that are about equally clear, the nearest saves a trip across the ring and back.
+            let worth = |(clearance, route): &(f64, Route)| clearance - start.distance(route.end) / 50.0;
             routes
                 .map(|route| (clearance(route, f64::NEG_INFINITY), route))
-                .max_by(|one, other| one.0.total_cmp(&other.0))
+                .max_by(|one, other| worth(one).total_cmp(&worth(other)))
         });
         // Where no route is clear, a wide swing must gain more than a hair's breadth.
         let bend_cost = if self.corners.is_some() { 1.0 } else { 0.0 };

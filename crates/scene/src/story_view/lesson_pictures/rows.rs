@@ -590,7 +590,8 @@ impl Chooser {
             rectangle("chooser-handle", Rect::around(Point::default(), 2.0 * half, height), height / 2.0);
         vec![
             path_shape("trail", &line(&[Point::new(x, plan.corner.y), Point::new(x, y)])),
-            group("", vec![handle, name.shape(), arrow(-1.0), arrow(1.0)]).at(Point::new(x - half + 16.0, y)),
+            group("", vec![handle, name.shape(), arrow(-1.0), arrow(1.0)])
+                .at(Point::new((x - half + 16.0).max(half + 2.0), y)),
         ]
     }
 }
