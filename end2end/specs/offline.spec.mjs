@@ -87,7 +87,7 @@ test('the code of 1.3.0 works with the newest files', async ({ page }) => {
   await follow(page, 'PageDown', [0, 1, 2, 3, 4, 5, 'After']);
 });
 
-for (const release of ['e855c43e', '1.4.0']) {
+for (const release of ['e855c43e', '1.4.0', '1.5.0']) {
   test(`a deck with the embed.js of ${release} plays the newest single file`, async ({ page }) => {
     const released = name => readFileSync(ours(`../../tests/released/${name}`), 'utf8');
     const slides = released('e855c43e/slides.txt').match(/^<section><script src="embed.js".*$/gm);

@@ -22,13 +22,14 @@ use solver::Picture;
 use solver::practice::{Exercise, Question};
 use tests::{World, words};
 
-const SHARES: [&str; 6] = [
+const SHARES: [&str; 7] = [
     include_str!("../released/shares.txt"),
     include_str!("../released/shares-v1.txt"),
     include_str!("../released/e08a8f5/shares.txt"),
     include_str!("../released/218b26ef/shares.txt"),
     include_str!("../released/e855c43e/shares.txt"),
     include_str!("../released/1.4.0/shares.txt"),
+    include_str!("../released/1.5.0/shares.txt"),
 ];
 
 #[test]
@@ -184,7 +185,7 @@ fn released_retries_ask_the_same_servers() {
 #[test]
 fn released_runs_and_scripts_keep_their_events() {
     let mut changed = Vec::new();
-    for folder in ["", "e08a8f5/", "218b26ef/", "3cedbc3b/", "a276a4f0/"] {
+    for folder in ["", "e08a8f5/", "218b26ef/", "3cedbc3b/", "a276a4f0/", "1.5.0/"] {
         let files = fs::read_dir(format!("{}/released/{folder}", env!("CARGO_MANIFEST_DIR"))).unwrap();
         let names = files.map(|file| format!("{folder}{}", file.unwrap().file_name().display()));
         // One script only shows the limit of twelve hours. For `logs`, the contract lets the solver find another history.
@@ -288,6 +289,7 @@ fn every_parameter_of_a_released_url_takes_effect() {
         include_str!("../released/e08a8f5/addresses.txt"),
         include_str!("../released/218b26ef/addresses.txt"),
         include_str!("../released/a276a4f0/addresses.txt"),
+        include_str!("../released/ec91c1cd/addresses.txt"),
     ];
     for url in lists.into_iter().flat_map(str::lines).filter(|line| line.contains('?')) {
         if contains_shared_run(url) {
