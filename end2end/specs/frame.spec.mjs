@@ -198,3 +198,11 @@ test('embed.js can be imported, and told where the site is', { tag: '@core' }, a
   }, `${SITE}embed.js`);
   expect(addresses).toEqual([`${SITE}en/?embed=1`, 'https://example.org/playground/en/?embed=1']);
 });
+
+test("the manual's example crashes the leader", async ({ page }) => {
+  const manual = readFileSync(new URL('../../docs/contract/host-api.md', import.meta.url), 'utf8');
+  const example = /```html(.*?)```/s.exec(manual)[1].replace('https://example.org/playground/', SITE);
+  await Host.ready(page);
+  await page.setContent(example);
+  await expect(page.locator('output')).toHaveText('down follower follower follower follower');
+});
