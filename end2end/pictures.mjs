@@ -1,4 +1,4 @@
-// Takes the README's film and picture, that of docs/embedding.md, and the default link preview, from the built site in Chromium.
+// Takes the film and the pictures in docs/, and the default link preview, from the built site in Chromium.
 //
 //   cargo xtask dist && node end2end/pictures.mjs
 import { fileURLToPath } from 'node:url';
@@ -19,6 +19,8 @@ try {
   await preview();
   await twoWorlds();
   await shareDialog();
+  await sandbox();
+  await parts();
 } finally {
   await browser.close();
   stop();
@@ -82,6 +84,37 @@ async function twoWorlds() {
   await page.locator('.mine .client.harmed').waitFor({ timeout: 60_000 });
   await page.locator('.playback').getByRole('button', { name: 'Play', exact: true }).waitFor();
   await save(page, 'docs/two-worlds.png', 1280);
+  await page.close();
+}
+
+/** The sandbox with vote requests in flight. */
+async function sandbox() {
+  const page = await open('en/sandbox/?view=raft&paper=1&autoplay=0', 1280, 680);
+  await press(page, 'Crash leader');
+  while (!await page.getByRole('list', { name: 'Messages in flight' }).getByText(/vote/i).count()) {
+    await press(page, 'Step forward');
+    await page.waitForTimeout(1_500);
+  }
+  await save(page, 'docs/sandbox.png', 1280);
+  await page.close();
+}
+
+/** The home page with the names that docs/architecture.md gives to its parts. */
+async function parts() {
+  const page = await open('en/?motion=reduce', 1280, 680);
+  await press(page, 'Crash leader');
+  await page.locator('.takeaway:has-text("New leader")').waitFor();
+  const names = { question: 'h1', lines: '.story-lines', takeaway: '.takeaway', scene: '.stage .picture' };
+  for (const [name, selector] of Object.entries(names)) {
+    await page.locator(selector).filter({ visible: true }).first().evaluate((part, name) => {
+      const { left, top, width, height } = part.getBoundingClientRect();
+      const label = Object.assign(document.createElement('b'), { textContent: name });
+      label.style.cssText = `position: fixed; left: ${left - 6}px; top: ${top}px; width: ${width + 24}px; height: ${height}px;
+        padding-right: 4px; border: 2px solid purple; color: purple; font-size: 15px; line-height: 1; text-align: right`;
+      document.body.append(label);
+    }, name);
+  }
+  await save(page, 'docs/parts.png', 1280);
   await page.close();
 }
 
