@@ -66,7 +66,7 @@ test('the keyboard makes a wrong choice without wasm, and opens its run', { tag:
 });
 
 test('without its films, a figure lists its captions', async ({ page }) => {
-  await page.route('**/films-en.json', route => route.fulfill({ contentType: 'application/json', body: '' }));
+  await page.route(/films-en\.json/, route => route.fulfill({ contentType: 'application/json', body: '' }));
   await page.goto('en/how-raft-works/');
   await expect(page.getByText('The sword is gone.').first()).toBeVisible();
 });
