@@ -109,8 +109,8 @@ async function parts() {
     await page.locator(selector).filter({ visible: true }).first().evaluate((part, name) => {
       const { left, top, width, height } = part.getBoundingClientRect();
       const label = Object.assign(document.createElement('b'), { textContent: name });
-      label.style.cssText = `position: fixed; left: ${left - 6}px; top: ${top}px; width: ${width + 24}px; height: ${height}px;
-        padding-right: 4px; border: 2px solid purple; color: purple; font-size: 15px; line-height: 1; text-align: right`;
+      label.style.cssText = `position: fixed; left: ${left - 6}px; top: ${top}px; width: ${width + 12}px; height: ${height}px;
+        z-index: 9; padding-right: 4px; border: 2px solid purple; color: purple; font-size: 15px; line-height: 1; text-align: right`;
       document.body.append(label);
     }, name);
   }

@@ -59,7 +59,7 @@ const CHECKS = {
     // Until then the messages move, and a click would miss.
     await until('the second step', () => document.querySelector('.episode')?.textContent?.includes('accepts entries'));
     for (const name of ['.packet.append .paper', 'Duplicate', 'Play']) await press(name);
-    await until('a saved reply', () => document.querySelectorAll('.cache .frame').length === 5);
+    await until('a saved reply', () => document.querySelectorAll('.stage .cache .receipt').length === 5);
     await press('Retry request');
     await until('a cache hit', () => document.querySelector('.cache.hit'));
     await press('Pause');
@@ -219,7 +219,8 @@ async function press(name) {
     const found = all.find(one => one.checkVisibility() && one.ariaDisabled !== 'true' && (/^[#.]/.test(name) || named(one).startsWith(name)));
     if (!found) return null;
     const { top, bottom } = found.getBoundingClientRect();
-    if (top < 0 || bottom > innerHeight) found.scrollIntoView({ block: 'center' });
+    // Within the window, it can still be outside the visible part of a list.
+    found.scrollIntoView({ block: top < 0 || bottom > innerHeight ? 'center' : 'nearest' });
     const { x, y, width, height } = found.getBoundingClientRect();
     return { x: Math.round(x + width / 2), y: Math.round(y + height / 2) };
   };

@@ -1,7 +1,7 @@
 //! An action in the sandbox applies to the picture that the user sees.
 
 use model::command::Command;
-use model::frame::{Frame, Stride};
+use model::frame::{Frame, Packet, Stride};
 use model::ids::{Endpoint, ServerId};
 use model::rules::PAPER;
 use model::wire::Start;
@@ -37,7 +37,12 @@ fn others(frame: &Frame, target: InspectTarget) -> (Vec<u64>, Vec<model::frame::
     links.retain(|it| {
         ends.is_empty() || ends.iter().any(|end| ![it.from, it.to].contains(&Endpoint::Server(*end)))
     });
-    let messages = frame.packets.iter().map(|packet| packet.id);
+    // The messages that a link holds belong to it, and may arrive as soon as it is released.
+    let is_inside = |packet: &Packet| {
+        let is_end = |end: &Endpoint| ends.iter().any(|id| *end == Endpoint::Server(*id));
+        packet.held && [packet.from, packet.to].iter().all(is_end)
+    };
+    let messages = frame.packets.iter().filter(|packet| !is_inside(packet)).map(|packet| packet.id);
     (messages.filter(|id| target != InspectTarget::Message(*id)).collect(), links)
 }
 

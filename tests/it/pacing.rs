@@ -45,8 +45,7 @@ fn the_story_follows_a_purchase_a_failover_and_a_retry() {
         );
         let election = ["crashes", "Could it win?", "asks for votes", "leads term", "heartbeats"];
         assert_told(&after(Command::CrashLeader, 16), &election);
-        let retry =
-            ["order #2 again", "never reaches", "retries", "reply cache", "only once", "heartbeats"];
+        let retry = ["order #2 again", "never reaches", "retries", "reply cache", "only once", "heartbeats"];
         assert_told(&after(Command::Retry { client: CHEOLSU }, 24), &retry);
     }
 }
