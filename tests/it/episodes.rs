@@ -229,7 +229,9 @@ const LINES: &[(&str, Claim)] = &[
         request(frame).waiting && request(frame).number as usize == number(is[0])
     }),
     ("_ is down, so the order goes to _.", |frame, is| {
-        server(frame, is[0]).role == Role::Down && is_newest_leader(frame, is[1])
+        // A removed server is switched off, and no longer part of the frame.
+        let mut named = frame.servers.iter().filter(|one| one.id.to_string() == is[0]);
+        named.all(|one| one.role == Role::Down) && is_newest_leader(frame, is[1])
     }),
     ("Leader _ copies the order to every log.", |frame, is| {
         let leader = server(frame, is[0]);
