@@ -62,11 +62,11 @@ impl Episodes {
                 return None;
             }
             Some(_) if matches!(own, Some(Fact::Tells { is_cached: true, .. })) => {
-                // A lesson ends on its cache hit, and the picture shows the reply in the customer's hand.
+                // A lesson that lists no replies ends on its cache hit, and the picture shows the reply in his hand.
                 if self.subject.is_some()
                     && matches!(self.episode.newest_fact(), Some(Fact::FindsInCache { .. }))
                 {
-                    return None;
+                    return own.filter(|_| self.lists(EventKind::Learns)).cloned();
                 }
                 AccountChange::SavedReply
             }
