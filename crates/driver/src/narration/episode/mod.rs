@@ -265,6 +265,7 @@ impl Episodes {
         self.is_stale = false;
     }
 
+    /// Whether the first takeaway would come before any line, or at the instant of the newest.
     fn is_too_early(&self, event: &TraceEvent) -> bool {
         !self.is_settled() && self.episode.lines.last().is_none_or(|line| line.at == event.at)
     }
