@@ -109,6 +109,23 @@ fn a_retry_can_come_first() {
 }
 
 #[test]
+fn a_candidate_with_a_stale_log_is_told_why_it_loses() {
+    let mut world =
+        World::start(Start { at: Time::from_ms(6_000), rules: PAPER.to_vec(), ..Start::lost_receipt() });
+    let server = server(&world.frame(), "B").id;
+    let buy = Command::Buy { client: CHEOLSU, item: Item::LegendarySword, count: None, server: None };
+    for command in [Command::Crash { server }, buy] {
+        world.act(command);
+        world.ask(ToWorker::FinishEpisode);
+    }
+    for command in [Command::CrashLeader, Command::Restart { server }, Command::TimeOut { server }] {
+        world.act(command);
+    }
+    let told = texts(EpisodeView::of(&world.ask(ToWorker::FinishEpisode).frame, &words("en")).unwrap());
+    assert!(told.iter().any(|line| line.ends_with("refuse B, whose log is behind.")), "{told:#?}");
+}
+
+#[test]
 fn a_press_finishes_the_arrival_first_but_a_host_acts_at_once() {
     let mut screen = Screen::at("home?embed=1");
     assert_eq!(after(&mut screen, Command::CrashLeader)[4..], [TAKEOVER[4], "retry"]);
@@ -344,7 +361,9 @@ const TAKEAWAYS: &[(&str, Claim)] = &[
     }),
     ("New leader. It never got", |frame, _| newest_leader(frame).is_some_and(|it| !has_order(frame, it))),
     ("Yes. _ of _ servers are enough.", |frame, is| {
-        heard_by(frame) == Some(number(is[0])) && number(is[0]) >= needed(frame)
+        // A leader in office needs copies, and no votes.
+        let can_commit = frame.quorum.as_ref().is_some_and(|quorum| number(is[0]) >= quorum.copies.into());
+        heard_by(frame) == Some(number(is[0])) && can_commit
     }),
     ("Yes. It has the leader’s log.", |frame, _| {
         let has_log = |leader: &Server| running(frame).filter(|one| one.log == leader.log).count();
@@ -582,6 +601,23 @@ fn an_hour_of_elections_leaves_a_bounded_list() {
     })
     .frame();
     assert!(frame.servers[0].term > 100 && (30..40).contains(&frame.episode.unwrap().lines.len()));
+}
+
+#[test]
+fn however_the_network_stays_split_no_line_piles_up() {
+    // Each digit in base 3 is the group of one server.
+    parallel_for_each(1..81, |split| {
+        let group_of = |nth: &u8| split / 3_u32.pow((*nth).into()) % 3;
+        let members = |group| Vec::from_iter((0..5).filter(|nth| group_of(nth) == group).map(ServerId::new));
+        for rules in [&[][..], &PAPER[..1], &PAPER] {
+            let groups = (0..3).map(members).filter(|group| !group.is_empty()).collect();
+            let mut start = Start { rules: rules.to_vec(), at: Time::from_ms(30_000), ..Start::sandbox(1) };
+            let command = Command::Partition { groups, customers: None };
+            start.commands.push(Timed { at: Time::from_ms(5_000), command });
+            let episode = World::start(start).frame().episode.unwrap();
+            assert!(episode.lines.len() <= 8, "split {split}, {rules:?}: {:?}", episode.lines);
+        }
+    });
 }
 
 /// Presses eight times, often in mid-episode, and passes each frame after an event to `look`. Most presses are

@@ -246,7 +246,9 @@ impl Episodes {
     fn join_earlier_line(&self, fact: &mut Fact) -> Option<usize> {
         let lines = &self.episode.lines;
         let first = lines.iter().rposition(|old| matches!(old.fact, Fact::Wins { .. })).unwrap_or(0);
-        (first..lines.len()).rfind(|nth| lines[*nth].at >= self.pressed_at && join(fact, &lines[*nth].fact))
+        (first..lines.len()).rfind(|nth| {
+            lines[*nth].at >= self.pressed_at && join(fact, &lines[*nth].fact, self.is_settled())
+        })
     }
 
     /// The line of a long list that makes room for a newer one of its kind.
@@ -281,7 +283,7 @@ fn says_the_same(one: &Fact, other: &Fact) -> bool {
 }
 
 /// Makes `new` say what `old` says too. Returns false if they need a line each.
-fn join(new: &mut Fact, old: &Fact) -> bool {
+fn join(new: &mut Fact, old: &Fact, is_settled: bool) -> bool {
     let add = |servers: &mut Vec<ServerId>, others: &[ServerId]| {
         servers.extend(others);
         servers.sort();
@@ -303,11 +305,12 @@ fn join(new: &mut Fact, old: &Fact) -> bool {
             Fact::RefusesOldTerm { servers, sender, term },
             Fact::RefusesOldTerm { servers: others, sender: same, term: same_term },
         ) if (*sender, *term) == (*same, *same_term) => add(servers, others),
-        // The rivals of one term share a line, and so do all further rounds of an election.
+        // The rivals of one term share a line, and so do all further rounds of an election. Servers that are cut off
+        // from the leader campaign for ever, so their rounds share one once the question is answered.
         (
             Fact::Campaigns { term, is_again, .. },
             Fact::Campaigns { term: before, is_again: was_again, .. },
-        ) => return term == before || *is_again && *was_again,
+        ) => return term == before || is_again == was_again && (*is_again || is_settled),
         (Fact::PreVote { server } | Fact::Campaigns { server, by_timer: true, .. }, Fact::Event(line)) => {
             return line.kind == EventKind::TimeOut && line.server == Some(*server);
         }
