@@ -4,7 +4,7 @@
 use driver::Driver;
 use driver::lesson::{Chapter, Ending, Lesson};
 use model::command::{Command, Refusal};
-use model::frame::{Frame, Hint, MainButton, Role, Server, Verdict};
+use model::frame::{Answer, Frame, Hint, MainButton, Role, Server, Verdict};
 use model::ids::ServerId;
 use model::lesson::LessonId;
 use model::promise::PromiseId;
@@ -15,6 +15,8 @@ use model::wire::{Part, Start, ToWorker};
 use std::collections::BTreeSet;
 
 use tests::{World, sample_size, words};
+
+use crate::sentences::leaders;
 
 fn begin(lesson: LessonId, is_switched: bool, seed: u32) -> World {
     let rules = Lesson::of(lesson).game.switch.filter(|_| is_switched);
@@ -62,6 +64,14 @@ fn every_ending_is_reached_with_nearly_every_seed_and_breaks_its_promise() {
             assert!(often * 100 >= seeds * 95, "{} {name}: {often} of {seeds}", lesson.id);
         }
     }
+}
+
+#[test]
+fn a_shop_with_a_majority_is_not_closed_although_cheolsu_gives_up() {
+    let walkthrough = "join 5000 join 5000 join 5000 leave 5000 scrap";
+    let ends = Vec::from_iter((0..30).map(|seed| play(LessonId::NewMachines, walkthrough, seed)));
+    assert!(ends.iter().all(|frame| ending(frame) == Some("edge") && leaders(frame).count() == 1));
+    assert!(ends.iter().any(|frame| frame.clients[0].requests[0].answer == Some(Answer::Unknown)));
 }
 
 #[test]

@@ -25,7 +25,7 @@ pub const LESSON: Lesson = Lesson {
     question: Some(Question { right: 3, walkthrough: "join 5000 join 5000 join 5000 scrap", minutes: 5 }),
     game: Game {
         setup: || {
-            // Cheolsu tries the next server quickly, and retries long enough to outlast an election.
+            // Cheolsu tries the next server quickly, and retries long enough to outlast most elections.
             let (patience, tries) = (Span::from_ms(1_000), 8);
             led_by_a(Options {
                 servers: 3,
@@ -114,7 +114,9 @@ fn ending(now: &Situation) -> Option<&'static str> {
     let alive = members.iter().filter(|server| now.is_up(*server)).count() as i64;
     let is_enough = |count| is_majority(count, members.count().into());
     match last {
-        Some(Answer::Unknown) => Some("closed"),
+        Some(Answer::Unknown) if !is_enough(alive) => Some("closed"),
+        // Cheolsu has given up, but a slow election will still open the shop.
+        Some(Answer::Unknown) if now.sim.leader().is_none() => None,
         _ if is_enough(alive - 1) => Some("moved"),
         _ if is_enough(alive) => Some("edge"),
         // The quorum is lost, but Cheolsu's request has not timed out yet.
