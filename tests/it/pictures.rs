@@ -291,8 +291,19 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
     if matches!(screen, Screen::Raft(..)) {
         faults.extend(false_tiles(frame, &standing));
         faults.extend(false_count(frame, &standing));
+        let is_misplaced =
+            |text: &&Text| text.content == words.text("raft.not-on-disk") && has_entry_after(text, &standing);
+        faults
+            .extend(standing.iter().any(is_misplaced).then(|| "an older entry is “not on disk”".to_string()));
     }
     faults
+}
+
+/// Whether the row that a note stands in, or below, goes on to the right of the note.
+fn has_entry_after(note: &Text, texts: &[&Text]) -> bool {
+    let entries = || texts.iter().filter(|text| text.is("entries") && text.at.y < note.at.y + 3.0);
+    let row = entries().map(|entry| entry.at.y).fold(0.0, f64::max);
+    entries().any(|entry| entry.at.y == row && entry.at.x > note.at.x + note.width / 2.0)
 }
 
 fn is_on(text: &Text, shape: &PacketShape, at: Point) -> bool {

@@ -5,10 +5,10 @@ use model::frame::{ChangeKind, Entry, Pin, Server};
 use super::canvas::Canvas;
 use super::{logs, marks};
 use crate::graphics::geometry::{Point, Rect};
-use crate::graphics::label::{Anchor, LINE, Label};
+use crate::graphics::label::{Anchor, FONT, LINE, Label, text_width};
 use crate::graphics::shape::{Shape, group, path_shape, rectangle};
 
-/// The cited variables of a server. They stand after its last entry, or else below its row.
+/// The cited variables of a server. They stand after its last entry, or else below it.
 pub fn of_row(canvas: &Canvas, server: &Server) -> Option<Label> {
     let Canvas { layout, columns, .. } = canvas;
     let texts = variables(canvas, server);
@@ -32,7 +32,9 @@ pub fn of_row(canvas: &Canvas, server: &Server) -> Option<Label> {
         let x = match marks::progress(canvas, server) {
             Some(progress) if canvas.marks.next_index => columns.x(progress.next) + 12.0,
             Some(progress) if canvas.marks.match_index => columns.x(progress.matched) + 12.0,
-            _ => layout.columns.0 + 4.0,
+            // Below the first entry, "not on disk" would seem to describe that one.
+            _ => (end_of_log.min(row_end(canvas)) - 4.0 - text_width(&texts.join(", "), FONT, true))
+                .max(layout.columns.0 + 4.0),
         };
         starting_at(x, bottom + LINE / 2.0 + 2.5).filter(|_| room >= LINE + 4.0)
     })
