@@ -1,8 +1,9 @@
 //! Tests stepping, seeking, branching and undo. However a point in a run is reached, the state must
 //! equal that of a fresh run up to that point.
 
-use model::command::{Command, Timed};
+use model::command::{Command, Refusal, Timed};
 use model::frame::{EventKind, MarkKind, Stride};
+use model::ids::ServerId;
 use model::rules::Rules;
 use model::time::Time;
 use model::wire::{FrameReply, Start, ToWorker};
@@ -96,6 +97,16 @@ fn an_action_in_the_past_replaces_the_future() {
     })
     .hash();
     assert_eq!(done.hash, fresh, "the remaining commands replay to the same state");
+}
+
+#[test]
+fn a_refused_action_keeps_the_step_that_is_shown() {
+    let mut world = World::new(7);
+    for _ in 0..40 {
+        let shown = world.ask(ToWorker::Step(Stride::Line)).frame.step;
+        let reply = world.ask(ToWorker::Do(Command::Restart { server: ServerId::new(0) }));
+        assert_eq!((reply.refused, reply.frame.step), (Some(Refusal::NotDown), shown));
+    }
 }
 
 #[test]

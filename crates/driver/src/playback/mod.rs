@@ -172,7 +172,7 @@ impl Driver {
     }
 
     pub fn receive(&mut self, request: ToWorker) -> FromWorker {
-        let mut refused = None;
+        let (mut refused, stride) = (None, self.stride);
         self.note_stride(&request);
         match request {
             ToWorker::Advance { to } => return self.advance(|driver| driver.play_to(to, |_| false)),
@@ -225,6 +225,7 @@ impl Driver {
                 *self = Driver::of(&start);
                 refused = self.seek_within_limits(start.at).err();
                 self.run_to(self.opens_at);
+                return FromWorker::Done(self.done(refused));
             }
             ToWorker::Restore(saved) => *self = Driver::restored(saved),
             ToWorker::SeekWithinLimits { at } => refused = self.seek_within_limits(at).err(),
@@ -258,6 +259,10 @@ impl Driver {
             ToWorker::CompareRight => self.compare_with_correct_rules(),
             // Only a recording has several runs.
             ToWorker::State | ToWorker::Recorded { .. } => (),
+        }
+        // What is refused leaves the caption as it was.
+        if refused.is_some() {
+            self.stride = stride;
         }
         FromWorker::Done(self.done(refused))
     }
