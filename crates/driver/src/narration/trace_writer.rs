@@ -4,6 +4,7 @@
 
 use std::fmt::Write as _;
 
+use model::command::Command;
 use model::frame::MessageKind;
 use model::ids::{Endpoint, Index, ServerId};
 use model::sorted::SortedMap;
@@ -82,7 +83,9 @@ impl TraceWriter {
             if before == Some(state) {
                 continue;
             }
-            let starts = before.is_none_or(|before| before.role == "Down");
+            // A removed server has no line that says "Down", but it can be switched on again.
+            let starts = before.is_none_or(|before| before.role == "Down")
+                || matches!(event.cause, Cause::Command(Command::Restart { server }) if server == id);
             let name = match state.role {
                 "Candidate" | "PreCandidate" if matches!(event.cause, Cause::TimerFired { .. }) => {
                     "BecomeCandidate"
