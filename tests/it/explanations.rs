@@ -180,7 +180,9 @@ fn value_problems(before: &Frame, frame: &Frame, explanation: &Explanation) -> V
     let arrived =
         before.packets.iter().filter(|packet| packet.due == frame.at && !old.paused && old.inbox == 0);
     let arrived: Vec<_> = arrived.filter(|packet| packet.to.to_string() == new.id.to_string()).collect();
-    let packet = arrived.first().filter(|packet| arrived.len() == 1 && !packet.kind.is_heartbeat());
+    // A crowded frame leaves out its oldest messages, and one of those may have arrived instead.
+    let is_known = arrived.len() == 1 && before.omitted_packets == 0;
+    let packet = arrived.first().filter(|packet| is_known && !packet.kind.is_heartbeat());
     let is_right = frame.rules == Rules::default();
     // During a membership change, the frame also lists votes that do not count.
     let is_counting = decision.starts_with("counts-") && frame.servers.iter().all(|server| server.has_vote);
