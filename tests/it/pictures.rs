@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::{LazyLock, Mutex};
 
 use driver::Driver;
-use model::command::Command;
+use model::command::{Command, Timed};
 use model::frame::{ChangeKind, DETAILED_CLIENTS_MAX, Frame, Pin};
 use model::ids::{ClientId, ServerId};
 use model::lesson::LessonId;
@@ -194,13 +194,18 @@ fn look(frame: &Frame, screen: Screen, words: &Words) -> (Scene, Vec<Text>) {
 fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
     let (scene, texts) = look(frame, screen, words);
     let middle = scene.servers.first().map_or(0.0, |top| top.at.x);
+    let is_inside_ring = |note: &Note| match note {
+        Note::Count { spot, .. } => (spot.center().x - middle).abs() < 1.0,
+        Note::Captions { at, .. } => (at.x - middle).abs() < 1.0,
+        _ => false,
+    };
     let mut faults = Vec::new();
     let least = match screen {
         Screen::Raft(width, height, _, smallest) => {
             smallest / (width / scene.width).min(height / scene.height)
         }
         // On a phone of 390 px, the 400 units of these pictures make this 14 px.
-        Screen::Story(Form::Narrow) if scene.lesson_picture.is_some() => 15.0,
+        Screen::Story(form) if form.is_small() && scene.lesson_picture.is_some() => 15.0,
         Screen::Story(..) => FONT,
     };
     faults.extend(
@@ -245,10 +250,7 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
         // A count of copies, or one that has no room beside its server, stands inside the ring, where every message passes.
         let is_in_front = text.is("letter") && matches!(screen, Screen::Story(..))
             || text.is("note-of-episode")
-                && (matches!(screen, Screen::Story(Form::Narrow))
-                    || scene.notes.iter().any(
-                        |it| matches!(it, Note::Count { spot, .. } if (spot.center().x - middle).abs() < 1.0),
-                    ));
+                && (matches!(screen, Screen::Story(Form::Narrow)) || scene.notes.iter().any(is_inside_ring));
         // Routes are fixed for a cast, so they cannot avoid what one frame adds. A phone's world has no way round its
         // customer, nor has a full ring round every receipt, nor a phone round its second customer.
         let is_in_front = is_in_front
@@ -398,7 +400,7 @@ impl Findings {
         }
     }
 
-    /// Checks one of the pictures of lessons 1, 2, 3 and 9 at both sizes and in both languages.
+    /// Checks a picture of the Story view at both sizes and in both languages.
     pub(crate) fn check_shop(&self, frame: &Frame, origin: &str) {
         for form in [Form::Wide, Form::Narrow] {
             LANGUAGES.iter().for_each(|words| self.check_on(frame, Screen::Story(form), words, origin));
@@ -478,6 +480,22 @@ fn every_cast_is_legible_and_shows_its_receipts() {
             }
         }
     });
+    findings.assert_none();
+}
+
+#[test]
+fn a_leader_has_a_legible_shelf_wherever_it_stands() {
+    let findings = Findings::default();
+    for (servers, server) in (2..=5).flat_map(|count| ServerId::all(count).map(move |id| (count, id))) {
+        let start = Start {
+            servers: Some(servers),
+            options: vec![("customers".to_string(), 2), ("stock".to_string(), 1)],
+            commands: vec![Timed { at: Time::ZERO, command: Command::TimeOut { server } }],
+            at: Time::from_ms(2_000),
+            ..Start::default()
+        };
+        findings.check_shop(&World::start(start).frame(), &format!("leader {server}"));
+    }
     findings.assert_none();
 }
 

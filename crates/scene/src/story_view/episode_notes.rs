@@ -168,8 +168,11 @@ fn customers_receipt(episode: &Episode, frame: &Frame, layout: &Layout) -> Optio
     let fact = episode.newest_fact()?;
     let client = frame.clients.iter().find(|client| Some(client.id) == fact.client())?;
     let Seat { anchor: at, facing, .. } = layout.seat(client.id)?;
-    let is_answered =
-        matches!(episode.takeaway, Some(Takeaway::SavedReceipt | Takeaway::Done)) || super::has_ended(frame);
+    // After several tries, an earlier reply can answer the question while the saved one is still on its way.
+    let is_under_way = frame.packets.iter().any(|it| [it.from, it.to].contains(&Endpoint::Client(client.id)));
+    let is_answered = matches!(episode.takeaway, Some(Takeaway::SavedReceipt | Takeaway::Done))
+        && !is_under_way
+        || super::has_ended(frame);
     let is_hand_full = client.account.items.values().filter(|count| **count > 0).count() > 1;
     match *fact {
         Fact::LosesReply { number, .. } if frame.packets.iter().all(|packet| packet.term.is_some()) => {

@@ -53,7 +53,10 @@ pub(super) fn shelves(frame: &Frame, layout: &Layout) -> Vec<Shelf> {
     for leader in frame.servers.iter().filter(|server| server.role == Role::Leader) {
         let taken: Vec<Rect> = shelves.iter().map(|shelf| shelf.place).collect();
         // It stands outside the outline of a server that is cut off, unless that takes too much room.
-        let beside = |at| [16.0, 2.0].into_iter().find_map(|gap| layout.place_beside(at, size, gap, &taken));
+        // Between two customers on a phone, only its board fits, and its label stands out below them.
+        let attempts = [(size, 16.0), (size, 2.0), (Point::new(46.0, size.y), 16.0)];
+        let beside =
+            |at| attempts.into_iter().find_map(|(size, gap)| layout.place_beside(at, size, gap, &taken));
         let place = layout.at(Endpoint::Server(leader.id)).and_then(beside);
         if let Some((place, swords)) = place.zip(swords_at(frame, leader.id)) {
             let label_x = place.center().x.clamp(42.0, layout.width - 42.0);
