@@ -13,7 +13,7 @@ use model::shop::Item;
 use model::time::Time;
 use model::wire::{Start, ToWorker};
 use model::words::Words;
-use scene::cluster::layout::{Form, Layout, seated_customers};
+use scene::cluster::layout::{Form, Layout, remote_region, seated_customers};
 use scene::cluster::{self, PacketShape, message};
 use scene::graphics::geometry::{Point, Rect, along};
 use scene::graphics::label::{FONT, text_width};
@@ -93,6 +93,10 @@ impl Text {
 }
 
 fn turned(Point { x, y }: Point, angle: f64) -> Point {
+    // Nearly all texts are level, and the checks spend much of their time here.
+    if angle == 0.0 {
+        return Point::new(x, y);
+    }
     Point::new(x * angle.cos() - y * angle.sin(), x * angle.sin() + y * angle.cos())
 }
 
@@ -160,7 +164,7 @@ fn layout_of(frame: &Frame, form: Form) -> Layout {
     thread_local! { static KEPT: RefCell<BTreeMap<String, Layout>> = const { RefCell::new(BTreeMap::new()) }; }
     let clients = if form.is_comparison() { worlds::customer(frame) } else { seated_customers(frame) };
     let arrange = || Layout::seating(frame, &clients, form);
-    if frame.lesson.is_some() || frame.what_if.is_some() || Subject::of(frame).is_some() {
+    if frame.lesson.is_some() || remote_region(frame).is_some() || Subject::of(frame).is_some() {
         return arrange();
     }
     let cast = format!("{form:?} {clients:?} {:?}", Vec::from_iter(frame.servers.iter().map(|it| it.id)));
@@ -216,13 +220,15 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
     );
     let standing: Vec<&Text> = texts.iter().filter(|text| !text.is("packet") && !text.is("rides")).collect();
     let picture = Rect { left: 0.0, top: 0.0, width: scene.width, height: scene.height };
+    let points = |path| Vec::from_iter((0..=30).map(|step| along(path, f64::from(step) / 30.0)));
+    let routes = Vec::from_iter(scene.packets.iter().map(|shape| (shape, points(&shape.path))));
     for (nth, text) in standing.iter().enumerate() {
-        let content = &text.content;
+        let (content, outline) = (&text.content, Vec::from_iter(text.outline()));
         faults.extend(
             text.outline().any(|at| picture.distance(at) > 1.0).then(|| format!("`{content}` is clipped")),
         );
         let covered =
-            standing[..nth].iter().filter(|other| text.outline().any(|at| other.distance(at) == 0.0));
+            standing[..nth].iter().filter(|other| outline.iter().any(|at| other.distance(*at) == 0.0));
         faults.extend(covered.map(|other| format!("`{content}` overlaps `{}`", other.content)));
         if matches!(screen, Screen::Story(..)) && scene.lesson_picture.is_none() && !text.is("server") {
             let is_under = |at: Point| {
@@ -235,7 +241,8 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
             faults.extend(is_covered.then(|| format!("`{content}` lies on a server")));
         }
         // A name is gone as soon as the messages move.
-        let crosses = |shape: &&PacketShape| match text.is("message-name") {
+        let is_name = text.is("message-name");
+        let crosses = |(shape, route): &&(&PacketShape, Vec<Point>)| match is_name {
             true => is_on(
                 text,
                 shape,
@@ -244,7 +251,7 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
                     cluster::motion::Moment { now: frame.at, reduced_motion: false },
                 ),
             ),
-            false => (0..=30).any(|step| is_on(text, shape, along(&shape.path, f64::from(step) / 30.0))),
+            false => route.iter().any(|at| is_on(text, shape, *at)),
         };
         // In the Story view, a message that finds no way round a server passes behind it.
         // A count of copies, or one that has no room beside its server, stands inside the ring, where every message passes.
@@ -264,12 +271,14 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
         // his messages no way into the ring but behind a server.
         let is_tight = text.is("server") && (frame.servers.len() > 5 || scene.servers[0].scale <= 0.82);
         let is_behind = |shape: &PacketShape| is_in_front || is_tight && shape.packet.term.is_none();
-        faults.extend(scene.packets.iter().filter(|shape| !is_behind(shape)).find(crosses).map(|shape| {
-            format!(
-                "a message {} crosses `{content}`",
-                if shape.packet.term.is_some() { "of a server" } else { "of a client" }
-            )
-        }));
+        faults.extend(routes.iter().filter(|(shape, _)| !is_behind(shape)).find(crosses).map(
+            |(shape, _)| {
+                format!(
+                    "a message {} crosses `{content}`",
+                    if shape.packet.term.is_some() { "of a server" } else { "of a client" }
+                )
+            },
+        ));
     }
     let has_caches =
         matches!(screen, Screen::Story(form) if !form.is_comparison()) && scene.lesson_picture.is_none();
@@ -316,16 +325,15 @@ fn is_on(text: &Text, shape: &PacketShape, at: Point) -> bool {
 
 /// Reads each term in a row together with the heading above it, and looks that entry up in the server's log.
 fn false_tiles(frame: &Frame, texts: &[&Text]) -> Vec<String> {
-    let is_badge = |text: &&&Text| {
-        text.is("letter") && (text.is("log-owner") || !texts.iter().any(|it| it.is("log-owner")))
-    };
+    let of_class = |class| Vec::from_iter(texts.iter().filter(|text| text.is(class)));
+    let (headings, mut badges, has_owners) =
+        (of_class("headings"), of_class("letter"), !of_class("log-owner").is_empty());
+    badges.retain(|text| text.is("log-owner") || !has_owners);
     let check = |tile: &&Text| {
         let nearest = |distance: f64| (10.0 * distance.abs()) as u32;
-        let heading =
-            texts.iter().filter(|it| it.is("headings")).min_by_key(|it| nearest(it.at.x - tile.at.x))?;
+        let heading = headings.iter().min_by_key(|it| nearest(it.at.x - tile.at.x))?;
         let (index, term) = (heading.content.parse::<u64>().ok()?, tile.content.parse::<u64>().ok()?);
-        let (row, _) =
-            texts.iter().filter(is_badge).enumerate().min_by_key(|(_, it)| nearest(it.at.y - tile.at.y))?;
+        let (row, _) = badges.iter().enumerate().min_by_key(|(_, it)| nearest(it.at.y - tile.at.y))?;
         let server = &frame.servers[row];
         let mut removed = frame.changes(server.id).flat_map(|change| match change {
             ChangeKind::Truncated { removed } => removed.as_slice(),
