@@ -100,9 +100,7 @@ test('a simulation whose download fails once still starts', async ({ page, allow
 });
 
 for (const [damaged, pattern] of [['plain modules', /_bg\.wasm$/], ['compressed copies', /_bg\.wasm\./]]) {
-  test(`a release starts although its ${damaged} are damaged`, async ({ page, allowed }) => {
-    // Firefox logs a stream's error even when the page catches it.
-    if (damaged === 'compressed copies') allowed.push(/Failed to read data from the ReadableStream/);
+  test(`a release starts although its ${damaged} are damaged`, async ({ page }) => {
     test.skip(!process.env.RELEASE, 'a development build has no compressed copies');
     await page.route(pattern, route => route.fulfill({ contentType: 'text/html', body: '<h1>Our university</h1>' }));
     const playground = await Playground.open(page, 'en/sandbox/');

@@ -58,9 +58,7 @@ async function settle(page) {
 
 for (const [name, { url, first = [], inputs, result }] of Object.entries(PAGES)) {
   for (const seed of sampleFirst([1, 2, 3, 4])) {
-    test(`${name}: sequence ${seed} has the same effect before and after loading`, async ({ page, context, allowed }) => {
-      // Firefox logs a download that the turn to another page interrupts, even if its failure is handled.
-      allowed.push(/Error in input stream/);
+    test(`${name}: sequence ${seed} has the same effect before and after loading`, async ({ page, context }) => {
       const random = randomIntegers(seed * 7_919);
       const sequence = [...first, ...Array.from({ length: 8 }, () => inputs[random(inputs.length)])];
       const address = String(await url(page));

@@ -8,7 +8,9 @@ const OURS = [SITE, HOSTS].map(address => new URL(address).origin);
 export const test = base.extend({
   /** A test adds the patterns of complaints that it provokes. */
   allowed: [async ({ context }, use) => {
-    const allowed = [];
+    // Firefox logs a damaged or interrupted download even if the page handles it. One that it does not handle is
+    // also reported in other words.
+    const allowed = [/^uncaught: Failed to read data from the ReadableStream/];
     const complaints = [];
     context.on('console', message => {
       if (message.type() === 'error') complaints.push(`console: ${message.text()}`);

@@ -31,7 +31,7 @@ cargo xtask <command>
                         which replaces dist/.
   test --full           Run every lint and every test.
   test --release        The same as --full with the release build, as before the site is published.
-  test --all            The same as --release, with half an hour of random runs, every lesson with
+  test --all            The same as --release, with several hours of random runs, every lesson with
                         every input device and language, Safari's engine on Debian, and Firefox,
                         which must be installed (or named in FIREFOX).
   test --quick          Run only the format check, the Rust lints and the native tests. Needs no
