@@ -13,7 +13,7 @@ for (const [lang, begin, lost, kept] of sampleFirst([
     await page.goto(`${await link.evaluate(({ href }) => href)}?speed=4`);
     // Later lines replace this one, so the page watches for it from the start.
     const isTold = page.locator('body').evaluate(body => new Promise(resolve => {
-      new MutationObserver(() => /is cut off|나머지 서버와 끊깁니다/.test(body.querySelector('.episode')?.textContent) && resolve())
+      new MutationObserver(() => /is cut off|고립됩니다/.test(body.querySelector('.episode')?.textContent) && resolve())
         .observe(body, { childList: true, characterData: true, subtree: true });
     }));
     await page.getByRole('button', { name: begin }).click();
