@@ -19,6 +19,10 @@ pub fn ShapeGroup(
     Effect::new(move |shown: Option<Vec<Shape>>| {
         let mut shown = shown.unwrap_or_default();
         if let Some(group) = group.get() {
+            // When Leptos rebuilds a view, it hands on the old element with the old shapes in it.
+            if shown.is_empty() && group.has_child_nodes() {
+                group.set_text_content(None);
+            }
             repaint(&group, &mut shown, shapes.get());
         }
         shown
