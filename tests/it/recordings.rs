@@ -104,7 +104,12 @@ fn trace_findings_agree_with_the_simulation() {
                 &[LeaderAppendsOnly, CommittedStays, SameOrder, ServersKeepCommitted]
             };
             for promise in judged.iter().filter(|promise| found.contains(promise)) {
-                assert!(broken.contains(promise), "{rule}, seed {seed}: {promise} {broken:?} {found:?}");
+                // If servers have committed different entries at one index, the simulation watches only the first.
+                let is_unwatched = *promise == ServersKeepCommitted && broken.contains(&SameOrder);
+                assert!(
+                    broken.contains(promise) || is_unwatched,
+                    "{rule}, seed {seed}: {promise} {broken:?} {found:?}"
+                );
             }
             named.extend(found.intersection(&broken).copied());
         }
