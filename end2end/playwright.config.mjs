@@ -24,8 +24,12 @@ const firefox = {
     channel: 'moz-firefox',
     launchOptions: {
       executablePath: process.env.FIREFOX,
-      // Playwright's clicks do not reach frames that run in a process of their own.
-      firefoxUserPrefs: { 'fission.webContentIsolationStrategy': 0 },
+      firefoxUserPrefs: {
+        // Playwright's clicks do not reach frames that run in a process of their own.
+        'fission.webContentIsolationStrategy': 0,
+        // As on a phone, scrollbars take no room.
+        'ui.useOverlayScrollbars': 1,
+      },
     },
   },
 };

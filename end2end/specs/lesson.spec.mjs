@@ -55,7 +55,7 @@ const MAIN_PATHS = {
 for (const [lesson, expected] of sampleFirst(Object.entries(MAIN_PATHS))) {
   test(`${lesson}: the main button leads through failure, fix, name and explanation`, { tag: '@core' }, async ({ page }) => {
     await Playground.open(page, `en/${lesson}/`, { speed: 10 });
-    const [main, name] = [page.locator('.moves .main:not([aria-disabled], #skip)'), page.locator('.named')];
+    const [main, name] = [page.locator('.moves .main:not([aria-disabled], #skip)'), page.locator('#lesson .named')];
     const endings = new Set();
     for (;;) {
       const button = await main.elementHandle();
@@ -181,13 +181,14 @@ for (const [width, height] of sampleFirst([[390, 664], [1280, 680]])) {
 }
 
 test('a lesson leads to its challenge', async ({ page }) => {
-  const playground = await Playground.open(page, 'en/high-water-mark/', { speed: 0.25 });
-  await page.getByRole('button', { name: 'Take the challenge' }).click();
-  await playground.button('buy').click();
-  // The crash must come before the next heartbeat. On a busy machine, only a press from within the page is that quick.
-  await playground.button('crashLeader').evaluate(async button => {
-    while (!document.querySelector('.client.happy')) await new Promise(requestAnimationFrame);
-    button.dispatchEvent(new PointerEvent('click', { bubbles: true }));
+  await Playground.open(page, 'en/high-water-mark/', { speed: 0.25 });
+  // The commit and the crash must come between two heartbeats. On a busy machine, only presses from within the page are on time.
+  await page.getByRole('button', { name: 'Take the challenge' }).evaluate(async button => {
+    button.click();
+    for (const [cue, id] of [['#button-buy', 'button-buy'], ['.client.happy', 'button-crash-leader']]) {
+      while (!document.querySelector(cue)) await new Promise(requestAnimationFrame);
+      document.getElementById(id).dispatchEvent(new PointerEvent('click', { bubbles: true }));
+    }
   });
   await expect(page.locator('#lesson')).toContainText('Solved in 2 moves');
 });
