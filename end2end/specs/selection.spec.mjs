@@ -35,9 +35,12 @@ function placesOfRingAndLogs() {
 }
 
 for (const [lang, width, height, query] of [['en', 1280, 680, {}], ['ko', 1280, 680, {}], ['en', 390, 664, {}], ['ko', 390, 664, {}], ['ko', 800, 580, { embed: 1 }]]) {
-  test(`no selection moves or covers the ring or the logs (${lang}, ${width} by ${height})`, async ({ page }) => {
+  test(`no selection moves or covers the ring or the logs (${lang}, ${width} by ${height})`, async ({ page, browserName }) => {
+    // In Firefox, Playwright scrolls the page before it clicks.
+    const scrollBack = () => browserName === 'firefox' && page.evaluate(() => scrollTo(0, 0));
     await page.setViewportSize({ width, height });
     await openWithAppends(page, lang, query);
+    await scrollBack();
     const before = await page.evaluate(placesOfRingAndLogs);
     expect(before).not.toContain('out of sight');
     const presses = {
@@ -46,6 +49,7 @@ for (const [lang, width, height, query] of [['en', 1280, 680, {}], ['ko', 1280, 
     };
     for (const [kind, selector] of Object.entries(presses)) {
       await page.locator(selector).first().click();
+      await scrollBack();
       await expect(page.locator(`.selection.of-${kind}`)).toBeInViewport({ ratio: 0.99 });
       expect(await page.evaluate(placesOfRingAndLogs), kind).toEqual(before);
       if (lang === 'en' && width > 1000) expect((await new AxeBuilder({ page }).include('.stage').analyze()).violations, kind).toEqual([]);

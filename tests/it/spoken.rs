@@ -44,11 +44,8 @@ fn the_description_has_each_role_log_and_cache() {
             let sentences = describe(frame, Detail::Entries, &words);
             for server in &frame.servers {
                 let text = sentences.iter().find(|it| it.starts_with(&format!("{}, ", server.id))).unwrap();
-                assert_eq!(
-                    text.contains(", leader,"),
-                    server.role == Role::Leader && !server.paused,
-                    "{text}"
-                );
+                assert_eq!(text.contains(", leader,"), server.role == Role::Leader, "{text}");
+                assert_eq!(text.contains(", paused,"), server.paused, "{text}");
                 let last = server.log.last().filter(|entry| entry.index > server.snapshot);
                 assert!(last.is_none_or(|entry| text.contains(&format!(" {}.", entry.term))), "{text}");
                 let committed = format!("Committed up to entry {}.", server.commit_index);
