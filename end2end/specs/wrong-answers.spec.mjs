@@ -38,6 +38,8 @@ for (const part of table.split('[[function]]').slice(1)) {
       await expect(page.locator('.editor.violated'), body).toBeVisible();
       const said = await page.locator('#lesson h1').innerText();
       expect([first(name), ...Object.keys(SEEN)], body).toContain(said);
+      // The picture opens at the wrong decision. The harm is at the last stop.
+      await page.locator('.stops button').last().click();
       await expect(page.locator(`.shop ${SEEN[said] ?? '.client'}`).first(), `${body}: ${said}`).toBeVisible();
       // A change that helps leads out of this run.
       await page.reload();
