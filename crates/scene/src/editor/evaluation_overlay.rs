@@ -29,10 +29,10 @@ pub fn evaluation_shapes(
     shapes
 }
 
-/// The position of the examined data. Unlike the centre of the ring, it is also free when there is only
-/// one server.
+/// The position of the examined data: inside the ring, or below a single server.
 fn centre(layout: &Layout) -> Point {
-    Point::new(layout.middle.x, layout.height / 2.0)
+    let y = if layout.ring.is_some() { layout.height / 2.0 } else { layout.middle.y + 80.0 };
+    Point::new(layout.middle.x, y)
 }
 
 fn entry_size(layout: &Layout) -> f64 {
