@@ -54,7 +54,8 @@ pub(super) fn shelves(frame: &Frame, layout: &Layout) -> Vec<Shelf> {
         let taken: Vec<Rect> = shelves.iter().map(|shelf| shelf.place).collect();
         // It stands outside the outline of a server that is cut off, unless that takes too much room.
         // Between two customers on a phone, only its board fits, and its label stands out below them.
-        let attempts = [(size, 16.0), (size, 2.0), (Point::new(46.0, size.y), 16.0)];
+        let narrowest = if layout.form.is_small() { Point::new(46.0, size.y) } else { size };
+        let attempts = [(size, 16.0), (size, 2.0), (narrowest, 16.0)];
         let beside =
             |at| attempts.into_iter().find_map(|(size, gap)| layout.place_beside(at, size, gap, &taken));
         let place = layout.at(Endpoint::Server(leader.id)).and_then(beside);
