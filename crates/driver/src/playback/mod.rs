@@ -172,7 +172,8 @@ impl Driver {
     }
 
     pub fn receive(&mut self, request: ToWorker) -> FromWorker {
-        let (mut refused, stride) = (None, self.stride);
+        let mut refused = None;
+        let previous_stride = self.stride;
         self.note_stride(&request);
         match request {
             ToWorker::Advance { to } => return self.advance(|driver| driver.play_to(to, |_| false)),
@@ -225,6 +226,7 @@ impl Driver {
                 *self = Driver::of(&start);
                 refused = self.seek_within_limits(start.at).err();
                 self.run_to(self.opens_at);
+                // The new run must not get the previous run's stride.
                 return FromWorker::Done(self.done(refused));
             }
             ToWorker::Restore(saved) => *self = Driver::restored(saved),
@@ -260,9 +262,9 @@ impl Driver {
             // Only a recording has several runs.
             ToWorker::State | ToWorker::Recorded { .. } => (),
         }
-        // What is refused leaves the caption as it was.
+        // The stride selects the step that the caption describes, so a refused request must not change it.
         if refused.is_some() {
-            self.stride = stride;
+            self.stride = previous_stride;
         }
         FromWorker::Done(self.done(refused))
     }

@@ -306,7 +306,7 @@ fn join(new: &mut Fact, old: &Fact, is_settled: bool) -> bool {
             Fact::RefusesOldTerm { servers: others, sender: same, term: same_term },
         ) if (*sender, *term) == (*same, *same_term) => add(servers, others),
         // The rivals of one term share a line, and so do all further rounds of an election. Servers that are cut off
-        // from the leader campaign for ever, so their rounds share one once the question is answered.
+        // from the leader campaign for ever, so their rounds share a line after the question is answered.
         (
             Fact::Campaigns { term, is_again, .. },
             Fact::Campaigns { term: before, is_again: was_again, .. },
