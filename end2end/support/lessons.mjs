@@ -7,7 +7,8 @@ const measured = count => ({ see: `.column:has-text("ms") >> nth=${count - 1}` }
 /** One server after the other. */
 const joins = servers => [...servers].flatMap(server => ['join', { see: `#server-${server}` }]);
 const leave = servers => [...servers].flatMap(server => ['leave', { see: `html:not(:has(#server-${server}))` }]);
-const addWebServers = numbers => [...numbers].flatMap(nth => ['add', { see: `#server-web-${nth}` }]);
+// Soon after a press, "add" moves to the main button, which ignores a click that was already on its way.
+const addWebServers = numbers => [...numbers].flatMap((nth, index) => [index ? { main: 'add' } : 'add', { see: `#server-web-${nth}` }]);
 const touch = servers => [...servers].map(server => ({ server }));
 
 /**
