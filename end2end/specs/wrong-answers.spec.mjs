@@ -41,6 +41,7 @@ for (const part of table.split('[[function]]').slice(1)) {
       // The picture opens at the wrong decision. The harm is at the last stop.
       await page.locator('.stops button').last().click();
       await expect(page.locator(`.shop ${SEEN[said] ?? '.client'}`).first(), `${body}: ${said}`).toBeVisible();
+      if (await page.locator('.stops').getByText('not accepted').count()) await expect(page.getByText('still queued')).toHaveCount(0);
       // A change that helps leads out of this run.
       await page.reload();
     }

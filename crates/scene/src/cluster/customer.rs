@@ -64,6 +64,7 @@ impl Mood {
             _ if has_stale_stock => Mood::Shocked,
             _ if client.account.has_violation || client.account.money < 0 || is_closed => Mood::Shocked,
             _ if is_slow || client.requests.iter().any(is_open) => Mood::Waiting,
+            Some(Request { answer: Some(Answer::Busy), .. }) => Mood::Waiting,
             Some(Request { answer: Some(Answer::Done), .. }) => Mood::Happy,
             _ => Mood::Calm,
         }

@@ -68,6 +68,7 @@ fn pending_entries(evaluation: &Evaluation, layout: &Layout, words: &Words) -> O
     let known =
         |name: &str| evaluation.arguments.iter().find(|(known, _)| known == name)?.1.parse::<usize>().ok();
     let (before, all, label_key) = match evaluation.decision {
+        Decision::OnRequest if evaluation.return_value() == r#""busy""# => return None,
         Decision::OnRequest => (known("queue.waiting")?, known("queue.waiting")? + 1, "write.queued"),
         Decision::Confirmed => (known("log.synced_index")?, known("log.last_index")?, "write.not-on-disk"),
         _ => return None,
