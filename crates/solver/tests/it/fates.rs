@@ -8,11 +8,18 @@ use tests::sample_size;
 
 use crate::brute_force::{State, after_term, can_win, reachable, would_vote};
 
+/// The earlier results of [`winners`], by sorted logs.
+type Known = BTreeMap<Vec<Log>, BTreeSet<Log>>;
+
 /// The logs that win any later election, if each winner hands out prefixes of its log.
-fn winners(logs: &[Log]) -> BTreeSet<Log> {
+fn winners(logs: &[Log], known: &Known) -> BTreeSet<Log> {
     let start: Vec<&[Term]> = logs.iter().map(Log::as_slice).collect();
     let (mut seen, mut open, mut winners) = (BTreeSet::new(), vec![start], BTreeSet::new());
     while let Some(state) = open.pop() {
+        if let Some(later) = known.get(&Vec::from_iter(state.iter().map(|log| log.to_vec()))) {
+            winners.extend(later.iter().map(Log::as_slice));
+            continue;
+        }
         let wins =
             |log: &&[Term]| 2 * state.iter().filter(|voter| would_vote(voter, log)).count() > state.len();
         let now: BTreeSet<&[Term]> = state.iter().copied().filter(wins).collect();
@@ -56,10 +63,7 @@ fn picture(state: &State) -> Picture {
 }
 
 /// The future winners of these states, if each of their leaders appends an entry first, or steps down.
-fn winners_after_appending(
-    states: &[&State],
-    known: &mut BTreeMap<Vec<Log>, BTreeSet<Log>>,
-) -> BTreeSet<Log> {
+fn winners_after_appending(states: &[&State], known: &mut Known) -> BTreeSet<Log> {
     let mut starts = BTreeSet::new();
     for state in states {
         for appending in 0..1_u32 << state.len() {
@@ -71,10 +75,13 @@ fn winners_after_appending(
             starts.insert(logs);
         }
     }
-    starts
-        .into_iter()
-        .flat_map(|logs| known.entry(logs).or_insert_with_key(|logs| winners(logs)).clone())
-        .collect()
+    let mut all = BTreeSet::new();
+    for logs in starts {
+        let found = winners(&logs, known);
+        all.extend(found.iter().cloned());
+        known.insert(logs, found);
+    }
+    all
 }
 
 #[test]
