@@ -71,7 +71,9 @@ export const HANDS = {
 };
 
 /** Makes the moves of one try. */
-export async function play(page, steps, { press, slide }) {
+export async function play(page, steps, hand) {
+  // Playwright scrolls while it retries a press, and time stands still while the picture is out of sight.
+  const press = (button, options) => hand.press(button, options).finally(() => page.evaluate(() => scrollTo(0, 0)));
   for (const step of steps) {
     if (step.see) {
       // With less motion, time goes on in steps.
@@ -86,7 +88,7 @@ export async function play(page, steps, { press, slide }) {
     } else if (step.main) {
       await press(page.locator(`#move-${step.main}.main`));
     } else if (step.slide) {
-      await slide(page.locator('#slider'), step.slide);
+      await hand.slide(page.locator('#slider'), step.slide);
     } else if (step.server) {
       await press(page.locator(`#server-${step.server}.asked`));
     } else if (['again', 'switch', 'onward'].includes(step)) {
