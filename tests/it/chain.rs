@@ -118,6 +118,14 @@ fn a_hidden_mistake_is_shown_when_a_decision_depends_on_it() {
 }
 
 #[test]
+fn a_mistake_that_first_shows_in_a_reply_begins_at_its_server() {
+    let code = Rule::compile_user_code("fn may_buy(customer, price, shop) { customer.money > 0 }").unwrap();
+    let run = counterexample(vec![code]).unwrap();
+    let (chain, blamed) = (chain(&run).unwrap(), counterexample::blame(&run).unwrap());
+    assert_eq!(chain.stops[0].wrong.event_count, blamed.event_number);
+}
+
+#[test]
 fn a_link_to_a_counterexample_has_the_same_chain_wherever_it_opens() {
     let code = Rule::compile_user_code("fn is_majority(count, servers) -> bool { count >= 1 }").unwrap();
     for rule in [rule("quorum:one"), code] {

@@ -158,6 +158,10 @@ impl<'a> Fork<'a> {
             if !fork.differs() {
                 continue;
             }
+            // The mistake has reached a client, and no later decision came between.
+            if server(&fork.events[0]).is_none() {
+                break;
+            }
             let explanation = fork.stop.wrong.step.as_mut().and_then(|step| step.explanation.as_mut());
             if let Some(Explanation { server, grounds, .. }) = explanation
                 && let Some(check) =
