@@ -40,7 +40,10 @@ impl Remembered {
         self.is_pre_candidate = matches!(node.role(), raft::Role::PreCandidate(_));
         (self.term, self.commit_index, self.applied) =
             (node.term(), node.commit_index(), node.last_applied());
-        self.voters = node.votes().into_iter().collect();
+        // A late vote can still win the previous election, in which pre-votes do not count.
+        if !self.is_pre_candidate {
+            self.voters = node.votes().into_iter().collect();
+        }
         let entries = node.log().entries_from(Index(1));
         self.tail.clear();
         self.tail.extend(&entries[entries.len().saturating_sub(LOG_COLUMNS)..]);
