@@ -21,7 +21,7 @@ const DISTANCES: [f64; 7] = [16.0, -16.0, 28.0, 40.0, 52.0, 64.0, 76.0];
 pub fn draw(canvas: &Canvas, packets: &[PacketShape]) -> (Vec<Shape>, Vec<Shape>) {
     let frame = canvas.frame;
     let moment = Moment { now: frame.at, reduced_motion: canvas.focus.reduced_motion };
-    let tokens: Vec<Point> = packets.iter().map(|shape| motion::position(shape, moment)).collect();
+    let mut taken: Vec<Point> = packets.iter().map(|shape| motion::position(shape, moment)).collect();
     let (mut arrows, mut names) = (Vec::new(), Vec::new());
     // In free play, the list names the messages, and a solid arrow belongs to the selected one.
     let is_listed = canvas.layout.is_free_play && canvas.layout.panels.ring;
@@ -40,7 +40,7 @@ pub fn draw(canvas: &Canvas, packets: &[PacketShape]) -> (Vec<Shape>, Vec<Shape>
         };
         names.extend(
             name.filter(|_| canvas.focus.is_explained && !is_listed)
-                .and_then(|name| place(canvas, &name, &path, &tokens)),
+                .and_then(|name| place(canvas, &name, &path, &mut taken)),
         );
         arrows.push(Arrow { kind, path }.shape());
         Some(())
@@ -131,10 +131,11 @@ fn name(canvas: &Canvas, Arrival { kind, from, to, is_refusal, .. }: Arrival) ->
     })
 }
 
-/// Positions a name at its path, clear of the messages. Returns `None` if there is no room.
-type Placement = fn(&Canvas, &str, &[Point], &[Point]) -> Option<Shape>;
+/// Positions a name at its path, clear of the points that messages and other names have taken, and adds its own.
+/// Returns `None` if there is no room.
+type Placement = fn(&Canvas, &str, &[Point], &mut Vec<Point>) -> Option<Shape>;
 
-fn inside_ring(canvas: &Canvas, name: &str, path: &[Point], tokens: &[Point]) -> Option<Shape> {
+fn inside_ring(canvas: &Canvas, name: &str, path: &[Point], taken: &mut Vec<Point>) -> Option<Shape> {
     let stage = &canvas.layout.stage;
     let (ring, middle) = (stage.ring?, along(path, 0.5));
     let ahead = path.first()?.direction_to(*path.last()?);
@@ -146,21 +147,23 @@ fn inside_ring(canvas: &Canvas, name: &str, path: &[Point], tokens: &[Point]) ->
         walls.flat_map(|route| (0..=32).map(move |nth| route.at(f64::from(nth) / 32.0))).collect();
     let is_free = |at: Point| {
         let mut servers = (0..canvas.frame.servers.len()).map(|nth| Rect::around(ring.seat(nth), body, body));
+        let mut customers = canvas.layout.seats.iter().filter_map(|seat| seat.name);
         at.distance(ring.middle) <= ring.radius
+            && customers.all(|name| Rect { height: 2.0 * LINE, ..name }.distance(at) > 0.3 * FONT)
             && servers.all(|server| server.distance(at) > 0.6 * FONT)
             && wall.iter().all(|point| point.distance(at) > 0.6 * FONT)
     };
     DISTANCES
         .into_iter()
-        .find_map(|distance| slanted(name, middle.plus(side, sign * distance), ahead, tokens, &is_free))
+        .find_map(|distance| slanted(name, middle.plus(side, sign * distance), ahead, taken, &is_free))
 }
 
-fn above_path(canvas: &Canvas, name: &str, path: &[Point], tokens: &[Point]) -> Option<Shape> {
-    beside_client(canvas, name, [path[0], path[1]], -1.0, tokens)
+fn above_path(canvas: &Canvas, name: &str, path: &[Point], taken: &mut Vec<Point>) -> Option<Shape> {
+    beside_client(canvas, name, [path[0], path[1]], -1.0, taken)
 }
 
-fn below_path(canvas: &Canvas, name: &str, path: &[Point], tokens: &[Point]) -> Option<Shape> {
-    beside_client(canvas, name, [path[path.len() - 1], path[path.len() - 2]], 1.0, tokens)
+fn below_path(canvas: &Canvas, name: &str, path: &[Point], taken: &mut Vec<Point>) -> Option<Shape> {
+    beside_client(canvas, name, [path[path.len() - 1], path[path.len() - 2]], 1.0, taken)
 }
 
 /// Writes a name above (-1) or below (1) the part of a path that begins at the client.
@@ -169,7 +172,7 @@ fn beside_client(
     name: &str,
     [start, end]: [Point; 2],
     side: f64,
-    tokens: &[Point],
+    taken: &mut Vec<Point>,
 ) -> Option<Shape> {
     let [left, right] = if start.x < end.x { [start, end] } else { [end, start] };
     let ahead = left.direction_to(right);
@@ -177,7 +180,7 @@ fn beside_client(
     let is_free = |at: Point| {
         (left.x - 6.0..right.x + 6.0).contains(&at.x) && at.y < canvas.layout.stage.height - 0.5 * FONT
     };
-    slanted(name, at, ahead, tokens, &is_free)
+    slanted(name, at, ahead, taken, &is_free)
 }
 
 /// A name around a point that runs in a direction, unless a message or anything else is in its way.
@@ -185,24 +188,28 @@ fn slanted(
     name: &str,
     at: Point,
     ahead: Point,
-    tokens: &[Point],
+    taken: &mut Vec<Point>,
     is_free: &dyn Fn(Point) -> bool,
 ) -> Option<Shape> {
     let half = text_width(name, FONT, true) / 2.0;
-    let mut points = (-8..=8).map(|nth| at.plus(ahead, half * f64::from(nth) / 8.0));
+    let points = (-8..=8).map(|nth| at.plus(ahead, half * f64::from(nth) / 8.0));
     let is_clear = |at: Point| {
-        is_free(at) && tokens.iter().all(|token| token.distance(at) > message::RADIUS + 0.6 * FONT)
+        is_free(at) && taken.iter().all(|other| other.distance(at) > message::RADIUS + 0.6 * FONT)
     };
     let angle = (Point::default().heading_to(ahead) + 270.0) % 180.0 - 90.0;
     let transform = format!("{} rotate({})", translate(at), units(angle));
-    points.all(is_clear).then(|| Label::new(name, 0.0, 0.0).bold().shape().with("transform", transform))
+    if !points.clone().all(is_clear) {
+        return None;
+    }
+    taken.extend(points);
+    Some(Label::new(name, 0.0, 0.0).bold().shape().with("transform", transform))
 }
 
 /// Writes a name to the right of all arcs, one word on each line.
-fn beside_arc(canvas: &Canvas, name: &str, path: &[Point], tokens: &[Point]) -> Option<Shape> {
+fn beside_arc(canvas: &Canvas, name: &str, path: &[Point], taken: &mut Vec<Point>) -> Option<Shape> {
     let (apex, words) = (along(path, 0.5), name.split(' '));
     let dots =
-        tokens.iter().filter(|at| at.x < canvas.layout.gutter_end && (at.y - apex.y).abs() < 2.0 * LINE);
+        taken.iter().filter(|at| at.x < canvas.layout.gutter_end && (at.y - apex.y).abs() < 2.0 * LINE);
     let x = dots.map(|at| at.x + message::RADIUS).fold(apex.x, f64::max) + 8.0;
     let top = apex.y - LINE * (words.clone().count() - 1) as f64 / 2.0;
     let line = |(nth, word): (usize, &str)| {
@@ -213,5 +220,7 @@ fn beside_arc(canvas: &Canvas, name: &str, path: &[Point], tokens: &[Point]) -> 
         )?;
         Some(label.anchor(Anchor::Start).bold().shape())
     };
-    Some(group("", words.enumerate().map(line).collect::<Option<_>>()?))
+    let lines = words.enumerate().map(line).collect::<Option<_>>()?;
+    taken.push(Point::new(x, apex.y));
+    Some(group("", lines))
 }

@@ -5,8 +5,8 @@ use std::ops::RangeInclusive;
 use model::frame::{Entry, EntryKind, Pin, Server};
 
 use super::canvas::Canvas;
-use super::clients;
 use super::columns::{order, reference_entry};
+use super::{clients, notes};
 use crate::graphics::geometry::Point;
 use crate::graphics::items::draw_item;
 use crate::graphics::label::{FONT, Label, text_width};
@@ -78,6 +78,12 @@ fn command(canvas: &Canvas, server: &Server, entry: &Entry, at: Point, room: f64
             reference_entry(canvas.frame, entry.index).is_some_and(|it| it.term == entry.term && it != entry);
         return (room >= ICON_MIN || differs)
             .then(|| draw_item(item, Point::new(at.x - 0.06 * room, at.y - 1.0), size));
+    }
+    // On a low tile, the tag of the entry that this one has just replaced takes the place of the word.
+    if canvas.layout.tile_height < 2.0 * FONT
+        && notes::removed(canvas, server).any(|it| it.index == entry.index)
+    {
+        return None;
     }
     let name = content_name(canvas, entry, server.entry(entry.index - 1))?;
     let word = Label::fitting([name], at, room).map(|label| label.class("content").shape());

@@ -62,6 +62,8 @@ pub enum Note {
         at: Point,
         number: u64,
         is_small: bool,
+        /// `None` if a strip has that place.
+        name_at: Option<Point>,
     },
     /// The receipt from a reply cache, in a customer's hands.
     SavedReceipt {
@@ -108,10 +110,12 @@ fn counts_and_names(episode: &Episode, frame: &Frame, layout: &Layout, occupied:
 fn counts(frame: &Frame, layout: &Layout, occupied: Occupied) -> Vec<Note> {
     let mut counts = Majority::of_votes(frame);
     counts.retain(|votes| frame.servers.iter().all(|it| it.role == Role::Down || it.term <= votes.term));
+    let ways = ways_from_the_door(frame, layout);
     // There is one place inside the ring, and a low picture has no room for the counts of two neighbours.
     let beside = |id: ServerId| {
         let spot = layout.spot_beside(layout.at(Endpoint::Server(id))?);
         spot.filter(|spot| occupied.shelves.iter().all(|shelf| !shelf.place.overlaps(spot)))
+            .filter(|spot| ways.iter().all(|at| spot.distance(*at) > 4.0))
     };
     let collides = |one: &Majority, other: &Majority| {
         beside(one.server).zip(beside(other.server)).is_none_or(|(a, b)| one != other && a.overlaps(&b))
@@ -145,6 +149,17 @@ fn counts(frame: &Frame, layout: &Layout, occupied: Occupied) -> Vec<Note> {
     counts.into_iter().filter_map(count).collect()
 }
 
+/// Points on the paths of the customers without a seat. In a large ring, these cannot go round every count.
+fn ways_from_the_door(frame: &Frame, layout: &Layout) -> Vec<Point> {
+    let Some(client) = frame.clients.iter().find(|it| layout.seat(it.id).is_none()) else {
+        return Vec::new();
+    };
+    let ends = frame.servers.iter().map(|server| (Endpoint::Client(client.id), Endpoint::Server(server.id)));
+    let both_ways = ends.flat_map(|(client, server)| [(client, server), (server, client)]);
+    let paths = both_ways.filter_map(|(from, to)| layout.path(from, to, Lane::Outer));
+    paths.flat_map(|path| (0..=30).map(move |step| along(&path, f64::from(step) / 30.0))).collect()
+}
+
 /// The parts are named at the top of a ring like the home page's, if its leader stands there.
 fn has_room_for_names(frame: &Frame, layout: &Layout) -> bool {
     layout.ring.is_some()
@@ -174,13 +189,17 @@ fn customers_receipt(episode: &Episode, frame: &Frame, layout: &Layout) -> Optio
         && !is_under_way
         || super::has_ended(frame);
     let is_hand_full = client.account.items.values().filter(|count| **count > 0).count() > 1;
+    let has_count = client.account.items.values().any(|count| *count > 1);
     match *fact {
         Fact::LosesReply { number, .. } if frame.packets.iter().all(|packet| packet.term.is_some()) => {
-            Some(Note::LostReceipt { at, number, is_small: layout.form.is_small() })
+            let is_small = layout.form.is_small();
+            let name_at = Some(Point::new(at.x, at.y + if is_small { 29.0 } else { 34.4 }))
+                .filter(|at| layout.strips.iter().all(|(_, strip)| strip.distance(*at) > 0.0));
+            (!is_hand_full || !has_count).then_some(Note::LostReceipt { at, number, is_small, name_at })
         }
         Fact::FindsInCache { number, .. } if is_answered && !is_hand_full => {
             // It stands close to the items, unless their count needs that place.
-            let closer = if client.account.items.values().any(|count| *count > 1) { 0.0 } else { 18.0 };
+            let closer = if has_count { 0.0 } else { 18.0 };
             Some(Note::SavedReceipt { at: Point::new(at.x - closer * facing, at.y), number })
         }
         _ => None,
@@ -211,6 +230,7 @@ fn cut_off(notes: &[Note], occupied: Occupied, layout: &Layout) -> Option<Note> 
     let island = occupied.servers.iter().find(|server| server.is_isolated && server.role != Role::Down)?;
     let spots = notes.iter().filter_map(|note| match note {
         Note::Count { spot, .. } | Note::Timer { spot, .. } => Some(*spot),
+        Note::LostReceipt { at, .. } => Some(Rect::around(*at, 52.0, 52.0)),
         _ => None,
     });
     let term = layout.term_size.map(|size| Layout::term_area(layout.middle, size));
@@ -348,7 +368,7 @@ impl Note {
                 let Point { x, y } = spot.at(0.5, 0.4);
                 vec![pointer(points), name("part.timer", x, y), remark("part.timer-more", x, y)]
             }
-            Note::LostReceipt { at, number, is_small } => {
+            Note::LostReceipt { at, number, is_small, name_at } => {
                 let (key, scale) = if is_small { ("part.lost", 1.0) } else { ("part.receipt-lost", 1.3) };
                 let shapes = vec![
                     receipt(request_number(number), false),
@@ -356,8 +376,8 @@ impl Note {
                 ];
                 let transform = format!("{} scale({scale}) rotate(-12)", translate(at));
                 let label =
-                    Label::new(words.text(key), at.x, at.y + 18.0 * scale + 11.0).bold().class("alarm");
-                vec![group("", shapes).with("transform", transform), label.shape()]
+                    name_at.map(|at| Label::new(words.text(key), at.x, at.y).bold().class("alarm").shape());
+                std::iter::once(group("", shapes).with("transform", transform)).chain(label).collect()
             }
             Note::SavedReceipt { at, number } => vec![receipt(request_number(number), true).at(at)],
         };

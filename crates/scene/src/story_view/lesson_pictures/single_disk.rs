@@ -72,11 +72,12 @@ const PHONE: Plan = Plan {
     memory: Rect { left: 2.0, top: 92.0, width: 396.0, height: 102.0 },
     server: Point::new(54.0, 143.0),
     scale: 1.06,
+    // It ends at the server's frame, because no message fits between the balance and the word "memory".
     errand: [
         Point::new(78.0, 20.0),
-        Point::new(112.0, 40.0),
-        Point::new(112.0, 76.0),
-        Point::new(80.0, 114.0),
+        Point::new(108.0, 26.0),
+        Point::new(122.0, 48.0),
+        Point::new(122.0, 90.0),
     ],
     cells: [
         Rect { left: 106.0, top: 124.0, width: 162.0, height: 58.0 },
