@@ -6,7 +6,7 @@ use std::sync::{LazyLock, Mutex};
 
 use driver::Driver;
 use model::command::{Command, Timed};
-use model::frame::{ChangeKind, DETAILED_CLIENTS_MAX, Frame, Pin};
+use model::frame::{ChangeKind, DETAILED_CLIENTS_MAX, Frame, Pin, REQUESTS_MAX};
 use model::ids::{ClientId, ServerId};
 use model::lesson::LessonId;
 use model::shop::Item;
@@ -264,6 +264,7 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
             || matches!(screen, Screen::Story(Form::SmallWorld))
             || text.is("stock")
             || text.is("inventory")
+            || text.is("saying") && frame.servers.len() > 5
             || text.is("client") && frame.clients.len() > 1 && matches!(screen, Screen::Story(Form::Narrow))
             || words.text("part.cut-off") == content
             || text.is("strip") && (frame.servers.len() != 5 || frame.clients.len() > 1);
@@ -294,7 +295,9 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
     for (server, strip) in frame.servers.iter().zip(&scene.strips).filter(|_| has_caches) {
         let saved: Vec<u64> =
             frame.answers.iter().filter(|it| it.server == server.id).map(|it| it.number).collect();
-        let is_true = strip.receipt.map_or(saved.is_empty(), |number| saved.contains(&number));
+        // A frame lists only the newest replies, and a retry can hit an older one.
+        let is_unlisted = strip.is_hit && saved.len() >= REQUESTS_MAX;
+        let is_true = strip.receipt.map_or(saved.is_empty(), |number| saved.contains(&number) || is_unlisted);
         faults.extend(
             (!is_true).then(|| format!("{} has a receipt {:?} for {saved:?}", server.id, strip.receipt)),
         );
