@@ -5,8 +5,9 @@ use std::collections::BTreeMap;
 use std::sync::{LazyLock, Mutex};
 
 use driver::Driver;
+use driver::script::Script;
 use model::command::{Command, Timed};
-use model::frame::{ChangeKind, DETAILED_CLIENTS_MAX, Frame, Pin, REQUESTS_MAX};
+use model::frame::{ChangeKind, DETAILED_CLIENTS_MAX, Frame, Pin, REQUESTS_MAX, Stride};
 use model::ids::{ClientId, ServerId};
 use model::lesson::LessonId;
 use model::shop::Item;
@@ -25,7 +26,7 @@ use scene::text::explanation::{pins, rule_line};
 use scene::text::worlds;
 use scene::{Scene, paint};
 use search::{Rng, parallel_for_each};
-use tests::{World, sample_size, words};
+use tests::{World, leader, sample_size, words};
 
 use crate::episodes::press_at_random;
 use crate::explanations::for_each_step;
@@ -100,6 +101,10 @@ fn turned(Point { x, y }: Point, angle: f64) -> Point {
     Point::new(x * angle.cos() - y * angle.sin(), x * angle.sin() + y * angle.cos())
 }
 
+fn attribute<'a>(shape: &'a Shape, name: &str) -> &'a str {
+    shape.attributes.iter().find(|(key, _)| *key == name).map_or("", |(_, value)| value)
+}
+
 /// The origin, scale and angle of a group.
 type Placement = (Point, f64, f64);
 
@@ -111,8 +116,7 @@ fn collect(
     classes: &str,
     texts: &mut Vec<Text>,
 ) {
-    let attribute =
-        |name| shape.attributes.iter().find(|(key, _)| *key == name).map_or("", |(_, value)| value);
+    let attribute = |name| attribute(shape, name);
     let moved = |origin: Point, scale: f64, angle, x: f64, y: f64| {
         let offset = turned(Point::new(scale * x, scale * y), angle);
         Point::new(origin.x + offset.x, origin.y + offset.y)
@@ -305,12 +309,28 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
     if matches!(screen, Screen::Raft(..)) {
         faults.extend(false_tiles(frame, &standing));
         faults.extend(false_count(frame, &standing));
+        for name in standing.iter().filter(|text| text.is("message-name")) {
+            let mut arrows = paint::picture(&scene, words).into_iter().flat_map(|it| solid_arrows(&it));
+            let is_struck = arrows.any(|at| name.distance(at) == 0.0);
+            faults.extend(is_struck.then(|| format!("an arrow crosses `{}`", name.content)));
+        }
         let is_misplaced =
             |text: &&Text| text.content == words.text("raft.not-on-disk") && has_entry_after(text, &standing);
         faults
             .extend(standing.iter().any(is_misplaced).then(|| "an older entry is “not on disk”".to_string()));
     }
     faults
+}
+
+/// Points along the solid arrows in a shape.
+fn solid_arrows(shape: &Shape) -> Vec<Point> {
+    let Content::Shapes(parts) = &shape.content else { return Vec::new() };
+    if attribute(shape, "class") != "arrow" {
+        return parts.iter().flat_map(solid_arrows).collect();
+    }
+    let numbers = attribute(&parts[0], "d").split(['M', 'L', ' ']).filter_map(|it| it.parse().ok());
+    let path = Vec::from_iter(Vec::from_iter(numbers).chunks(2).map(|at| Point::new(at[0], at[1])));
+    (0..=30).map(|step| along(&path, f64::from(step) / 30.0)).collect()
 }
 
 /// Whether the row that a note stands in, or below, goes on to the right of the note.
@@ -434,6 +454,52 @@ fn random_runs_are_legible_and_true_to_their_indexes() {
             findings.check(frame, turn, &format!("seed {seed}"));
         }
     });
+    findings.assert_none();
+}
+
+#[test]
+fn a_late_vote_is_drawn_with_the_votes_that_came_in_time() {
+    let script = "world seed=7 latency-ms=10 sync-ms=5
+        crash server=D
+        crash server=E
+        time-out server=A
+        delay kind=vote-answer from=C to=A ms=8000
+        pass ms=100
+        cut from=A to=B
+        cut from=A to=C
+        until A role=pre-candidate
+        until A role=leader";
+    let mut world = World::start(Start { at: Time::ZERO, ..Script::read(script).unwrap().run() });
+    let mut steps = (0..200).map(|_| world.ask(ToWorker::Step(Stride::Line)).frame);
+    let won = steps.find(|frame| leader(frame).is_some()).expect("a leader");
+    assert_eq!(cluster::majority::Majority::of_votes(&won)[0].members.len(), 3);
+}
+
+#[test]
+fn a_retry_that_the_cache_answers_is_legible_at_every_leader() {
+    let findings = Findings::default();
+    for (servers, leader) in (3..=7).flat_map(|servers| ServerId::all(servers).map(move |id| (servers, id))) {
+        let mut world = World::start(Start { servers: Some(servers), ..Start::default() });
+        world.act(Command::TimeOut { server: leader });
+        world.until_led();
+        world.buy();
+        world.until_answered(1);
+        world.retry();
+        let mut steps = (0..50).map(|_| world.ask(ToWorker::Step(Stride::Line)).frame);
+        let hit = steps.find(|frame| frame.packets.iter().any(|it| it.is_saved)).expect("a cache hit");
+        (0..2 * SCREENS.len()).for_each(|turn| findings.check(&hit, turn, &format!("leader {leader}")));
+        for screen in SCREENS {
+            let scene = look(&hit, screen, &LANGUAGES[0]).0;
+            for PacketShape { path, .. } in scene.packets.iter().filter(|it| it.packet.is_saved) {
+                let length: f64 = path.windows(2).map(|ends| ends[0].distance(ends[1])).sum();
+                let detour = length - path[0].distance(path[path.len() - 1]);
+                assert!(
+                    detour < scene.height / 2.0,
+                    "from {leader} of {servers} across the ring and back: {screen:?}"
+                );
+            }
+        }
+    }
     findings.assert_none();
 }
 

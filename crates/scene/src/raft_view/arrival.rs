@@ -21,8 +21,7 @@ const DISTANCES: [f64; 7] = [16.0, -16.0, 28.0, 40.0, 52.0, 64.0, 76.0];
 pub fn draw(canvas: &Canvas, packets: &[PacketShape]) -> (Vec<Shape>, Vec<Shape>) {
     let frame = canvas.frame;
     let moment = Moment { now: frame.at, reduced_motion: canvas.focus.reduced_motion };
-    let mut taken: Vec<Point> = packets.iter().map(|shape| motion::position(shape, moment)).collect();
-    let (mut arrows, mut names) = (Vec::new(), Vec::new());
+    let mut arrows = Vec::new();
     // In free play, the list names the messages, and a solid arrow belongs to the selected one.
     let is_listed = canvas.layout.is_free_play && canvas.layout.panels.ring;
     let mut add = |kind, from: Endpoint, to: Endpoint, name: Option<String>| {
@@ -38,11 +37,7 @@ pub fn draw(canvas: &Canvas, packets: &[PacketShape]) -> (Vec<Shape>, Vec<Shape>
             }
             (None, ..) => return None,
         };
-        names.extend(
-            name.filter(|_| canvas.focus.is_explained && !is_listed)
-                .and_then(|name| place(canvas, &name, &path, &mut taken)),
-        );
-        arrows.push(Arrow { kind, path }.shape());
+        arrows.push((Arrow { kind, path }, name.filter(|_| canvas.focus.is_explained && !is_listed), place));
         Some(())
     };
     let arrival = frame.step.as_ref().and_then(named_message);
@@ -68,7 +63,17 @@ pub fn draw(canvas: &Canvas, packets: &[PacketShape]) -> (Vec<Shape>, Vec<Shape>
     if let Some((from, to)) = miss.filter(|(from, _)| arrival.is_none_or(|arrival| arrival.from != *from)) {
         add(ArrowKind::Missed, from, to, None);
     }
-    (arrows, names)
+    let mut taken = Taken {
+        points: packets.iter().map(|shape| motion::position(shape, moment)).collect(),
+        arrows: arrows
+            .iter()
+            .flat_map(|(it, ..)| (0..=64).map(|nth| along(&it.path, f64::from(nth) / 64.0)))
+            .collect(),
+    };
+    let names = arrows
+        .iter()
+        .filter_map(|(arrow, name, place)| place(canvas, name.as_ref()?, &arrow.path, &mut taken));
+    (arrows.iter().map(|(arrow, ..)| arrow.shape()).collect(), names.collect())
 }
 
 /// The message that a step's sentence names. If the server answers, that is the answer and not its cause.
@@ -131,38 +136,45 @@ fn name(canvas: &Canvas, Arrival { kind, from, to, is_refusal, .. }: Arrival) ->
     })
 }
 
-/// Positions a name at its path, clear of the points that messages and other names have taken, and adds its own.
-/// Returns `None` if there is no room.
-type Placement = fn(&Canvas, &str, &[Point], &mut Vec<Point>) -> Option<Shape>;
+/// What a name must stay clear of.
+struct Taken {
+    /// The messages and the other names.
+    points: Vec<Point>,
+    /// Points along all arrows of the step.
+    arrows: Vec<Point>,
+}
 
-fn inside_ring(canvas: &Canvas, name: &str, path: &[Point], taken: &mut Vec<Point>) -> Option<Shape> {
+/// Positions a name at its path, and marks that place as taken. Returns `None` if there is no room.
+type Placement = fn(&Canvas, &str, &[Point], &mut Taken) -> Option<Shape>;
+
+fn inside_ring(canvas: &Canvas, name: &str, path: &[Point], taken: &mut Taken) -> Option<Shape> {
     let stage = &canvas.layout.stage;
     let (ring, middle) = (stage.ring?, along(path, 0.5));
-    let ahead = path.first()?.direction_to(*path.last()?);
+    let ahead = along(path, 0.3).direction_to(along(path, 0.7));
     let side = ahead.perpendicular();
     let sign = (side.x * (ring.middle.x - middle.x) + side.y * (ring.middle.y - middle.y)).signum();
     let body = 2.0 * SERVER_HALF_SIZE * ring.scale;
     let walls = partition::wall(canvas.frame, stage).into_iter().flat_map(|wall| wall.routes);
-    let wall: Vec<Point> =
-        walls.flat_map(|route| (0..=32).map(move |nth| route.at(f64::from(nth) / 32.0))).collect();
+    let wall = walls.flat_map(|route| (0..=32).map(move |nth| route.at(f64::from(nth) / 32.0)));
+    let lines: Vec<Point> = wall.chain(taken.arrows.iter().copied()).collect();
     let is_free = |at: Point| {
         let mut servers = (0..canvas.frame.servers.len()).map(|nth| Rect::around(ring.seat(nth), body, body));
         let mut customers = canvas.layout.seats.iter().filter_map(|seat| seat.name);
         at.distance(ring.middle) <= ring.radius
             && customers.all(|name| Rect { height: 2.0 * LINE, ..name }.distance(at) > 0.3 * FONT)
             && servers.all(|server| server.distance(at) > 0.6 * FONT)
-            && wall.iter().all(|point| point.distance(at) > 0.6 * FONT)
+            && lines.iter().all(|point| point.distance(at) > 0.6 * FONT)
     };
     DISTANCES
         .into_iter()
         .find_map(|distance| slanted(name, middle.plus(side, sign * distance), ahead, taken, &is_free))
 }
 
-fn above_path(canvas: &Canvas, name: &str, path: &[Point], taken: &mut Vec<Point>) -> Option<Shape> {
+fn above_path(canvas: &Canvas, name: &str, path: &[Point], taken: &mut Taken) -> Option<Shape> {
     beside_client(canvas, name, [path[0], path[1]], -1.0, taken)
 }
 
-fn below_path(canvas: &Canvas, name: &str, path: &[Point], taken: &mut Vec<Point>) -> Option<Shape> {
+fn below_path(canvas: &Canvas, name: &str, path: &[Point], taken: &mut Taken) -> Option<Shape> {
     beside_client(canvas, name, [path[path.len() - 1], path[path.len() - 2]], 1.0, taken)
 }
 
@@ -172,7 +184,7 @@ fn beside_client(
     name: &str,
     [start, end]: [Point; 2],
     side: f64,
-    taken: &mut Vec<Point>,
+    taken: &mut Taken,
 ) -> Option<Shape> {
     let [left, right] = if start.x < end.x { [start, end] } else { [end, start] };
     let ahead = left.direction_to(right);
@@ -188,28 +200,30 @@ fn slanted(
     name: &str,
     at: Point,
     ahead: Point,
-    taken: &mut Vec<Point>,
+    taken: &mut Taken,
     is_free: &dyn Fn(Point) -> bool,
 ) -> Option<Shape> {
     let half = text_width(name, FONT, true) / 2.0;
     let points = (-8..=8).map(|nth| at.plus(ahead, half * f64::from(nth) / 8.0));
     let is_clear = |at: Point| {
-        is_free(at) && taken.iter().all(|other| other.distance(at) > message::RADIUS + 0.6 * FONT)
+        is_free(at) && taken.points.iter().all(|other| other.distance(at) > message::RADIUS + 0.6 * FONT)
     };
     let angle = (Point::default().heading_to(ahead) + 270.0) % 180.0 - 90.0;
     let transform = format!("{} rotate({})", translate(at), units(angle));
     if !points.clone().all(is_clear) {
         return None;
     }
-    taken.extend(points);
+    taken.points.extend(points);
     Some(Label::new(name, 0.0, 0.0).bold().shape().with("transform", transform))
 }
 
 /// Writes a name to the right of all arcs, one word on each line.
-fn beside_arc(canvas: &Canvas, name: &str, path: &[Point], taken: &mut Vec<Point>) -> Option<Shape> {
+fn beside_arc(canvas: &Canvas, name: &str, path: &[Point], taken: &mut Taken) -> Option<Shape> {
     let (apex, words) = (along(path, 0.5), name.split(' '));
-    let dots =
-        taken.iter().filter(|at| at.x < canvas.layout.gutter_end && (at.y - apex.y).abs() < 2.0 * LINE);
+    let dots = taken
+        .points
+        .iter()
+        .filter(|at| at.x < canvas.layout.gutter_end && (at.y - apex.y).abs() < 2.0 * LINE);
     let x = dots.map(|at| at.x + message::RADIUS).fold(apex.x, f64::max) + 8.0;
     let top = apex.y - LINE * (words.clone().count() - 1) as f64 / 2.0;
     let line = |(nth, word): (usize, &str)| {
@@ -221,6 +235,6 @@ fn beside_arc(canvas: &Canvas, name: &str, path: &[Point], taken: &mut Vec<Point
         Some(label.anchor(Anchor::Start).bold().shape())
     };
     let lines = words.enumerate().map(line).collect::<Option<_>>()?;
-    taken.push(Point::new(x, apex.y));
+    taken.points.push(Point::new(x, apex.y));
     Some(group("", lines))
 }

@@ -132,15 +132,18 @@ impl Layout {
         let blocking_ring = if is_blocked { self.ring } else { None };
         let approach = blocking_ring.zip(client).and_then(|(ring, start)| {
             let gaps = (0..self.servers.len()).map(|nth| ring.seat(nth).middle(ring.seat(nth + 1)));
+            // A gap that faces away from the customer would mean a trip across the ring and back.
+            let gaps = gaps.filter(|gap| {
+                let (outward, to_customer) = (ring.middle.direction_to(*gap), gap.direction_to(start));
+                outward.x * to_customer.x + outward.y * to_customer.y > 0.0
+            });
             let routes = gaps.flat_map(|end| {
                 [Point::new(end.x, start.y), Point::new(start.x, end.y), start.middle(end)]
                     .map(|control| Route { start, control, end })
             });
-            // Among gaps that are about equally clear, the nearest saves a trip across the ring and back.
-            let worth = |(clearance, route): &(f64, Route)| clearance - start.distance(route.end) / 50.0;
             routes
                 .map(|route| (clearance(route, f64::NEG_INFINITY), route))
-                .max_by(|one, other| worth(one).total_cmp(&worth(other)))
+                .max_by(|one, other| one.0.total_cmp(&other.0))
         });
         // Where no route is clear, a wide swing must gain more than a hair's breadth.
         let bend_cost = if self.corners.is_some() { 1.0 } else { 0.0 };
