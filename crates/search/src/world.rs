@@ -3,6 +3,7 @@
 
 use model::command::{Command, Timed};
 use model::ids::ServerId;
+use model::rules::{Bug, MemberRule, Rules};
 use model::sorted::SortedSet;
 use model::time::{Span, Time};
 use raft::Note;
@@ -76,10 +77,13 @@ impl World {
         self.sim.advance_to(time);
     }
 
-    /// Executes a command and adds it to the plan, unless it is refused.
+    /// Executes a command and adds it to the plan, unless it is refused or would flood the run.
     pub fn execute(&mut self, command: Command) -> Option<TraceEvent> {
         let at = self.sim.now();
         assert_eq!(at, at.round_up_to_ms(), "share strings store whole milliseconds");
+        if floods(&command, &self.plan.rules) {
+            return None;
+        }
         if let Command::Damage { server, .. } = command {
             self.lost_disks.insert(server);
         }
@@ -119,6 +123,15 @@ impl Plan {
     }
 }
 
+/// With these two wrong rules, a leader neither notices that it has begun a membership change, nor refuses another.
+/// The operator then resubmits the change after every event, and each copy causes more events. The simulation cannot
+/// stop that without changing saved runs.
+fn floods(command: &Command, rules: &Rules) -> bool {
+    matches!(command, Command::AddServer | Command::RemoveServer { .. } | Command::ReplaceServer { .. })
+        && rules.has(MemberRule::Several)
+        && rules.has(Bug::CountsMembersOnceApplied)
+}
+
 /// The server that decided something in this event.
 pub fn decider(event: &TraceEvent) -> Option<ServerId> {
     event.details.iter().find_map(|detail| match detail {
@@ -140,4 +153,24 @@ pub fn decider(event: &TraceEvent) -> Option<ServerId> {
         | Detail::Learned { from: Some(server), .. } => Some(*server),
         _ => None,
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use model::rules::Rule;
+    use simulation::sim::Options;
+
+    use super::*;
+
+    #[test]
+    fn only_the_two_rules_that_flood_a_run_together_stop_its_membership_changes() {
+        let both: [Rule; 2] = [MemberRule::Several.into(), Bug::CountsMembersOnceApplied.into()];
+        let adds = |wrong: &[Rule]| {
+            let mut rules = Rules::default();
+            wrong.iter().for_each(|rule| rules.set(*rule));
+            let plan = Plan { seed: 1, options: Options::default(), rules, commands: Vec::new() };
+            World::new(plan).execute(Command::AddServer).is_some()
+        };
+        assert_eq!([&both[..1], &both[1..], &both].map(adds), [true, true, false]);
+    }
 }
