@@ -136,9 +136,9 @@ fn name(canvas: &Canvas, Arrival { kind, from, to, is_refusal, .. }: Arrival) ->
     })
 }
 
-/// What a name must stay clear of.
+/// The occupied parts of the picture, which a message's name must not overlap.
 struct Taken {
-    /// The messages and the other names.
+    /// The positions of the messages, and points along the names that are already placed.
     points: Vec<Point>,
     /// Points along all arrows of the step.
     arrows: Vec<Point>,
@@ -150,6 +150,7 @@ type Placement = fn(&Canvas, &str, &[Point], &mut Taken) -> Option<Shape>;
 fn inside_ring(canvas: &Canvas, name: &str, path: &[Point], taken: &mut Taken) -> Option<Shape> {
     let stage = &canvas.layout.stage;
     let (ring, middle) = (stage.ring?, along(path, 0.5));
+    // A customer's path can bend, so the name follows its middle part.
     let ahead = along(path, 0.3).direction_to(along(path, 0.7));
     let side = ahead.perpendicular();
     let sign = (side.x * (ring.middle.x - middle.x) + side.y * (ring.middle.y - middle.y)).signum();
