@@ -79,11 +79,16 @@ impl World {
 
     /// Executes a command and adds it to the plan, unless it is refused or would flood the run.
     pub fn execute(&mut self, command: Command) -> Option<TraceEvent> {
-        let at = self.sim.now();
-        assert_eq!(at, at.round_up_to_ms(), "share strings store whole milliseconds");
         if floods(&command, &self.plan.rules) {
             return None;
         }
+        self.record(command)
+    }
+
+    /// Like [`World::execute`], but without the check for floods, because a saved run keeps all its commands.
+    fn record(&mut self, command: Command) -> Option<TraceEvent> {
+        let at = self.sim.now();
+        assert_eq!(at, at.round_up_to_ms(), "share strings store whole milliseconds");
         if let Command::Damage { server, .. } = command {
             self.lost_disks.insert(server);
         }
@@ -96,7 +101,7 @@ impl World {
     pub fn replay(&mut self, commands: Vec<Timed>) {
         for Timed { at, command } in commands {
             self.advance_before(at);
-            self.execute(command);
+            self.record(command);
         }
     }
 
@@ -114,6 +119,11 @@ impl World {
 }
 
 impl Plan {
+    /// Whether one of the commands can cause events without end.
+    pub fn may_flood(&self) -> bool {
+        self.commands.iter().any(|timed| floods(&timed.command, &self.rules))
+    }
+
     /// Replays the plan through `until` and returns its worst violation, if any.
     pub fn find_violation(&self, until: Time) -> Option<FailingRun> {
         let mut world = World::new(Plan { commands: Vec::new(), ..self.clone() });
@@ -169,6 +179,9 @@ mod tests {
             let mut rules = Rules::default();
             wrong.iter().for_each(|rule| rules.set(*rule));
             let plan = Plan { seed: 1, options: Options::default(), rules, commands: Vec::new() };
+            let mut saved = World::new(plan.clone());
+            saved.replay(vec![Timed { at: Time::ZERO, command: Command::AddServer }]);
+            assert_eq!(saved.plan.commands.len(), 1, "a saved run keeps its change");
             World::new(plan).execute(Command::AddServer).is_some()
         };
         assert_eq!([&both[..1], &both[1..], &both].map(adds), [true, true, false]);
