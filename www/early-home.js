@@ -74,10 +74,11 @@ const earlyHome = (() => {
     films = loaded;
     film = films[0];
     if (playground.reducesMotion() && !isEmbedded) now = endOf(film);
-    new IntersectionObserver(entries => {
+    const observer = new IntersectionObserver(entries => {
       isOnScreen = entries[entries.length - 1].isIntersecting;
       show();
-    }).observe(html);
+    });
+    playground.whenShown().then(() => observer.observe(html));
     early.answerQueue();
     show();
   }

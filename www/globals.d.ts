@@ -7,6 +7,7 @@ declare const playground: {
   openPage(name: string, parameters: URLSearchParams): void;
   hasSharedRun(url: string): boolean;
   reducesMotion(): boolean;
+  whenShown(): Promise<void>;
   atEnd(end: () => void): void;
 };
 

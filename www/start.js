@@ -39,7 +39,7 @@
   if (query.get('autosize') === '1') reportHeight();
   const { fail, failLater, atEnd, stillPicture } = watchForErrors();
   const listen = keepHostMessages();
-  window.playground = Object.freeze({ search, openPage, hasSharedRun, reducesMotion, parsed, listen, fail, failLater, atEnd, stillPicture });
+  window.playground = Object.freeze({ search, openPage, hasSharedRun, reducesMotion, whenShown, parsed, listen, fail, failLater, atEnd, stillPicture });
   // Each slide loads the file again, which a file viewer's temporary URL does not allow.
   if (keepsSlideInFragment && /^(blob|about|data):$/.test(location.protocol)) fail('viewer', location.protocol);
 
@@ -60,6 +60,16 @@
 
   function reducesMotion() {
     return html.dataset.motion ? html.dataset.motion === 'reduce' : matchMedia('(prefers-reduced-motion: reduce)').matches;
+  }
+
+  /**
+   * A deck preloads a slide in its final place, so only the first paint tells that the slide is shown. Resolves at once
+   * outside a deck, and where the browser reports no paints.
+   * @returns {Promise<void>}
+   */
+  function whenShown() {
+    if (query.get('host') !== 'slides' || !PerformanceObserver.supportedEntryTypes.includes('paint')) return Promise.resolve();
+    return new Promise(resolve => new PerformanceObserver(() => resolve()).observe({ type: 'paint', buffered: true }));
   }
 
   /**

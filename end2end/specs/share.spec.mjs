@@ -13,7 +13,7 @@ test('after a press on home, the link has this moment, the code the beginning, a
   await expect(page.getByLabel('Link to this moment')).toHaveValue(/\?s=v4/);
   await pressInDialog(page, 'Code');
   const code = page.getByLabel('Code to copy');
-  await expect(code).toHaveValue(/autoplay=1"/);
+  await expect(code).toHaveValue(/autoplay=%31"/);
   await page.getByLabel('Start at this moment').check();
   await expect(code).toHaveValue(/s=v4/);
   await pressInDialog(page, 'Make a slide');

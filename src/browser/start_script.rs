@@ -25,6 +25,10 @@ extern "C" {
     #[wasm_bindgen(js_namespace = playground, js_name = stillPicture)]
     pub fn still_picture() -> String;
 
+    /// Resolves once a deck shows the slide that it has preloaded.
+    #[wasm_bindgen(js_namespace = playground, js_name = whenShown)]
+    pub fn when_shown() -> js_sys::Promise;
+
     /// Opens a slide of the lecture, given as an item of the parameter `deck`.
     #[wasm_bindgen(js_namespace = loader, js_name = openSlide)]
     pub fn open_slide(item: &str, position: usize, is_at_end: bool);

@@ -9,6 +9,7 @@ use leptos::prelude::*;
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
 
 use crate::browser::page_config::set_attribute;
 use crate::browser::start_script;
@@ -56,8 +57,13 @@ pub fn connect(store: Store) {
     if store.settings.read_value().is_in_silent_deck()
         && store.player.read_value().visit().early.plays.is_none()
     {
-        set_timeout(move || store.dispatch(Action::Autoplay), DECK_SIGNAL_TIMEOUT);
+        set_timeout(move || leptos::task::spawn_local(autoplay_when_shown(store)), DECK_SIGNAL_TIMEOUT);
     }
+}
+
+async fn autoplay_when_shown(store: Store) {
+    let _ = JsFuture::from(start_script::when_shown()).await;
+    store.dispatch(Action::Autoplay);
 }
 
 fn on_slide_signal(store: Store, text: &str) {

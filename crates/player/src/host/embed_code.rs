@@ -59,6 +59,15 @@ impl EmbedTarget {
     const fn is_silent_deck(self) -> bool {
         matches!(self, EmbedTarget::Slidev | EmbedTarget::Marp)
     }
+
+    /// reveal.js neither preloads nor prints a background whose URL contains the text `autoplay=1`, because it takes
+    /// that for a video. `%31` is the same value, percent-encoded.
+    const fn autoplay_parameter(self) -> &'static str {
+        match self {
+            EmbedTarget::Reveal | EmbedTarget::Quarto => "autoplay=%31",
+            _ => "autoplay=1",
+        }
+    }
 }
 
 /// Appends query parameters to a URL that may already have some.
@@ -79,7 +88,7 @@ pub struct EmbedCode {
     pub theme: Option<&'static str>,
     /// Additional URL parameters, such as `servers`.
     pub parameters: Vec<(String, String)>,
-    /// Plays as soon as it is seen. The home page does, because its buttons need the purchase before them.
+    /// Plays as soon as it is seen.
     pub autoplays: bool,
     /// Width and height in pixels.
     pub size: (u32, u32),
@@ -127,7 +136,7 @@ impl EmbedCode {
             parameters.push("host=slides".to_string());
         }
         if self.autoplays || target.is_silent_deck() {
-            parameters.push("autoplay=1".to_string());
+            parameters.push(target.autoplay_parameter().to_string());
         }
         parameters.extend(self.share.as_ref().map(|share| format!("s={share}")));
         // Tools that take a plain URL may refuse a long one.

@@ -166,6 +166,13 @@ impl Offer {
         choices.target.is_deck() && (choices.fills_slide || self.kind.has_presses())
     }
 
+    /// After a jump straight to a slide, the deck sends its start signal before the iframe listens. So a live run
+    /// in a deck must be able to start by itself.
+    fn autoplays(&self, target: EmbedTarget) -> bool {
+        let is_live_slide = target.is_deck() && matches!(self.kind, Kind::Run | Kind::Page);
+        is_live_slide || self.parameter("autoplay") == Some("1")
+    }
+
     pub fn embed_code(&self, page: String, choices: Choices) -> EmbedCode {
         let others =
             self.parameters().filter(|(name, _)| !["embed", "theme", "autoplay", "s"].contains(name));
@@ -175,7 +182,7 @@ impl Offer {
             share: self.parameter("s").map(str::to_string),
             theme: Some(self.theme(choices)).filter(|theme| *theme != Theme::Auto).map(Theme::name),
             parameters: others.map(|(name, value)| (name.to_string(), value.to_string())).collect(),
-            autoplays: self.parameter("autoplay") == Some("1"),
+            autoplays: self.autoplays(choices.target),
             size: choices.size,
             poster: self.poster.clone(),
         }

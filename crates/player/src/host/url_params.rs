@@ -122,7 +122,7 @@ pub struct Settings {
 
 impl Settings {
     /// Whether the host is a deck that may never report the current slide, such as Slidev or Marp. Our snippets
-    /// for those decks include `autoplay`. So do all of the home page, because a frame that is still loading can miss the report.
+    /// for those decks include `autoplay`. So do those of all live runs, because a frame that is still loading can miss the report.
     pub fn is_in_silent_deck(&self) -> bool {
         self.slides == Some(true) && self.autoplay
     }
