@@ -220,6 +220,18 @@ fn a_deck_that_speaks_decides_when_a_frame_begins() {
 }
 
 #[test]
+fn only_a_host_command_that_moves_the_run_ends_a_wait() {
+    let waits_after = |request| {
+        let actions = [Action::Play, Action::Wait { keeps: None }, host(request)];
+        after("home?embed=1&seed=7", actions).player.waits()
+    };
+    assert!(!waits_after(Request::Act(Command::CrashLeader)));
+    assert!(!waits_after(Request::Seek { at: Time::from_ms(3_000), force: false }));
+    assert!(!waits_after(Request::Reset));
+    assert!(waits_after(Request::State));
+}
+
+#[test]
 fn a_signal_that_the_film_has_obeyed_does_not_rewind_its_run() {
     let answered = Some(EarlyButton::CrashLeader.id().to_string());
     let early = Early { answered, is_started_by_deck: true, ..Early::default() };

@@ -32,6 +32,10 @@ impl Player {
         self.host.reference = Some(reference);
         self.host.is_loading = matches!(request, Request::Load { .. });
         self.host.controls_playback |= matches!(request, Request::Pause | Request::Step | Request::Back);
+        // The host cannot know that the user is choosing something.
+        if request.moves_run() {
+            self.clock.waits = false;
+        }
         match request {
             // The page sets the theme and draws the pictures.
             Request::State | Request::Theme { .. } | Request::Pictures => {}

@@ -70,6 +70,17 @@ pub enum Request {
     Pictures,
 }
 
+impl Request {
+    /// Whether it changes the run, or moves to another time in it.
+    pub fn moves_run(&self) -> bool {
+        use Request::*;
+        match self {
+            Step | Back | Reset | Seek { .. } | Load { .. } | Act(_) | Press(_) => true,
+            Play | Pause | State | Speed { .. } | Theme { .. } | Pictures => false,
+        }
+    }
+}
+
 /// Why a message was refused, for the `error` message that answers it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Rejection {
