@@ -92,6 +92,16 @@
     #timer = 0;
     /** @type {number | undefined} */
     #shown;
+    #hasOpenPanel = false;
+
+    /** Escape closes the frame's panel before it reaches the deck. */
+    #passEscape = (/** @type {KeyboardEvent} */ event) => {
+      const slide = this.closest(SLIDES);
+      if (event.key !== 'Escape' || !this.#hasOpenPanel || slide && !isCurrent(slide)) return;
+      event.stopImmediatePropagation();
+      this.#hasOpenPanel = false;
+      this.#frame.contentWindow?.postMessage('consensus-slide:escape', '*');
+    };
 
     connectedCallback() {
       if (!style.isConnected) document.head.append(style);
@@ -105,12 +115,14 @@
       this.#observer.observe(this, { subtree: true, attributeFilter: ['class', 'data-bespoke-marp-fragment', 'press'] });
       this.#timer = window.setInterval(() => this.#update(), POLL_MS);
       addEventListener('message', this);
+      addEventListener('keydown', this.#passEscape, true);
     }
 
     disconnectedCallback() {
       this.#observer.disconnect();
       clearInterval(this.#timer);
       removeEventListener('message', this);
+      removeEventListener('keydown', this.#passEscape, true);
     }
 
     /** @param {MessageEvent} message */
@@ -118,6 +130,8 @@
       if (!source || source !== this.#frame.contentWindow) return;
       foundPages.add(pageOf(this.#frame.src));
       if (data?.ev === 'state') this.#frame.dataset.shown = data.ref;
+      if (data === 'consensus-slide:open') this.#hasOpenPanel = true;
+      if (data === 'consensus-slide:closed') this.#hasOpenPanel = false;
       // A prepared slide takes presses from its first sign of life on.
       if (data?.ev !== 'ready' && data !== 'consensus-slide:found') return;
       this.#shown = undefined;

@@ -1,97 +1,179 @@
-//! Returns the keyboard focus to a slide deck, and forwards the keys that belong to the deck.
+//! Shares the keyboard with a slide deck. The deck has it, except while something is open that Escape closes, or while
+//! somebody operates the iframe by keyboard. Keys that belong to the deck are then forwarded.
 
-use std::cell::Cell;
-use std::rc::Rc;
 use std::time::Duration;
 
 use leptos::prelude::*;
-use wasm_bindgen::JsCast;
+use wasm_bindgen::prelude::*;
 use web_sys::{HtmlElement, KeyboardEvent, PointerEvent};
 
+use super::escape;
 use crate::controls::shortcuts::is_needed_by_target;
 use crate::slides::clicker::{self, must_keep_focus};
 use crate::store::Store;
+use crate::widgets::around_target;
 use scene::selection::InspectTarget;
 
-/// In a slide deck the arrow keys must change slides, so return the focus to the deck after each
-/// mouse, pen or touch interaction with this iframe.
-pub fn return_focus_after_input(store: Store) {
-    let pointed = Rc::new(Cell::new(false));
-    let was_pointed = Rc::clone(&pointed);
-    let clicked = move |event: PointerEvent| {
-        was_pointed.set(is_pointer_click(&event));
-        if store.is_in_deck.get_value() && is_pointer_click(&event) {
-            // The click may close a menu, so check only after it has been handled.
-            set_timeout(
-                move || {
-                    if !needs_keys(store) {
-                        release_focus()
-                    }
-                },
-                Duration::ZERO,
-            );
-        }
-    };
-    window_event_listener_untyped("click", move |event| clicked(event.unchecked_into()));
-    let was_pointed = Rc::clone(&pointed);
-    window_event_listener(leptos::ev::change, move |_| {
-        if store.is_in_deck.get_value() && was_pointed.get() && !must_keep_focus(store) {
-            release_focus();
-        }
+/// The elements that need the keyboard for as long as they have the focus.
+const FIELDS: &str = "select, textarea, input:not([type=range], [type=checkbox], [type=radio])";
+
+/// The user's most recent input in the iframe.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum LastInput {
+    /// A mouse, a pen or a finger.
+    Pointer,
+    /// An Escape that has closed something.
+    ClosingEscape,
+    OtherKey,
+}
+
+#[derive(Clone, Copy)]
+struct Keyboard {
+    store: Store,
+    last_input: StoredValue<LastInput>,
+}
+
+pub fn share_keyboard(store: Store) {
+    let keyboard = Keyboard { store, last_input: StoredValue::new(LastInput::OtherKey) };
+    // A press that redraws its target, as on a message, is followed by no click.
+    window_event_listener(leptos::ev::pointerdown, move |_| {
+        keyboard.last_input.set_value(LastInput::Pointer)
     });
+    window_event_listener_untyped("click", move |event| keyboard.on_click(event.unchecked_ref()));
+    window_event_listener(leptos::ev::change, move |_| keyboard.on_change());
+    window_event_listener(leptos::ev::keydown, move |event| keyboard.after_key(&event));
+
+    let before_key = Closure::<dyn Fn(KeyboardEvent)>::new(move |event| keyboard.before_key(&event));
+    let listener = before_key.into_js_value();
+    let added = window().add_event_listener_with_callback_and_bool("keydown", listener.unchecked_ref(), true);
+    added.expect("windows have listeners");
+
     Effect::new(move |_| {
         if store.slide_step.get().is_some() && store.is_in_deck.get_value() && !must_keep_focus(store) {
             release_focus();
         }
     });
-    window_event_listener(leptos::ev::keydown, move |event| {
-        pointed.set(false);
-        on_key(store, &event);
-    });
 }
 
-fn on_key(store: Store, event: &KeyboardEvent) {
-    match clicker::direction(store, event) {
-        Some(is_forward) if store.is_in_deck.get_value() => {
-            forward_clicker_key(if is_forward { "next" } else { "prev" })
+impl Keyboard {
+    fn is_in_deck(self) -> bool {
+        self.store.is_in_deck.get_value()
+    }
+
+    fn on_click(self, event: &PointerEvent) {
+        if self.is_in_deck() && is_pointer_click(event) {
+            self.release_unless_needed();
         }
-        None if event.key() == "Escape" && !event.default_prevented() => release_focus(),
-        None if store.is_in_deck.get_value() && must_keep_focus(store) => forward_other_key(store, event),
-        _ => {}
+    }
+
+    /// A dropdown no longer needs the keyboard once the mouse has chosen from it.
+    fn on_change(self) {
+        let is_by_pointer = self.last_input.get_value() == LastInput::Pointer;
+        if self.is_in_deck() && is_by_pointer && !self.needs_keys() {
+            release_focus();
+        }
+    }
+
+    /// Runs before the page's own listeners, and so sees what was open when the key was pressed.
+    fn before_key(self, event: &KeyboardEvent) {
+        let previous = self.last_input.get_value();
+        self.last_input.set_value(LastInput::OtherKey);
+        if !self.is_in_deck() {
+            return;
+        }
+
+        match (event.key().as_str(), previous) {
+            ("Escape", _) if escape::is_anything_open(self.store) => {
+                self.last_input.set_value(LastInput::ClosingEscape);
+                // Somebody who uses the keyboard keeps their place.
+                if previous == LastInput::Pointer {
+                    self.release_unless_needed();
+                }
+            }
+            ("Escape", LastInput::ClosingEscape) => forward_key(event),
+            // Some clickers send these. A panel that the mouse has opened holds the focus only for Escape's sake.
+            (key @ ("ArrowLeft" | "ArrowRight"), LastInput::Pointer) if !self.needs_arrows(event) => {
+                event.prevent_default();
+                event.stop_propagation();
+                turn_slide(key == "ArrowRight");
+            }
+            _ => {}
+        }
+    }
+
+    fn after_key(self, event: &KeyboardEvent) {
+        if event.key() == "Escape" {
+            return self.after_escape(event);
+        }
+        if !self.is_in_deck() {
+            return;
+        }
+
+        if let Some(is_forward) = clicker::direction(self.store, event) {
+            turn_slide(is_forward);
+        } else if must_keep_focus(self.store) {
+            self.forward_if_unused(event);
+        }
+    }
+
+    fn after_escape(self, event: &KeyboardEvent) {
+        if event.default_prevented() {
+            return;
+        }
+        // The stage has not seen the key if the focus was outside it.
+        if self.last_input.get_value() == LastInput::ClosingEscape {
+            escape::close_topmost(self.store);
+        } else {
+            release_focus();
+        }
+    }
+
+    /// Passes on a key that the page has no use for, such as the one that blanks the screen. Only reveal.js takes
+    /// it as a message. Any other deck gets the focus, so that the next press reaches it.
+    fn forward_if_unused(self, event: &KeyboardEvent) {
+        let is_used =
+            event.default_prevented() || is_needed_by_target(event) || event.ctrl_key() || event.meta_key();
+        if is_used || ["Tab", "Shift", "Alt", "Enter"].contains(&event.key().as_str()) {
+            return;
+        }
+        forward_key(event);
+        if self.store.settings.read_value().is_in_silent_deck() {
+            release_focus();
+        }
+    }
+
+    /// The current event may open or close something, so this decides after the event has been handled.
+    fn release_unless_needed(self) {
+        let decide = move || {
+            let is_in_field =
+                document().active_element().is_some_and(|focused| focused.matches(FIELDS) == Ok(true));
+            if !is_in_field && !self.needs_keys() {
+                release_focus();
+            }
+        };
+        set_timeout(decide, Duration::ZERO);
+    }
+
+    fn needs_keys(self) -> bool {
+        escape::is_anything_open(self.store) || must_keep_focus(self.store)
+    }
+
+    fn needs_arrows(self, event: &KeyboardEvent) -> bool {
+        let has_menu = matches!(self.store.selected.get_untracked(), Some(InspectTarget::Server(_)));
+        let is_in_form = around_target(event, &format!("{FIELDS}, dialog")).is_some();
+        has_menu || is_in_form || must_keep_focus(self.store)
     }
 }
 
-/// Passes on a key that the page has no use for, such as the one that blanks the screen. Only reveal.js takes
-/// it as a message. Any other deck gets the focus, so that the next press reaches it.
-fn forward_other_key(store: Store, event: &KeyboardEvent) {
-    let is_used =
-        event.default_prevented() || is_needed_by_target(event) || event.ctrl_key() || event.meta_key();
-    if is_used || ["Tab", "Shift", "Alt", "Enter"].contains(&event.key().as_str()) {
-        return;
-    }
-    let message = format!(r#"{{"method":"triggerKey","args":[{}]}}"#, event.key_code());
-    super::post(&message);
-    if store.settings.read_value().is_in_silent_deck() {
-        release_focus();
-    }
+fn forward_key(event: &KeyboardEvent) {
+    super::post(&format!(r#"{{"method":"triggerKey","args":[{}]}}"#, event.key_code()));
 }
 
-/// Forwards a key from a presenter's clicker, which goes to the focused iframe, as a message that
-/// reveal.js understands. Other decks ignore the message, but they regain the focus, so the next
-/// press works.
-fn forward_clicker_key(method: &str) {
+/// Only reveal.js understands the message. Other decks regain the focus, so the clicker's next press works.
+fn turn_slide(is_forward: bool) {
     release_focus();
-    let message = format!(r#"{{"method":"{method}"}}"#);
-    super::post(&message);
-}
-
-/// Whether the page must keep the focus. An open menu, dialog or select needs the keyboard, and so
-/// does a text field. A slide with a question or with steps needs the clicker.
-fn needs_keys(store: Store) -> bool {
-    let open = "dialog[open], select:focus, input:not([type=range], [type=checkbox]):focus";
-    document().query_selector(open).is_ok_and(|found| found.is_some())
-        || matches!(store.selected.get_untracked(), Some(InspectTarget::Server(_)))
-        || must_keep_focus(store)
+    let method = if is_forward { "next" } else { "prev" };
+    super::post(&format!(r#"{{"method":"{method}"}}"#));
 }
 
 /// Returns the focus to the host. Does nothing if the focus is elsewhere, such as in a speaker view.

@@ -1,6 +1,7 @@
 //! The connection to a host page that embeds the playground in an iframe. It passes the host's commands to the
 //! player, and reports events and answers with `postMessage`. `docs/contract/host-api.md` specifies the messages.
 
+mod escape;
 mod focus;
 
 use std::time::Duration;
@@ -43,11 +44,13 @@ pub fn connect(store: Store) {
     let runtime = store.runtime.get_value().expect("the page has started");
     runtime.to_host.set(report);
     report_goal(store);
-    focus::return_focus_after_input(store);
+    focus::share_keyboard(store);
+    escape::report_to_slide_element(store);
     leptos::mount::mount_to_body(move || view! { <FocusHint store/> });
     post(&Ready::new(VERSION));
     runtime.unreported.take().into_iter().for_each(|effect| report(store, effect));
     let on_message = Closure::new(move |message: JsValue| match message.as_string() {
+        Some(text) if text == escape::FROM_SLIDE_ELEMENT => escape::close_topmost(store),
         Some(text) => on_slide_signal(store, &text),
         None if message.is_object() => on_object(store, &message),
         None => {}
@@ -69,6 +72,7 @@ async fn autoplay_when_shown(store: Store) {
 fn on_slide_signal(store: Store, text: &str) {
     let Some(signal) = SlideSignal::of(text) else { return };
     store.is_in_deck.set_value(store.settings.read_value().slides.unwrap_or(true));
+    store.overflow_open.set(false);
     store.dispatch(Action::Signal(signal));
     match signal {
         SlideSignal::Start => take_clicker(store),

@@ -64,7 +64,7 @@ pub fn MessageQueue(store: Store, place: NodeRef<Div>) -> impl IntoView {
                 on:pointerleave=move |event| if event.pointer_type() == "mouse" { input.stop_pointing() }
                 on:focusin=move |event| input.focus_in(&event)
                 on:focusout=move |event| input.focus_out(&event)
-                on:keydown=move |event| input.on_key(&event)
+                on:keydown=move |event| input.on_key(store, &event)
             >
                 <For each=move || subjects.get() key=|subject| *subject children=move |subject| view! { <Item store queue subject input/> }/>
             </ul>

@@ -98,8 +98,8 @@ impl QueueInput {
         });
     }
 
-    pub fn on_key(self, event: &KeyboardEvent) {
-        if event.key() == "Escape" {
+    pub fn on_key(self, store: Store, event: &KeyboardEvent) {
+        if event.key() == "Escape" && store.selected.get_untracked().is_none() {
             event.prevent_default();
             return around_target(event, ".stage").iter().for_each(focus);
         }
