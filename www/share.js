@@ -5,7 +5,7 @@
 
 /**
  * As in `crates/player/src/host/offer.rs`.
- * @typedef {{ kind: string, title: string, page?: string, query: string, presses?: number, poster?: string }} Offer
+ * @typedef {{ kind: string, title: string, page?: string, query: string, presses?: number, poster?: string, resumes?: boolean }} Offer
  */
 
 /**

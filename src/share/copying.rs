@@ -3,11 +3,12 @@
 use leptos::html;
 use leptos::prelude::*;
 use wasm_bindgen_futures::spawn_local;
+use web_sys::HtmlTextAreaElement;
 
 use super::destinations::Parts;
 use super::form::Form;
-use crate::browser::files;
 use crate::browser::site::{self, Embedding};
+use crate::browser::{files, fresh_seed};
 use crate::slides::export;
 use crate::widgets::Icon;
 use crate::widgets::shapes::StaticPicture;
@@ -31,10 +32,12 @@ pub fn code(form: Form) -> Parts {
         let host = page.split('/').nth(2).unwrap_or_default();
         form.words.read_value().fill(key, &args([("files", plain(files.join(", "))), ("host", plain(host))]))
     };
+    let copy_number = RwSignal::new(fresh_seed());
+    let renumber = Callback::new(move |()| copy_number.set(fresh_seed()));
     let code = Signal::derive(move || {
         let Embedding { page, script, .. } = embedding.get();
         let needs = fill(if needs_files() { "share.needs-files" } else { "share.needs-site" });
-        form.offer.read().code(page, form.choices.get(), &script, &needs)
+        form.offer.read().numbered(copy_number.get()).code(page, form.choices.get(), &script, &needs)
     });
     let note = move || {
         let target = target.get();
@@ -71,7 +74,7 @@ pub fn code(form: Form) -> Parts {
     Parts {
         details: view! { {program(form)} <p prop:textContent=note></p> {code_options(form, target)} }
             .into_any(),
-        buttons: view! { {first_step} {copy_field(form, "share.snippet", code, Signal::derive(name))} }
+        buttons: view! { {first_step} {copy_field(form, "share.snippet", code, Signal::derive(name), Some(renumber))} }
             .into_any(),
     }
 }
@@ -141,15 +144,42 @@ pub fn link(form: Form) -> Parts {
             if form.kind == Kind::Run { "share.link" } else { "share.to.link" },
             link,
             form.text("share.copy-link").into(),
+            None,
         ),
     }
 }
 
 /// A text and the main button that copies it. If the browser forbids that, the text is selected instead.
-fn copy_field(form: Form, key: &str, text: Signal<String>, name: Signal<String>) -> AnyView {
+/// `renew` changes a text that must not be handed out twice.
+fn copy_field(
+    form: Form,
+    key: &str,
+    text: Signal<String>,
+    name: Signal<String>,
+    renew: Option<Callback<()>>,
+) -> AnyView {
     let field = NodeRef::<html::Textarea>::new();
+    let is_handed_out = StoredValue::new(false);
+    let hand_out = move || {
+        if is_handed_out.get_value()
+            && let Some(renew) = renew
+        {
+            renew.run(());
+        }
+        is_handed_out.set_value(true);
+        text.get()
+    };
+    // The browser copies the selection after this event.
+    let copy_by_hand = move |field: HtmlTextAreaElement| {
+        let text = hand_out();
+        if text != field.value() {
+            field.set_value(&text);
+            field.select();
+        }
+    };
     let copy = move |_| {
-        let (text, field) = (text.get(), field.get());
+        let text = hand_out();
+        let field = field.get();
         spawn_local(async move {
             if files::copy_text(text).await.is_ok() {
                 return form.report("share.copied");
@@ -167,6 +197,7 @@ fn copy_field(form: Form, key: &str, text: Signal<String>, name: Signal<String>)
             aria-label=form.text(key)
             node_ref=field
             prop:value=text
+            on:copy:target=move |event| copy_by_hand(event.target())
             on:focus:target=|event| event.target().select()
         ></textarea>
         <button type="button" class="btn main large" on:click=copy><Icon name="copy"/><span prop:textContent=name></span></button>

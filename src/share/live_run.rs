@@ -47,6 +47,7 @@ pub fn LiveRun(store: Store, shared: SharedRun, choices: RwSignal<Choices>) -> i
             destination.get() == Destination::Code,
         ),
         is_too_long: !fits_link,
+        resumes: store.page() == Page::Sandbox,
         ..Offer::default()
     });
     let form =

@@ -232,6 +232,16 @@ fn only_a_host_command_that_moves_the_run_ends_a_wait() {
 }
 
 #[test]
+fn starting_over_clears_a_rehearsal_but_keeps_the_shared_experiment() {
+    let prepared = after("sandbox?paper=1", [Action::Crash, Action::Seek(Time::from_ms(4_000))]);
+    let url = format!("sandbox?embed=1&id=a&s={}", World::of(prepared.driver).share());
+    let mut resumed = reloaded(&url, &after(&url, [Action::Crash]));
+    assert_ne!(resumed.hash(), Screen::at(&url).hash());
+    resumed.press(Action::StartOver);
+    assert_eq!(resumed.hash(), Screen::at(&url).hash());
+}
+
+#[test]
 fn a_signal_that_the_film_has_obeyed_does_not_rewind_its_run() {
     let answered = Some(EarlyButton::CrashLeader.id().to_string());
     let early = Early { answered, is_started_by_deck: true, ..Early::default() };

@@ -276,9 +276,18 @@ impl Player {
             _ if matches!(self.source, Source::Counterexample(_) | Source::Recorded(_)) => {
                 self.then(Task::Open(self.source.clone()))
             }
+            // A reload would resume the rehearsal, so only this leads back to the moment that the code names.
+            (_, Asker::User) if self.resumes_shared_experiment() => {
+                self.then(Task::Open(self.visit.source()))
+            }
             (_, Asker::User) => self.then(Task::Open(Source::Prepared(self.users_start()))),
             (_, Asker::Host) => self.then(Task::Open(Source::Prepared(self.bare_start()))),
         }
+    }
+
+    fn resumes_shared_experiment(&self) -> bool {
+        let is_own_link = matches!(self.source, Source::Link(_)) && self.source == self.visit.source();
+        is_own_link && self.page() == Page::Sandbox && self.visit.settings.id.is_some()
     }
 
     /// The same run without its actions, as the contract promises the host.

@@ -99,6 +99,8 @@ pub struct Offer {
     /// Whether the run does not fit into a link.
     #[serde(skip)]
     pub is_too_long: bool,
+    /// Whether its code gets an `id`, so that an experiment resumes after a deck has unloaded the iframe.
+    pub resumes: bool,
 }
 
 /// What the user has chosen in the dialog. With `None`, the offer decides.
@@ -186,6 +188,14 @@ impl Offer {
             size: choices.size,
             poster: self.poster.clone(),
         }
+    }
+
+    /// The offer for one copy of its code. Copies with different numbers keep separate runs.
+    pub fn numbered(&self, copy: u32) -> Offer {
+        if !self.resumes {
+            return self.clone();
+        }
+        Offer { query: format!("{}&id=run-{copy:08x}", self.query), ..self.clone() }
     }
 
     /// The code to paste. [`EmbedCode::counted_slide`] explains `script` and `needs`.

@@ -64,9 +64,18 @@ pub fn examples(words: &Words) -> Result<Markup> {
 fn card<'a>(name: &'a str, page: &str, parameters: &str, picture: Markup, words: &Words) -> Card<'a> {
     let key = format!("gallery.example.{name}");
     let (title, query) = (words.text(&key).to_string(), format!("embed=1{parameters}"));
+    // Without its controls, nobody could clear a resumed run.
+    let resumes = page == "sandbox/" && !query.contains("controls=none");
     Card {
         id: name,
-        offer: Offer { kind: Kind::Page, title, page: Some(page.to_string()), query, ..Offer::default() },
+        offer: Offer {
+            kind: Kind::Page,
+            title,
+            page: Some(page.to_string()),
+            query,
+            resumes,
+            ..Offer::default()
+        },
         picture,
         line: words.get(&format!("{key}-line")).unwrap_or_default().to_string(),
         about: words.text(&format!("{key}-why")).to_string(),
