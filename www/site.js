@@ -106,6 +106,9 @@ var site = (() => {
     return { page: link(page), script: folder + SCRIPT, files: scripts };
   }
 
+  /** The contents of every download for a deck, so that one download serves all of its slides. */
+  const deckFiles = () => [singleFileName(), SCRIPT];
+
   /**
    * The text of a file in the site's root. The default is the single file.
    * @param {string} [name]
@@ -138,5 +141,5 @@ var site = (() => {
     return URL.createObjectURL(new Blob([embeddedText(name)], { type: 'text/plain; charset=utf-8' }));
   }
 
-  return Object.freeze({ language, slideParameters, ownUrl, link, hasPublicAddress, isLocalCopy, embedding, readFile, embeddedUrl });
+  return Object.freeze({ language, slideParameters, ownUrl, link, hasPublicAddress, isLocalCopy, embedding, deckFiles, readFile, embeddedUrl });
 })();

@@ -48,7 +48,11 @@ extern "C" {
     #[wasm_bindgen(js_name = isLocalCopy)]
     pub fn is_local_copy() -> bool;
 
-    /// The text of one of the [`Embedding::files`].
+    /// The names of all files that any code may need beside the deck.
+    #[wasm_bindgen(js_name = deckFiles)]
+    pub fn deck_files() -> Vec<String>;
+
+    /// The text of one of the [`deck_files`].
     #[wasm_bindgen(js_name = readFile)]
     pub fn read_file(name: &str) -> js_sys::Promise;
 }

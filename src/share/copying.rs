@@ -59,9 +59,8 @@ pub fn code(form: Form) -> Parts {
         keys.into_iter().flatten().map(fill).collect::<Vec<_>>().join(" ")
     };
     let save_files = move |_| {
-        let names = embedding.get().files;
         let results = (Some("share.saved"), "share.not-exported");
-        form.run(results, || Box::pin(async { export::save_deck_files(names).await }));
+        form.run(results, || Box::pin(export::save_deck_files()));
     };
     let first_step = view! {
         <Show when=needs_files>

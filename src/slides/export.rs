@@ -74,9 +74,9 @@ pub async fn show_destinations(
 
 /// Saves the files that belong beside a deck. In a zip file they keep their names, even if the folder for downloads
 /// has them already.
-pub async fn save_deck_files(names: Vec<String>) -> Result<(), JsValue> {
+pub async fn save_deck_files() -> Result<(), JsValue> {
     let mut files = Vec::new();
-    for name in names {
+    for name in site::deck_files() {
         let text = JsFuture::from(site::read_file(&name)).await?.as_string().ok_or("it is no text")?;
         files.push((name, text.into_bytes()));
     }
