@@ -6,7 +6,7 @@ const earlySlide = (() => {
   const html = document.documentElement;
   const { query, element } = early;
   const count = Number(query.get('presses') ?? query.get('steps'));
-  const opening = query.get('step') === 'last' ? count : 0;
+  const opening = storedPress() ?? (query.get('step') === 'last' ? count : 0);
 
   const picture = element('div', { className: 'first-picture', tabIndex: -1 });
   const counter = element('output', {});
@@ -22,6 +22,16 @@ const earlySlide = (() => {
   let isStopped = false;
   /** @type {(() => void) | undefined} Present once the app has failed to load. */
   let retryApp;
+
+  /** The press at which the app will resume a frame with an `id` (`src/browser/session_state.rs`). */
+  function storedPress() {
+    try {
+      const session = JSON.parse(sessionStorage.getItem(`playground ${query.get('id')} ${location.href}`) ?? '');
+      return Number.isInteger(session.press) && session.press >= 0 ? Math.min(session.press, count) : undefined;
+    } catch {
+      return undefined;
+    }
+  }
 
   /**
    * @param {Promise<void>} mayDownload

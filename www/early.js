@@ -120,7 +120,8 @@ const early = (() => {
     const isOnStage = isIn('#stage');
     const direction = isQuestion() && name === 'Enter' ? 1 : CLICKER_KEYS[name];
     const isPlain = !shiftKey && !ctrlKey && !metaKey;
-    if (direction && isPlain && takesClicker() && !(isOnStage && name === ' ')) return { key, isOnStage, direction };
+    const playsQuestion = isQuestion() && isOnStage && name === ' ';
+    if (direction && isPlain && takesClicker() && !playsQuestion) return { key, isOnStage, direction };
     const stepsByPage = isOnStage && 'raft' in html.dataset && !query.has('host') && name.startsWith('Page');
     const isShortcut = ctrlKey || metaKey ? /^z$/i.test(key.key) : SHORTCUTS.test(key.key) || stepsByPage;
     const reachesStage = isOnStage || target === document.body && worksWithoutFocus(name);

@@ -41,6 +41,7 @@ const PAGES = {
   lesson: { url: () => 'en/idempotent-receiver/', inputs: ['b', 'b', 'r', 'Control+z'], result: actions },
   sandbox: { url: () => 'en/sandbox/', first: [' '], inputs: SHORTCUTS, result: actions },
   slide: { url: slideUrl, inputs: [...CLICKER, 'ArrowRight', 'ArrowLeft'], result: position },
+  'focused slide': { url: slideUrl, first: ['#stage :is(.first-picture, .raft-heading)', ' '], inputs: [...CLICKER, ' '], result: position },
   question: { url: () => 'en/boss/?ask=1', first: ['#try'], inputs: CLICKER, result: position },
   lecture: { url: page => lectureUrl(page, ['heartbeat', 'election']), inputs: [...CLICKER, '#step-forward'], result: position },
 };

@@ -72,7 +72,7 @@ pub fn Opened(store: Store) -> impl IntoView {
     let keys = KEYS
         .into_iter()
         .filter(move |name| store.abilities().act || ["play", "step", "speed"].contains(name));
-    let lines = keys.map(|name| view! { <li>{store.text(&format!("view.key-{name}"))}</li> });
+    let lines = keys.map(|name| view! { <li>{key_help(store, name)}</li> });
     let attribute_switch = move |name: &'static str, on: &'static str, key: &str| {
         let is_on = attribute(name).as_deref() == Some(on);
         view! {
@@ -130,6 +130,14 @@ pub fn Opened(store: Store) -> impl IntoView {
             <ul>{lines.collect_view()}</ul>
         </div>
     }
+}
+
+/// On a slide, Space belongs to the clicker.
+fn key_help(store: Store, name: &str) -> String {
+    if name == "play" && store.presses().is_some() {
+        return store.text("view.key-press");
+    }
+    store.text(&format!("view.key-{name}"))
 }
 
 #[component]
