@@ -5,6 +5,7 @@ use leptos::prelude::*;
 use leptos::web_sys::MouseEvent;
 
 use super::queue_input::QueueInput;
+use crate::browser::page_config::matches_media;
 use crate::store::Store;
 use crate::widgets::focus::focus_without_scroll;
 use crate::widgets::shapes::ShapeGroup;
@@ -42,8 +43,9 @@ pub fn MessageQueue(store: Store, place: NodeRef<Div>) -> impl IntoView {
     let subjects = Memo::new(move |_| queue.read().rows.iter().map(|row| row.subject).collect::<Vec<_>>());
     let input = QueueInput::new(store, queue);
     let remark = frame_memo(store, move |frame| remark(frame, &store.words.read_value()));
-    let hint =
-        ["queue.hint-press", "queue.hint-drag", "queue.hint-waits"].map(|key| store.text(key)).join("\n");
+    // A finger that moves up or down scrolls the page.
+    let drag = if matches_media("(any-pointer: coarse)") { "queue.hint-swipe" } else { "queue.hint-drag" };
+    let hint = ["queue.hint-press", drag, "queue.hint-waits"].map(|key| store.text(key)).join("\n");
     let foot = Memo::new(move |_| {
         remark.get().flatten().or_else(|| (subjects.read().len() <= ROWS_WITH_HINT).then(|| hint.clone()))
     });
