@@ -15,10 +15,14 @@ pub fn LectureBar(store: Store, position: usize) -> impl IntoView {
     let name = store.fill("slide.position", &args([("nth", plain(position + 1)), ("count", plain(count))]));
     let is_open = RwSignal::new(false);
     let toggle = NodeRef::<leptos::html::Button>::new();
+    // The focus is in the list, and would vanish with it.
+    let close_list = Callback::new(move |()| {
+        is_open.set(false);
+        toggle.get().inspect(|toggle| drop(toggle.focus()));
+    });
     let close_on_escape = move |event: leptos::ev::KeyboardEvent| {
         if event.key() == "Escape" && is_open.get() {
-            is_open.set(false);
-            toggle.get().inspect(|toggle| drop(toggle.focus()));
+            close_list.run(());
         }
     };
     view! {
@@ -35,7 +39,7 @@ pub fn LectureBar(store: Store, position: usize) -> impl IntoView {
             >
                 {format!("{} / {count}", position + 1)}
             </button>
-            <Show when=move || is_open.get()><SlideList store position is_open/></Show>
+            <Show when=move || is_open.get()><SlideList store position is_open close_list/></Show>
             <Step store is_forward=true/>
         </nav>
     }
@@ -64,7 +68,12 @@ fn Step(store: Store, is_forward: bool) -> impl IntoView {
 }
 
 #[component]
-fn SlideList(store: Store, position: usize, is_open: RwSignal<bool>) -> impl IntoView {
+fn SlideList(
+    store: Store,
+    position: usize,
+    is_open: RwSignal<bool>,
+    close_list: Callback<()>,
+) -> impl IntoView {
     on_press_outside(move |_| is_open.set(false));
     let item = move |(nth, slide): (usize, &DeckSlide)| {
         let button = NodeRef::<leptos::html::Button>::new();
@@ -72,7 +81,7 @@ fn SlideList(store: Store, position: usize, is_open: RwSignal<bool>) -> impl Int
         if is_current {
             button.on_load(|button| drop(button.focus()));
         }
-        let open = move |_| if is_current { is_open.set(false) } else { deck::open(store, nth, false) };
+        let open = move |_| if is_current { close_list.run(()) } else { deck::open(store, nth, false) };
         view! { <li><button type="button" node_ref=button aria-current=is_current.then_some("step") on:click=open>{title(store, slide)}</button></li> }
     };
     view! { <ol class="popup">{store.settings.read_value().deck.iter().enumerate().map(item).collect_view()}</ol> }

@@ -110,6 +110,7 @@ fn Item(store: Store, queue: Memo<Queue>, subject: Subject, input: QueueInput) -
                 type="button"
                 class="pick"
                 aria-label=text(|row| &row.name)
+                aria-description=move || row.read().as_ref().map(Row::description)
                 aria-haspopup=move || id.get().map(|_| "dialog")
                 disabled=move || row.read().as_ref().is_some_and(|row| row.fate == Fate::Dropped)
                 tabindex=move || if input.tab_stop.get() == Some(subject) { "0" } else { "-1" }

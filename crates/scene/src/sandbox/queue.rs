@@ -41,6 +41,14 @@ pub struct Row {
 }
 
 impl Row {
+    /// The part of the row that its name leaves out, for a screen reader.
+    pub fn description(&self) -> String {
+        if self.status.is_empty() {
+            return self.content.clone();
+        }
+        format!("{}, {}", self.content, self.status)
+    }
+
     /// The message in flight that it stands for, if it is exactly one.
     pub fn message(&self) -> Option<u64> {
         match self.subject {
