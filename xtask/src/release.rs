@@ -53,9 +53,13 @@ pub fn site(url: Option<&str>) -> Result<()> {
     Ok(fs::write(format!("{FOLDER}/SHA256SUMS"), sums)?)
 }
 
-/// Builds `replay`, tries it, and packs it with its licenses.
-pub fn replay() -> Result<()> {
-    let target = tools::output(Command::new("rustc").args(["--print", "host-tuple"]))?.trim().to_string();
+pub fn host_target() -> Result<String> {
+    Ok(tools::output(Command::new("rustc").args(["--print", "host-tuple"]))?.trim().to_string())
+}
+
+/// Builds `replay` and packs it with its licenses. The target must have this computer's operating system. If it also
+/// has this computer's processor, the program is tried first.
+pub fn replay(target: &str) -> Result<()> {
     let mut cargo = Command::new("cargo");
     cargo.args([
         "build",
@@ -64,16 +68,18 @@ pub fn replay() -> Result<()> {
         "--profile=cli",
         "--target-dir=target",
         "--target",
-        &target,
+        target,
     ]);
     // With a static C runtime, the program needs no particular glibc and no Visual C++ Redistributable.
     tools::run(
         cargo.envs(cfg!(not(target_os = "macos")).then_some(("RUSTFLAGS", "-Ctarget-feature=+crt-static"))),
     )?;
     let program_name = format!("replay{}", env::consts::EXE_SUFFIX);
-    let program = Path::new("target").join(&target).join("cli").join(&program_name);
-    check_without_texts(&program)?;
-    let mut notices = notices::generate(&["replay"], &target)?;
+    let program = Path::new("target").join(target).join("cli").join(&program_name);
+    if target == host_target()? {
+        check_without_texts(&program)?;
+    }
+    let mut notices = notices::generate(&["replay"], target)?;
     if cfg!(target_os = "linux") {
         let kind = tools::output(Command::new("file").arg(&program))?;
         ensure!(kind.contains("static"), "the program is not linked statically: {kind}");

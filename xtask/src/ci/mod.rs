@@ -20,7 +20,8 @@ fn step<'a>(arguments: &[&'a str]) -> Option<Step<'a>> {
     Some(match *arguments {
         ["keep-previous-build", url] => Box::new(move || pages::keep_previous_build(url)),
         ["check-tag", tag] => Box::new(move || tag::check(Path::new("."), tag)),
-        ["pack-replay"] => Box::new(release::replay),
+        ["pack-replay"] => Box::new(|| release::replay(&release::host_target()?)),
+        ["pack-replay", target] => Box::new(move || release::replay(target)),
         ["publish", tag] => Box::new(move || tag::publish(tag)),
         ["search", week, part, runs] => {
             Box::new(move || long_search::run(week.parse()?, part.parse()?, runs.parse()?))
