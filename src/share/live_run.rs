@@ -83,16 +83,7 @@ pub fn LiveRun(store: Store, shared: SharedRun, choices: RwSignal<Choices>) -> i
 
 /// Without a share string, the run starts from its beginning.
 fn query(store: Store, share: Option<&str>, is_embedded: bool) -> String {
-    let search = start_script::search();
-    let is_kept = |pair: &&str| pair.split_once('=').is_some_and(|(name, _)| KEPT_PARAMETERS.contains(&name));
-    let mut pairs = Vec::new();
-    if share.is_none() {
-        pairs.extend(search.trim_start_matches('?').split('&').filter(is_kept).map(str::to_string));
-        // An embedded sandbox would otherwise begin as an empty cluster.
-        if is_embedded && store.page() == Page::Sandbox && !store.settings.read_value().is_paper {
-            pairs.push("purchase=1".into());
-        }
-    }
+    let mut pairs = if share.is_none() { set_up_parameters(store, is_embedded) } else { Vec::new() };
     let view = store.view.get_untracked();
     if view != StageView::default() && (is_embedded || untrack(|| store.shows_raft())) {
         pairs.push(format!("view={}", view.name()));
@@ -102,6 +93,23 @@ fn query(store: Store, share: Option<&str>, is_embedded: bool) -> String {
     }
     pairs.extend(share.map(|share| format!("s={share}")));
     pairs.join("&")
+}
+
+fn set_up_parameters(store: Store, is_embedded: bool) -> Vec<String> {
+    if let Some(changed) = store.player.read_value().set_up_parameters() {
+        return changed;
+    }
+
+    let search = start_script::search();
+    let is_kept = |pair: &&str| pair.split_once('=').is_some_and(|(name, _)| KEPT_PARAMETERS.contains(&name));
+    let mut pairs: Vec<_> =
+        search.trim_start_matches('?').split('&').filter(is_kept).map(str::to_string).collect();
+    // An embedded sandbox would otherwise begin as an empty cluster.
+    let settings = store.settings.read_value();
+    if store.page() == Page::Sandbox && !settings.is_paper && (is_embedded || settings.has_purchase) {
+        pairs.push("purchase=1".into());
+    }
+    pairs
 }
 
 /// `moment` is the picture on the stage, as an SVG document.

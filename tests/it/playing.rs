@@ -242,6 +242,21 @@ fn starting_over_clears_a_rehearsal_but_keeps_the_shared_experiment() {
 }
 
 #[test]
+fn a_link_from_the_beginning_keeps_the_set_up_of_a_shared_run() {
+    for (url, is_paper) in [
+        ("sandbox?paper=1", None),
+        ("sandbox?paper=1&rule=dedupe:off&option=tries:2", Some(false)),
+        ("sandbox", Some(true)),
+    ] {
+        let sender = after(url, [Action::SetUp { servers: 3, is_paper }]);
+        let receiver = Screen::at(&format!("sandbox?s={}", World::of(sender.driver).share()));
+        let query = receiver.player.set_up_parameters().expect("its URL has no set-up").join("&");
+        let mut fresh = Screen::at(&format!("sandbox?{query}"));
+        assert_eq!(fresh.hash(), after(url, [Action::SetUp { servers: 3, is_paper }]).hash(), "{query}");
+    }
+}
+
+#[test]
 fn a_signal_that_the_film_has_obeyed_does_not_rewind_its_run() {
     let answered = Some(EarlyButton::CrashLeader.id().to_string());
     let early = Early { answered, is_started_by_deck: true, ..Early::default() };

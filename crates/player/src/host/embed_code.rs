@@ -76,6 +76,11 @@ pub fn with_parameters(url: &str, parameters: &str) -> String {
     format!("{url}{separator}{parameters}")
 }
 
+pub(super) fn percent_encoded(value: &str) -> String {
+    const RESERVED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-');
+    utf8_percent_encode(value, RESERVED).to_string()
+}
+
 /// The settings of an iframe to embed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EmbedCode {
@@ -119,10 +124,7 @@ impl EmbedCode {
 
     /// A slide in the Raft view that a clicker steps through. `page` is the sandbox.
     pub fn of_slide(page: String, title: String, slide: &Slide) -> EmbedCode {
-        const RESERVED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-');
-        let encoded = |(name, value): (&str, String)| {
-            (name.to_string(), utf8_percent_encode(&value, RESERVED).to_string())
-        };
+        let encoded = |(name, value): (&str, String)| (name.to_string(), percent_encoded(&value));
         let parameters = slide.parameters().into_iter().map(encoded).collect();
         EmbedCode { parameters, share: Some(slide.share.clone()), ..EmbedCode::new(page, title) }
     }

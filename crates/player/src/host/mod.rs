@@ -8,4 +8,5 @@ pub mod embed_code;
 pub mod incoming;
 pub mod offer;
 pub mod outgoing;
+mod set_up;
 pub mod url_params;
