@@ -111,6 +111,7 @@
     html.classList.toggle('embed', asks || query.get('embed') === '1');
     html.classList.toggle('in-lecture', query.has('deck'));
     html.classList.toggle('framed', window.parent !== window);
+    html.classList.toggle('in-deck', window.parent !== window && ['slides', 'deck'].includes(query.get('host')));
     html.classList.add('scripted'); // without scripts, `.live` buttons are hidden
     // The app removes this again if the page has no cluster.
     if (query.get('view') === 'raft' && ['home', 'lesson', 'sandbox'].includes(html.dataset.page)) html.dataset.raft = '';

@@ -107,6 +107,9 @@ pub const SIZE: (u32, u32) = (960, 540);
 /// A size that fits below a slide's heading. A larger iframe would overlap Slidev's own buttons.
 pub const SIZE_BELOW_HEADING: (u32, u32) = (720, 405);
 
+/// Slidev's own buttons lie over the bottom of its slides.
+const HEIGHT_IN_SLIDEV: &str = "calc(100% - 56px)";
+
 impl EmbedCode {
     /// An iframe that opens the page at the beginning, with default settings.
     pub fn new(page: String, title: String) -> EmbedCode {
@@ -176,9 +179,10 @@ impl EmbedCode {
     pub fn slide(&self, target: EmbedTarget) -> String {
         let url = self.url(target);
         let (escaped, title) = (Escaped(&url), Escaped(&self.title));
+        let height = if target == EmbedTarget::Slidev { HEIGHT_IN_SLIDEV } else { "100%" };
         let frame = format!(
             "<iframe src=\"{escaped}\" loading=\"lazy\" title=\"{title}\" allow=\"fullscreen; clipboard-write; web-share\" \
-             style=\"position: absolute; inset: 0; width: 100%; height: 100%; border: 0\"></iframe>"
+             style=\"position: absolute; inset: 0; width: 100%; height: {height}; border: 0\"></iframe>"
         );
         match target {
             EmbedTarget::Reveal => format!(
@@ -216,7 +220,8 @@ impl EmbedCode {
             // Vue refuses a plain `<script>` in a template, and would evaluate `{{ … }}` in a title.
             EmbedTarget::Slidev => format!(
                 "---\nclicks: {presses}\n---\n\n<component is=\"script\" src=\"{script}\" />\n\
-                 <consensus-slide {attributes} :press=\"$clicks\"><span v-pre>{fallback}</span></consensus-slide>\n"
+                 <consensus-slide {attributes} :press=\"$clicks\" style=\"height: {HEIGHT_IN_SLIDEV}\">\
+                 <span v-pre>{fallback}</span></consensus-slide>\n"
             ),
             _ => self.snippet(target),
         }
