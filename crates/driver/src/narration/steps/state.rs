@@ -3,59 +3,81 @@
 //! These facts decide some steps, so a change here can move the presses of released slides (`docs/contract.md`).
 
 use model::frame::{Fact, MessageKind, Obstacle, Reach, Stuck};
-use model::ids::{ClientId, Endpoint, Index, ServerId};
+use model::ids::{ClientId, Endpoint, Index, ServerId, Term};
 use model::rules::PreVote;
 use raft::{Entry, Node, Reply, Role};
-
-use crate::narration::ledger::purchase_of;
 use simulation::sim::{self, Content, Sim};
 
-/// The most telling fact about the cluster. `None` if there is no cluster.
+use crate::narration::ledger::purchase_of;
+
+/// The most important fact about the cluster. `None` if there is no cluster.
 pub fn describe(sim: &Sim) -> Option<Fact> {
-    sim.servers().next()?;
-    // A new member that has not heard of its membership is missing from the count of running servers.
-    let is_miscounted = |why: &Stuck| {
-        matches!(why, Stuck::FewRunning { .. })
-            && sim.nodes().any(|(id, node)| sim.members().contains(id) != node.members().contains(id))
-    };
-    if let Some(why) = sim::stuck(sim).filter(|why| !is_miscounted(why)) {
+    if sim.servers().count() == 0 {
+        return None;
+    }
+    if let Some(why) = sim::stuck(sim)
+        && !is_miscounted(sim, why)
+    {
         return Some(Fact::Stuck(why));
     }
-    let Some((leader, node)) = sim.leader().and_then(|id| Some((id, sim.node(id)?))) else {
-        return Some(election(sim).unwrap_or(Fact::NoLeader));
-    };
-    if let Some((server, _)) = sim.leaders().find(|(server, _)| is_old_leader(sim, *server)) {
-        return Some(Fact::OldLeader { server });
+
+    match sim.leader().and_then(|leader| sim.node(leader)) {
+        Some(leader) => Some(describe_with_leader(sim, leader)),
+        None => Some(election(sim).unwrap_or(Fact::NoLeader)),
     }
-    if node.is_making_way() || !reaches_majority(sim, leader, node) {
-        return Some(election(sim).unwrap_or(Fact::Silence { leader }));
-    }
-    let waiting = sim.clients().iter().find(|client| client.requests.iter().any(|one| one.waiting.is_some()));
-    Some(match waiting {
-        _ if is_copying(node) => copies(sim, node),
-        Some(client) if is_answered(sim, client.id) => Fact::Replying { client: client.id },
-        Some(client) => Fact::Waiting { client: client.id },
-        None if node.members().count() == 1 => Fact::Alone { leader },
-        None => Fact::Heartbeats { leader },
-    })
 }
 
-/// That too few servers run says more than which of them has crashed.
+/// A new member that has not heard of its membership is missing from the count of running servers.
+fn is_miscounted(sim: &Sim, why: Stuck) -> bool {
+    matches!(why, Stuck::FewRunning { .. })
+        && sim.nodes().any(|(id, node)| sim.members().contains(id) != node.members().contains(id))
+}
+
+fn describe_with_leader(sim: &Sim, node: &Node) -> Fact {
+    let leader = node.config().id;
+
+    // Trouble with the leadership matters most.
+    if let Some((server, _)) = sim.leaders().find(|(server, _)| is_old_leader(sim, *server)) {
+        return Fact::OldLeader { server };
+    }
+    if node.is_making_way() || !reaches_majority(sim, node) {
+        return election(sim).unwrap_or(Fact::Silence { leader });
+    }
+
+    // Next comes a request that is under way.
+    if is_copying(node) {
+        return copies(sim, node);
+    }
+    if let Some(client) = first_waiting_client(sim) {
+        return if has_reply_in_flight(sim, client) {
+            Fact::Replying { client }
+        } else {
+            Fact::Waiting { client }
+        };
+    }
+
+    if node.members().count() == 1 { Fact::Alone { leader } } else { Fact::Heartbeats { leader } }
+}
+
+/// If a crash leaves too few servers of a cluster running, says that instead. Any other fact stays as it is.
 pub fn or_consequence(sim: &Sim, fact: Fact) -> Fact {
-    let state = matches!(fact, Fact::Crashes { .. }).then(|| describe(sim)).flatten();
-    state.filter(|it| matches!(it, Fact::Stuck(Stuck::FewRunning { of: 2.., .. }))).unwrap_or(fact)
+    if matches!(fact, Fact::Crashes { .. })
+        && let Some(state) = describe(sim)
+        && matches!(state, Fact::Stuck(Stuck::FewRunning { of: 2.., .. }))
+    {
+        return state;
+    }
+    fact
 }
 
 /// Whether the fact of a step still fits the state.
 pub fn is_true(sim: &Sim, fact: &Fact) -> bool {
-    let role = |server| sim.node(server).map(Node::role);
-    let leads = |server| matches!(role(server), Some(Role::Leader(_)));
     match *fact {
         Fact::Commits { leader, index, .. } => sale(sim, leader, Index(index)).as_ref() == Some(fact),
-        Fact::Copies { leader, .. } => leads(leader) && sim.node(leader).is_some_and(is_copying),
-        Fact::PreVote { server } => matches!(role(server), Some(Role::PreCandidate(_))),
+        Fact::Copies { leader, .. } => as_leader(sim, leader).is_some_and(is_copying),
+        Fact::PreVote { server } => matches!(role(sim, server), Some(Role::PreCandidate(_))),
         Fact::Campaigns { ref server, ref rivals, .. } => {
-            rivals.iter().chain([server]).all(|id| matches!(role(*id), Some(Role::Candidate(_))))
+            rivals.iter().chain([server]).all(|id| matches!(role(sim, *id), Some(Role::Candidate(_))))
         }
         Fact::SplitVote => is_split(sim),
         Fact::Wins { leader, .. } => sim.leader() == Some(leader),
@@ -65,49 +87,60 @@ pub fn is_true(sim: &Sim, fact: &Fact) -> bool {
     }
 }
 
-/// The fact for a purchase, if `leader` has committed it. A leader that has committed nothing of its own
-/// term does not know how many servers have it.
+/// The fact for the purchase at this index, if `leader` has committed it.
 pub fn sale(sim: &Sim, leader: ServerId, index: Index) -> Option<Fact> {
-    let (_, node) = sim.leaders().find(|(id, _)| *id == leader)?;
-    let (have, of) = (node.holders(index).max(1), node.members().count());
-    let on_disk = sim.servers().filter(|(_, server)| server.disk.stored().synced >= index).count();
-    let is_saved = on_disk >= usize::from(have);
-    let is_committed = node.commit_index() >= index && node.has_committed_in_own_term();
-    let is_safe = is_saved && sim.rules().are_correct() && of > 1 && 2 * have > of;
-    let holders = node.servers_with(index).iter().collect();
-    is_committed.then_some(Fact::Commits {
-        is_safe,
+    // A leader that has committed nothing of its own term does not know how many servers have the entry.
+    let node = as_leader(sim, leader)?;
+    if node.commit_index() < index || !node.has_committed_in_own_term() {
+        return None;
+    }
+
+    let copies = node.holders(index).max(1);
+    let members = node.members().count();
+    let is_on_majority = members > 1 && 2 * copies > members;
+
+    // Under a wrong rule, a leader may count copies that are not on disk.
+    let copies_on_disk = sim.servers().filter(|(_, server)| server.disk.stored().synced >= index).count();
+    let is_saved = copies_on_disk >= usize::from(copies);
+
+    Some(Fact::Commits {
         leader,
         index: index.0,
-        have,
-        of,
-        holders,
+        have: copies,
+        of: members,
+        holders: node.servers_with(index).iter().collect(),
         is_saved,
+        is_safe: is_saved && is_on_majority && sim.rules().are_correct(),
         named: None,
     })
 }
 
+/// The fact that a leader is replicating a purchase.
 pub fn copies(sim: &Sim, leader: &Node) -> Fact {
-    let reach = match reached(sim, leader).count() as u8 {
-        count if count < leader.copies_needed() => Reach::TooFew,
-        count if usize::from(count) < sim.servers().count() => Reach::Enough,
-        _ => Reach::All,
+    let receivers = reached(sim, leader).count();
+    let reach = if receivers < leader.copies_needed().into() {
+        Reach::TooFew
+    } else if receivers < sim.servers().count() {
+        Reach::Enough
+    } else {
+        Reach::All
     };
     Fact::Copies { leader: leader.config().id, reach }
 }
 
 /// The members that are running and get this server's messages, itself included.
 pub fn reached<'a>(sim: &'a Sim, node: &'a Node) -> impl Iterator<Item = &'a Node> {
-    let own = node.config().id;
-    let is_open = move |id| id == own || sim.network().is_open(Endpoint::Server(own), Endpoint::Server(id));
     sim.nodes()
-        .filter(move |(id, _)| node.members().contains(*id) && !sim.server(*id).paused && is_open(*id))
+        .filter(move |(id, _)| {
+            node.members().contains(*id) && !sim.server(*id).paused && has_link(sim, node, *id)
+        })
         .map(|(_, node)| node)
 }
 
 /// The members that get this server's messages and can answer them, itself included.
 pub fn heard<'a>(sim: &'a Sim, node: &'a Node) -> impl Iterator<Item = &'a Node> {
-    reached(sim, node).filter(|other| reached(sim, other).any(|it| it.config().id == node.config().id))
+    reached(sim, node)
+        .filter(|peer| reached(sim, peer).any(|receiver| receiver.config().id == node.config().id))
 }
 
 /// Why this server would start no election if its timer fired now. Its peers may still refuse the pre-vote.
@@ -126,6 +159,7 @@ pub fn obstacle(sim: &Sim, server: ServerId) -> Option<Obstacle> {
     }
 }
 
+/// The fact that a server asks for votes. `by_timer` says that its election timer has just fired.
 pub fn campaign(sim: &Sim, server: ServerId, by_timer: bool) -> Option<Fact> {
     let term = sim.node(server)?.term();
     let rivals =
@@ -133,30 +167,61 @@ pub fn campaign(sim: &Sim, server: ServerId, by_timer: bool) -> Option<Fact> {
     Some(Fact::Campaigns { server, rivals, term: term.0, by_timer, is_again: false })
 }
 
-fn is_old_leader(sim: &Sim, server: ServerId) -> bool {
-    let newest = sim.leaders().map(|(_, node)| node.term()).max();
-    let is_old = sim.leaders().any(|(id, node)| id == server && Some(node.term()) < newest);
-    is_old && !sim.server(server).paused
+/// The fact that a server has won an election.
+pub fn win(sim: &Sim, leader: ServerId, term: Term, votes: u8) -> Option<Fact> {
+    Some(Fact::Wins { leader, votes, of: sim.node(leader)?.members().count(), term: term.0 })
 }
 
-fn is_answered(sim: &Sim, client: ClientId) -> bool {
+/// `None` if the server is down.
+pub fn role(sim: &Sim, server: ServerId) -> Option<&Role> {
+    sim.node(server).map(Node::role)
+}
+
+/// The server's node, if it acts as the leader of any term.
+pub fn as_leader(sim: &Sim, server: ServerId) -> Option<&Node> {
+    sim.node(server).filter(|node| matches!(node.role(), Role::Leader(_)))
+}
+
+/// Whether a server still acts as leader, although a later term has one too.
+fn is_old_leader(sim: &Sim, server: ServerId) -> bool {
+    let Some(node) = as_leader(sim, server) else { return false };
+    !sim.server(server).paused && sim.leaders().any(|(_, other)| other.term() > node.term())
+}
+
+fn first_waiting_client(sim: &Sim) -> Option<ClientId> {
+    for client in sim.clients() {
+        if client.requests.iter().any(|request| request.waiting.is_some()) {
+            return Some(client.id);
+        }
+    }
+    None
+}
+
+fn has_reply_in_flight(sim: &Sim, client: ClientId) -> bool {
     let mut replies = sim.network().flights().filter(|(_, flight)| flight.to == Endpoint::Client(client));
     replies.any(|(_, flight)| matches!(flight.content, Content::Reply { reply: Reply::Outcome(_), .. }))
 }
 
+/// Whether a leader with followers has an uncommitted purchase of its own term.
 fn is_copying(leader: &Node) -> bool {
     let uncommitted = leader.log().entries_from(leader.commit_index().next());
     let is_own_purchase = |entry: &Entry| entry.id.term == leader.term() && purchase_of(entry).is_some();
     leader.members().count() > 1 && uncommitted.iter().any(is_own_purchase)
 }
 
-fn reaches_majority(sim: &Sim, leader: ServerId, node: &Node) -> bool {
-    let is_reached = |member: &ServerId| {
-        *member == leader || sim.network().is_open(Endpoint::Server(leader), Endpoint::Server(*member))
-    };
-    !sim.server(leader).paused && node.members().is_quorum(node.members().iter().filter(is_reached))
+/// Whether a leader is sending, and has links to a majority. The receivers need not be running.
+fn reaches_majority(sim: &Sim, leader: &Node) -> bool {
+    let linked = leader.members().iter().filter(|member| has_link(sim, leader, *member));
+    !sim.server(leader.config().id).paused && leader.members().is_quorum(linked)
 }
 
+/// Whether the network lets the sender's messages through. A server always reaches itself.
+fn has_link(sim: &Sim, sender: &Node, to: ServerId) -> bool {
+    let from = sender.config().id;
+    from == to || sim.network().is_open(Endpoint::Server(from), Endpoint::Server(to))
+}
+
+/// The fact for the election that is under way, if any.
 fn election(sim: &Sim) -> Option<Fact> {
     let (server, _) = candidates(sim).next()?;
     if is_split(sim) { Some(Fact::SplitVote) } else { campaign(sim, server, false) }
@@ -172,11 +237,18 @@ fn candidates(sim: &Sim) -> impl Iterator<Item = (ServerId, &Node)> {
 
 /// Whether several candidates have counted the votes of all running members, and none has won.
 pub fn is_split(sim: &Sim) -> bool {
-    let is_counted = |voter| candidates(sim).any(|(_, candidate)| candidate.votes().contains(&voter));
+    if candidates(sim).count() < 2 {
+        return false;
+    }
     let mut voters = sim.nodes().filter(|(id, _)| sim.members().contains(*id) && !sim.server(*id).paused);
-    let mut flights = sim.network().flights().map(|(_, flight)| &flight.content);
-    candidates(sim).count() > 1
-        && voters.all(|(voter, _)| is_counted(voter))
-        && !flights
-            .any(|content| content.kind() == MessageKind::VoteAnswer && content.granted() == Some(true))
+    voters.all(|(voter, _)| is_vote_counted(sim, voter)) && !has_granted_vote_in_flight(sim)
+}
+
+fn is_vote_counted(sim: &Sim, voter: ServerId) -> bool {
+    candidates(sim).any(|(_, candidate)| candidate.votes().contains(&voter))
+}
+
+fn has_granted_vote_in_flight(sim: &Sim) -> bool {
+    let mut messages = sim.network().flights().map(|(_, flight)| &flight.content);
+    messages.any(|message| message.kind() == MessageKind::VoteAnswer && message.granted() == Some(true))
 }
