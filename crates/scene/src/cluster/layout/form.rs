@@ -2,26 +2,42 @@
 //!
 //! Most labels have one type size and fixed places. A picture is scaled as a whole, so that its type has at least 20 px
 //! on a 1280×720 slide and 14 px on a phone. A text that does not fit is replaced by a shorter one or left out.
+//!
+//! ```text
+//!  Wide, Low and Narrow       World                        SmallWorld
+//! ┌──────────┬─────────┐     ┌─────────────┬─────────┐    ┌──────────┐
+//! │ customer │         │     │ customer    │         │    │ customer │
+//! ├──────────┘         │     ├─────────────┤ servers │    ├──────────┤
+//! │       servers      │     │ WORLD_LINES │         │    │ servers  │
+//! └────────────────────┘     └─────────────┴─────────┘    └──────────┘
+//! ```
 
 use crate::graphics::geometry::{Point, Rect};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Form {
-    /// Beside the words of a page.
+    /// For a page whose captions stand beside the picture.
     #[default]
     Wide,
-    /// For a frame that is much wider than high.
+    /// For an iframe that is much wider than high.
     Low,
     /// For a phone.
     Narrow,
-    /// One of two compared runs. Its lines stand below the customer.
+    /// One of two compared runs. Its captions stand below the customer.
     World,
-    /// The same on a phone, where the lines stand below the picture.
+    /// The same on a phone, where the captions stand below the picture.
     SmallWorld,
 }
 
-/// The place of a world's lines. `worlds.css` puts them there.
+/// The place of a compared run's captions. `worlds.css` puts them there.
 pub(super) const WORLD_LINES: Rect = Rect { left: 0.0, top: 170.0, width: 228.0, height: 218.0 };
+
+/// The margins around the servers of a compared run.
+const WORLD_RIGHT_MARGIN: f64 = 6.0;
+const SMALL_WORLD_SIDE_MARGIN: f64 = 4.0;
+const SMALL_WORLD_TOP_MARGIN: f64 = 84.0;
+/// It is negative to win back most of the margin that a ring keeps below itself.
+const SMALL_WORLD_BOTTOM_MARGIN: f64 = -8.0;
 
 impl Form {
     /// A comparison omits most text and numbers, which would distract from the difference.
@@ -29,11 +45,12 @@ impl Form {
         matches!(self, Form::World | Form::SmallWorld)
     }
 
+    /// Whether this form is for a phone.
     pub fn is_small(self) -> bool {
         matches!(self, Form::Narrow | Form::SmallWorld)
     }
 
-    /// `is_full` if the picture must hold more than one customer and one ring.
+    /// The width and the height of the view box. Some forms grow if they are full of customers or servers.
     pub(super) fn size(self, is_full: bool) -> Point {
         match (self, is_full) {
             (Form::Wide, false) => Point::new(640.0, 490.0),
@@ -43,6 +60,24 @@ impl Form {
             (Form::Narrow, true) => Point::new(400.0, 348.0),
             (Form::World, _) => Point::new(592.0, 388.0),
             (Form::SmallWorld, _) => Point::new(204.0, 292.0),
+        }
+    }
+
+    /// The part of the picture in which the servers may stand, unless a crowd takes some of it.
+    pub(super) fn server_area(self, picture: Rect) -> Rect {
+        match self {
+            Form::Wide | Form::Low | Form::Narrow => picture,
+            Form::World => Rect {
+                left: WORLD_LINES.width,
+                width: picture.width - WORLD_LINES.width - WORLD_RIGHT_MARGIN,
+                ..picture
+            },
+            Form::SmallWorld => Rect {
+                left: SMALL_WORLD_SIDE_MARGIN,
+                top: SMALL_WORLD_TOP_MARGIN,
+                width: picture.width - 2.0 * SMALL_WORLD_SIDE_MARGIN,
+                height: picture.height - SMALL_WORLD_TOP_MARGIN - SMALL_WORLD_BOTTOM_MARGIN,
+            },
         }
     }
 

@@ -1,9 +1,10 @@
-//! Arranges the servers, the machines and Cheolsu for the lessons that have a picture of their own.
+//! Arranges the servers, the machines and Cheolsu for the lessons that have a picture of their own. Each picture
+//! defines its positions itself, in `story_view/lesson_pictures/`.
 
 use model::frame::Frame;
-use model::ids::{ClientId, Endpoint, ServerId};
+use model::ids::{ClientId, Endpoint};
 
-use super::{Form, Layout};
+use super::{Form, Layout, PlacedServer};
 use crate::graphics::geometry::Point;
 use crate::story_view::lesson_pictures::{Arrangement, Subject};
 
@@ -12,25 +13,23 @@ impl Layout {
     pub fn of_lesson_picture(frame: &Frame, subject: Subject, form: Form) -> Layout {
         let is_wide = !form.is_small();
         let Arrangement { size, servers } = subject.arrangement(frame, is_wide);
-        let seating = if is_wide { Form::Wide } else { Form::Narrow };
-        let mut layout = Layout {
-            form,
-            lesson_picture: Some(subject),
-            servers: servers.iter().map(|&(id, at, _)| (id, at)).collect(),
-            scales: servers.iter().map(|&(id, _, scale)| (id, scale)).collect(),
-            door: Some(Point::default()),
-            ..Layout::of_customers(seating, size, &[ClientId::of_customer(1)])
-        }
-        .with_routes();
-        // The large server's messages follow its straight wires.
-        if let Subject::Workers { server } | Subject::Rounds { server } = subject {
-            layout.detours.retain(|((one, other), _)| ![*one, *other].contains(&Endpoint::Server(server)));
-        }
-        layout
+        let servers = servers.into_iter().map(|(id, at, scale)| PlacedServer { id, at, scale }).collect();
+
+        // Only Cheolsu has a seat, which is the same in a comparison. All other messages come from the top left corner.
+        let seat_form = if is_wide { Form::Wide } else { Form::Narrow };
+        let customers = Layout::of_customers(seat_form, size, &[ClientId::of_customer(1)]);
+        let door = Some(Point::new(0.0, 0.0));
+
+        Layout { form, lesson_picture: Some(subject), servers, door, ..customers }.with_detours()
     }
 
-    /// The scale factor of a server or machine, where 1 is the default size.
-    pub fn scale_of(&self, id: ServerId) -> f64 {
-        self.scales.iter().find(|(server, _)| *server == id).map_or(self.scale, |(_, scale)| *scale)
+    /// Some pictures show one large server from inside. Its messages follow the wires that are drawn, without detours.
+    pub(super) fn has_straight_wires(&self, endpoint: Endpoint) -> bool {
+        match self.lesson_picture {
+            Some(Subject::Workers { server } | Subject::Rounds { server }) => {
+                endpoint == Endpoint::Server(server)
+            }
+            _ => false,
+        }
     }
 }

@@ -1,13 +1,36 @@
 //! Computes where servers, machines and customers go on the stage, and the routes of messages between
-//! them. Servers form a ring, and customers stand in the top corners. `draw` combines a `Layout` with a frame to
-//! build the scene.
+//! them. The views only read a [`Layout`], and combine it with a frame to build the scene.
+//!
+//! ```text
+//! ┌──────┬───────────────────────────────┐
+//! │ seat │         A strip               ◀ door
+//! ├──────┘           ╲ route             │
+//! │  strip E    term   B strip           │
+//! │           (middle)      spot         │
+//! │     strip D      C strip             │
+//! └──────────────────────────────────────┘
+//! ```
+//!
+//! The parts are placed in this order, and each keeps clear of the earlier ones:
+//!
+//! 1. The *form* gives the size of the picture (`form.rs`).
+//! 2. The customers get *seats* (`seats.rs`). The messages of any others enter at the *door*.
+//! 3. The servers stand on a ring, in two regions or in a lesson's picture (`ring.rs`, `regions.rs`, `lesson_pictures.rs`).
+//! 4. Each server gets a *strip* for its reply cache and its newest purchases (`places.rs`), and a *spot* for its
+//!    count of votes or copies (`spots.rs`).
+//! 5. The *routes* of the messages bend around all of these (`detours.rs`, `routes.rs`).
+//!
+//! The Raft view places its servers itself, and uses a `Layout` for their routes.
 //!
 //! Lengths are in view box units. One unit is about one CSS pixel on an ordinary screen.
 
-mod cluster;
+mod crowd;
+mod detours;
 mod form;
 mod lesson_pictures;
 mod places;
+mod regions;
+mod ring;
 mod routes;
 mod seats;
 mod spots;
@@ -17,17 +40,27 @@ use model::ids::{ClientId, Endpoint, ServerId};
 
 use super::coasts;
 use crate::graphics::geometry::{Point, Rect};
-use crate::graphics::label::FONT;
 use crate::graphics::ring::Ring;
 use crate::story_view::lesson_pictures::Subject;
+use detours::Connection;
 pub use form::Form;
 pub use places::STRIP_STEP;
-use routes::Detour;
 pub use routes::Lane;
+use seats::Seating;
 pub use seats::{CustomerStyle, Seat, seated_customers};
 
-/// No run has this many customers.
+/// Stands for every customer without a seat. No run has a customer with this number.
 const AT_THE_DOOR: Endpoint = Endpoint::Client(ClientId::of_customer(99));
+
+/// The door is on the right edge, at one of these shares of the height. It is low if a customer has the top right corner.
+const HIGH_DOOR: f64 = 0.12;
+const LOW_DOOR: f64 = 0.97;
+
+/// Below this scale, a server has no room for its letter.
+const SERVER_SCALE_MIN: f64 = 0.45;
+
+/// More servers than this need the larger size of a form.
+const SMALL_CLUSTER_MAX: usize = 7;
 
 /// The positions of everything in the picture.
 #[derive(Clone, Debug, PartialEq)]
@@ -36,32 +69,41 @@ pub struct Layout {
     /// The size of the view box.
     pub width: f64,
     pub height: f64,
-    /// The centre of the ring.
-    pub middle: Point,
-    /// `None` unless the servers stand on a ring.
-    pub ring: Option<Ring>,
-    /// The type size of the term in the centre of the ring, if it is shown.
-    pub(crate) term_size: Option<f64>,
-    /// The scale factor of the servers, where 1 is the default size.
-    pub scale: f64,
-    /// The floors of two regions, the remote one first.
-    pub regions: Option<[Rect; 2]>,
-    servers: Vec<(ServerId, Point)>,
-    /// Present if a lesson's own picture takes the place of the ring.
-    pub lesson_picture: Option<Subject>,
-    /// The scale factors of the servers and machines of such a picture.
-    scales: Vec<(ServerId, f64)>,
+
     clients: Vec<(ClientId, Seat)>,
     /// Where the messages of the customers without a seat enter the picture.
     door: Option<Point>,
-    /// The place of each server's reply cache and newest purchases. Empty if there is no room for them.
-    pub strips: Vec<(ServerId, Rect)>,
-    /// The places of the customers and the counts in the Raft view.
-    corners: Option<[Rect; 2]>,
+
     /// The part of the picture in which the servers stand.
     pub(crate) area: Rect,
-    /// How the route between two endpoints keeps clear of other servers. The lower endpoint comes first.
-    detours: Vec<((Endpoint, Endpoint), Detour)>,
+    servers: Vec<PlacedServer>,
+    /// The scale factor of the servers, where 1 is the default size. In a lesson's picture, see [`Layout::scale_of`].
+    pub scale: f64,
+    /// The centre of the ring, or of the gap between two regions.
+    pub middle: Point,
+    /// `None` unless the servers stand on a ring.
+    pub ring: Option<Ring>,
+    /// The floors of two regions, the remote one first.
+    pub regions: Option<[Rect; 2]>,
+    /// Present if a lesson's own picture takes the place of the ring.
+    pub lesson_picture: Option<Subject>,
+
+    /// The type size of the term in the centre of the ring, if it is shown.
+    pub(crate) term_size: Option<f64>,
+    /// The place of each server's reply cache and newest purchases. Empty if there is no room for them.
+    pub strips: Vec<(ServerId, Rect)>,
+    /// Only for the ring of the Raft view: the two top corners, which hold its customers and its counts.
+    raft_view_corners: Option<[Rect; 2]>,
+
+    connections: Vec<Connection>,
+}
+
+/// A server, or a machine of lessons 1 and 2.
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct PlacedServer {
+    id: ServerId,
+    at: Point,
+    scale: f64,
 }
 
 impl Layout {
@@ -72,17 +114,20 @@ impl Layout {
 
     /// Like `of`, but with these customers.
     pub fn seating(frame: &Frame, clients: &[ClientId], form: Form) -> Layout {
-        match Subject::of(frame).filter(|subject| subject.can_be_compared() || !form.is_comparison()) {
-            Some(subject) => Layout::of_lesson_picture(frame, subject, form),
-            None => Layout::without_lesson_picture(frame, clients, form),
+        if let Some(subject) = Subject::of(frame)
+            && (subject.can_be_compared() || !form.is_comparison())
+        {
+            return Layout::of_lesson_picture(frame, subject, form);
         }
+        Layout::without_lesson_picture(frame, clients, form)
     }
 
     /// Like `seating`, but with the ordinary picture of a cluster even where a lesson has its own.
     pub fn without_lesson_picture(frame: &Frame, clients: &[ClientId], form: Form) -> Layout {
         let ids: Vec<ServerId> = frame.servers.iter().map(|server| server.id).collect();
         // A recording does not reveal what its entries hold.
-        Layout::of_cluster(form, &ids, far_servers(frame), clients, frame.recorded.is_none())
+        let has_strips = frame.recorded.is_none();
+        Layout::of_cluster(form, &ids, far_servers(frame), clients, has_strips)
     }
 
     /// `far` lists the servers of a remote region.
@@ -94,14 +139,17 @@ impl Layout {
         has_strips: bool,
     ) -> Layout {
         let has_regions = !far.is_empty() && far.len() < ids.len() && !form.is_comparison();
-        let is_full = has_regions || clients.len() > 1 || ids.len() > 7;
-        let layout = Layout::of_customers(form, form.size(is_full), clients);
-        let layout = match (has_regions, has_strips) {
-            (true, _) => layout.with_regions(ids, far),
-            (false, true) => layout.with_ring(ids, true).with_term(),
-            (false, false) => layout.with_ring(ids, false),
+        let is_full = has_regions || clients.len() > 1 || ids.len() > SMALL_CLUSTER_MAX;
+        let customers = Layout::of_customers(form, form.size(is_full), clients);
+
+        let layout = if has_regions {
+            customers.with_regions(ids, far)
+        } else if has_strips {
+            customers.with_ring_and_strips(ids).with_term()
+        } else {
+            customers.with_plain_ring(ids)
         };
-        layout.with_routes()
+        layout.with_detours()
     }
 
     /// A plain ring of this many servers, without strips.
@@ -110,72 +158,73 @@ impl Layout {
         Layout::of_cluster(form, &ids, &[], clients, false)
     }
 
-    /// A layout of this size with nothing but servers.
+    /// A layout of this size with nothing but servers, which the Raft view has placed.
     pub(crate) fn of_servers(size: Point, scale: f64, servers: Vec<(ServerId, Point)>) -> Layout {
-        Layout { scale, servers, door: None, ..Layout::of_customers(Form::Wide, size, &[]) }
+        let servers = servers.into_iter().map(|(id, at)| PlacedServer { id, at, scale }).collect();
+        Layout { scale, servers, ..Layout::empty(Form::Wide, size) }
     }
 
-    /// Adds the ring on which those servers stand. Routes avoid its corners. Cheolsu's messages start at the first of
+    /// Adds the Raft view's ring, and routes that avoid its two `corners`. Cheolsu's messages start at the first of
     /// the `hands`, and everybody else's at the last.
     pub(crate) fn on_ring(self, ring: Ring, corners: [Rect; 2], hands: &[Point]) -> Layout {
-        let seat = |anchor: &Point| {
-            let corner = corners[0].at(0.0, 0.0);
-            Seat { style: CustomerStyle::Crowd, corner, anchor: *anchor, facing: 1.0, has_name: true }
+        // The Raft view draws its customers itself, so Cheolsu gets the style of seat that takes the least room.
+        let mut clients = Vec::new();
+        if let Some(&anchor) = hands.first() {
+            let [left_corner, _] = corners;
+            let corner = Point::new(left_corner.left, left_corner.top);
+            let seat = Seat { style: CustomerStyle::Crowd, corner, anchor, facing: 1.0, has_name: true };
+            clients.push((ClientId::of_customer(1), seat));
+        }
+
+        let layout = Layout {
+            clients,
+            door: hands.last().copied(),
+            middle: ring.middle,
+            ring: Some(ring),
+            raft_view_corners: Some(corners),
+            ..self
         };
-        let clients = Vec::from_iter(hands.first().map(|hand| (ClientId::of_customer(1), seat(hand))));
-        let door = hands.last().copied();
-        Layout { middle: ring.middle, ring: Some(ring), corners: Some(corners), clients, door, ..self }
-            .with_routes()
+        layout.with_detours()
     }
 
     /// A layout of this size with nothing but customers.
     fn of_customers(form: Form, size: Point, clients: &[ClientId]) -> Layout {
-        let (seats, area) = seats::seats(form, size, clients.len());
+        let Seating { seats, server_area } = seats::arrange(form, size, clients.len());
+        let door_share = if clients.len() < 2 { HIGH_DOOR } else { LOW_DOOR };
+        Layout {
+            clients: clients.iter().copied().zip(seats).collect(),
+            door: Some(Point::new(size.x, door_share * size.y)),
+            area: server_area,
+            middle: server_area.center(),
+            ..Layout::empty(form, size)
+        }
+    }
+
+    fn empty(form: Form, size: Point) -> Layout {
+        let area = Rect { left: 0.0, top: 0.0, width: size.x, height: size.y };
         Layout {
             form,
             width: size.x,
             height: size.y,
+            clients: Vec::new(),
+            door: None,
+            area,
+            servers: Vec::new(),
+            scale: 1.0,
             middle: area.center(),
             ring: None,
-            term_size: None,
-            scale: 1.0,
             regions: None,
-            servers: Vec::new(),
             lesson_picture: None,
-            scales: Vec::new(),
-            clients: clients.iter().copied().zip(seats).collect(),
-            // It is in the top right corner, unless a customer is.
-            door: Some(Point::new(size.x, if clients.len() < 2 { 0.12 } else { 0.97 } * size.y)),
+            term_size: None,
             strips: Vec::new(),
-            corners: None,
-            area,
-            detours: Vec::new(),
+            raft_view_corners: None,
+            connections: Vec::new(),
         }
     }
+}
 
-    /// Adds the term in the centre, if the messages have room to pass it.
-    fn with_term(self) -> Layout {
-        let size = |ring: Ring| {
-            (ring.radius >= f64::max(100.0, 22.0 * self.servers.len() as f64))
-                .then(|| (0.12 * ring.radius).max(FONT).round())
-        };
-        Layout { term_size: self.ring.and_then(size), ..self }
-    }
-
-    pub(crate) fn term_area(middle: Point, size: f64) -> Rect {
-        Rect::around(middle, 3.8 * size, size)
-    }
-
-    /// Bends each route around the servers that are in its way.
-    fn with_routes(mut self) -> Layout {
-        let places: Vec<Endpoint> = self.places().collect();
-        let pairs = places.iter().flat_map(|a| places.iter().filter(move |b| a < *b).map(move |b| (*a, *b)));
-        // Customers do not talk to each other.
-        let pairs = pairs.filter(|pair| !matches!(pair, (Endpoint::Client(_), Endpoint::Client(_))));
-        self.detours = pairs.map(|(a, b)| ((a, b), self.detour(a, b))).collect();
-        self
-    }
-
+/// Looks up the parts.
+impl Layout {
     /// True if there are so many customers that they are drawn small.
     pub fn has_crowd(&self) -> bool {
         self.clients.len() > DETAILED_CLIENTS_MAX
@@ -184,7 +233,7 @@ impl Layout {
     /// The position of an endpoint. `None` if it is not part of this layout.
     pub fn at(&self, endpoint: Endpoint) -> Option<Point> {
         match endpoint {
-            Endpoint::Server(id) => self.servers.iter().find(|(server, _)| *server == id).map(|(_, at)| *at),
+            Endpoint::Server(id) => self.server(id).map(|server| server.at),
             Endpoint::Client(id) => self.seat(id).map(|seat| seat.anchor).or(self.door),
         }
     }
@@ -193,18 +242,36 @@ impl Layout {
         self.clients.iter().find(|(client, _)| *client == id).map(|(_, seat)| *seat)
     }
 
-    /// The endpoint that stands for this one in the routes. All customers without a seat share those of the door.
-    fn stand_in(&self, endpoint: Endpoint) -> Endpoint {
+    /// The scale factor of a server or machine, where 1 is the default size.
+    pub fn scale_of(&self, id: ServerId) -> f64 {
+        self.server(id).map_or(self.scale, |server| server.scale)
+    }
+
+    fn server(&self, id: ServerId) -> Option<&PlacedServer> {
+        self.servers.iter().find(|server| server.id == id)
+    }
+
+    fn is_raft_view(&self) -> bool {
+        self.raft_view_corners.is_some()
+    }
+
+    /// Replaces a customer without a seat by the door, whose routes all such customers share.
+    fn seated_or_door(&self, endpoint: Endpoint) -> Endpoint {
         match endpoint {
             Endpoint::Client(id) if self.seat(id).is_none() => AT_THE_DOOR,
             _ => endpoint,
         }
     }
 
-    fn places(&self) -> impl Iterator<Item = Endpoint> {
-        let servers = self.servers.iter().map(|(id, _)| Endpoint::Server(*id));
-        let seated = self.clients.iter().map(|(id, _)| Endpoint::Client(*id));
-        servers.chain(seated).chain(self.door.map(|_| AT_THE_DOOR))
+    /// Everything at which a route can end.
+    fn endpoints(&self) -> Vec<Endpoint> {
+        let mut endpoints = Vec::new();
+        endpoints.extend(self.servers.iter().map(|server| Endpoint::Server(server.id)));
+        endpoints.extend(self.clients.iter().map(|(id, _)| Endpoint::Client(*id)));
+        if self.door.is_some() {
+            endpoints.push(AT_THE_DOOR);
+        }
+        endpoints
     }
 }
 
@@ -215,7 +282,10 @@ pub fn remote_region(frame: &Frame) -> Option<&Region> {
 
 /// The servers that are drawn apart from the others, on the left.
 pub(crate) fn far_servers(frame: &Frame) -> &[ServerId] {
-    remote_region(frame).map(|far| far.servers.as_slice()).or(coasts::west(frame)).unwrap_or_default()
+    match remote_region(frame) {
+        Some(region) => &region.servers,
+        None => coasts::west(frame).unwrap_or_default(),
+    }
 }
 
 #[cfg(test)]

@@ -1,15 +1,39 @@
-//! Seats the customers: two in the top corners, or a crowd beside the servers.
+//! Seats the customers: two in the top corners, or a crowd beside the servers (`crowd.rs`).
+//!
+//! A seat in the left corner keeps three overlapping rectangles free, which all begin at its `corner`. The right seat
+//! is its mirror image.
+//!
+//! ```text
+//! corner ●────────┬────────┬────────┐
+//!        │        │        │ speech │
+//!        │ figure │  arm   ├────────┘
+//!        │        │      ● │ anchor (the hand)
+//!        │        ├────────┘
+//!        └────────┘
+//! ```
 
 use model::frame::{DETAILED_CLIENTS_MAX, Frame};
 use model::ids::ClientId;
 
-use super::form::{Form, WORLD_LINES};
+use super::{Form, crowd};
 use crate::graphics::geometry::{Point, Rect};
 
-/// A crowd forms columns of this length in a wide picture, and rows in a narrow one.
-const CROWD_COLUMN: usize = 5;
-const CROWD_ROW: usize = 10;
-const CROWD_STEP: Point = Point::new(48.0, 52.0);
+/// The sizes of the three rectangles of a seat in a corner. The width of the arm follows from the hand's position.
+struct Room {
+    figure: Point,
+    arm_height: f64,
+    speech: Point,
+}
+
+const ROOM: Room =
+    Room { figure: Point::new(128.0, 138.0), arm_height: 92.0, speech: Point::new(250.0, 38.0) };
+const SMALL_ROOM: Room =
+    Room { figure: Point::new(98.0, 100.0), arm_height: 68.0, speech: Point::new(196.0, 34.0) };
+const SMALL_ROOM_WITHOUT_NAME: Room =
+    Room { figure: Point::new(98.0, 82.0), arm_height: 68.0, speech: Point::new(158.0, 34.0) };
+
+/// The arm's rectangle reaches this far beyond the hand, to hold a message there.
+const HAND_MARGIN: f64 = 16.0;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CustomerStyle {
@@ -35,83 +59,124 @@ pub struct Seat {
     pub has_name: bool,
 }
 
+/// The seats of all customers, and the area that they leave for the servers.
+pub(super) struct Seating {
+    pub seats: Vec<Seat>,
+    pub server_area: Rect,
+}
+
 impl Seat {
-    /// The areas that servers and their strips must leave free: the figure with its texts, the hand, and the speech bubble.
+    /// The areas that servers and their strips must leave free.
     pub(super) fn room(&self) -> Vec<Rect> {
-        let hand = self.facing * (self.anchor.x - self.corner.x) + 16.0;
-        let sizes = match (self.style, self.has_name) {
-            (CustomerStyle::Crowd, _) => return vec![Rect::around(self.corner, 36.0, 64.0)],
-            (CustomerStyle::Corner, _) => [(128.0, 138.0), (hand, 92.0), (250.0, 38.0)],
-            (CustomerStyle::SmallCorner, true) => [(98.0, 100.0), (hand, 68.0), (196.0, 34.0)],
-            (CustomerStyle::SmallCorner, false) => [(98.0, 82.0), (hand, 68.0), (158.0, 34.0)],
-        };
-        let left = |width: f64| self.corner.x.min(self.corner.x + self.facing * width);
-        sizes.map(|(width, height)| Rect { left: left(width), top: self.corner.y, width, height }).to_vec()
+        let Some(room) = self.corner_room() else { return vec![self.figure()] };
+        let arm_width = (self.anchor.x - self.corner.x).abs() + HAND_MARGIN;
+        let arm = Point::new(arm_width, room.arm_height);
+        vec![self.figure(), self.at_corner(arm), self.at_corner(room.speech)]
+    }
+
+    /// The area of the face and its texts.
+    pub(super) fn figure(&self) -> Rect {
+        match self.corner_room() {
+            Some(room) => self.at_corner(room.figure),
+            None => Rect::around(self.corner, crowd::FIGURE.x, crowd::FIGURE.y),
+        }
+    }
+
+    fn corner_room(&self) -> Option<Room> {
+        match self.style {
+            CustomerStyle::Corner => Some(ROOM),
+            CustomerStyle::SmallCorner if self.has_name => Some(SMALL_ROOM),
+            CustomerStyle::SmallCorner => Some(SMALL_ROOM_WITHOUT_NAME),
+            CustomerStyle::Crowd => None,
+        }
+    }
+
+    /// A rectangle that extends from the corner in the direction that the customer faces.
+    fn at_corner(&self, size: Point) -> Rect {
+        let left = if self.facing > 0.0 { self.corner.x } else { self.corner.x - size.x };
+        Rect { left, top: self.corner.y, width: size.x, height: size.y }
+    }
+
+    /// The same seat on the other side of the picture.
+    fn mirrored(self, picture_width: f64) -> Seat {
+        Seat {
+            corner: Point::new(picture_width - self.corner.x, self.corner.y),
+            anchor: Point::new(picture_width - self.anchor.x, self.anchor.y),
+            facing: -self.facing,
+            ..self
+        }
     }
 }
 
-/// The customers that the picture shows. If there are three to five, it shows Cheolsu and the one named last.
+/// Seats this many customers in a picture of this size.
+pub(super) fn arrange(form: Form, size: Point, count: usize) -> Seating {
+    let picture = Rect { left: 0.0, top: 0.0, width: size.x, height: size.y };
+    if count > DETAILED_CLIENTS_MAX {
+        return if form.is_small() {
+            crowd::in_rows(picture, count)
+        } else {
+            crowd::in_columns(picture, count)
+        };
+    }
+
+    let left = left_seat(form, count);
+    let right = left.mirrored(picture.width);
+    Seating { seats: [left, right].into_iter().take(count).collect(), server_area: form.server_area(picture) }
+}
+
+fn left_seat(form: Form, customer_count: usize) -> Seat {
+    let corner = match form {
+        Form::Wide | Form::Low => Point::new(10.0, 6.0),
+        Form::World => Point::new(16.0, 8.0),
+        Form::Narrow => Point::new(4.0, 2.0),
+        Form::SmallWorld => Point::new(8.0, 2.0),
+    };
+    let corner_to_hand = match form {
+        Form::Wide | Form::Low | Form::World => Point::new(180.0, 70.0),
+        Form::Narrow => Point::new(126.0, 52.0),
+        Form::SmallWorld => Point::new(140.0, 52.0),
+    };
+
+    Seat {
+        style: if form.is_small() { CustomerStyle::SmallCorner } else { CustomerStyle::Corner },
+        corner,
+        anchor: Point::new(corner.x + corner_to_hand.x, corner.y + corner_to_hand.y),
+        facing: 1.0,
+        has_name: !form.is_small() || customer_count > 1,
+    }
+}
+
+/// The customers that the picture shows. If they are too many for the corners but too few for a crowd, it shows only
+/// Cheolsu and the most relevant of the others.
 pub fn seated_customers(frame: &Frame) -> Vec<ClientId> {
     let all: Vec<ClientId> = frame.clients.iter().map(|client| client.id).collect();
-    if !(3..=DETAILED_CLIENTS_MAX).contains(&all.len()) {
+    if all.len() <= 2 || all.len() > DETAILED_CLIENTS_MAX {
         return all;
     }
-    let harmed = frame.clients.iter().filter(|client| client.account.has_violation).map(|client| client.id);
-    let lines = frame.episode.iter().flat_map(|episode| episode.lines.iter().rev());
-    let longest_log = frame.servers.iter().max_by_key(|server| server.last_index).map(|server| &server.log);
-    let buyers = longest_log.into_iter().flatten().rev().filter(|entry| entry.item.is_some());
-    let mut named = lines
-        .filter_map(|line| line.fact.client())
-        .chain(harmed)
-        .chain(buyers.filter_map(|entry| entry.client));
-    vec![all[0], named.find(|id| all[1..].contains(id)).unwrap_or(all[1])]
+
+    let cheolsu = all[0];
+    let others = &all[1..];
+    vec![cheolsu, most_relevant(frame, others).unwrap_or(others[0])]
 }
 
-/// The seats of this many customers in a picture of this size, and the area that is left for the servers.
-pub(super) fn seats(form: Form, size: Point, count: usize) -> (Vec<Seat>, Rect) {
-    let whole = Rect { left: 0.0, top: 0.0, width: size.x, height: size.y };
-    if count > DETAILED_CLIENTS_MAX {
-        return crowd(form, whole, count);
+fn most_relevant(frame: &Frame, candidates: &[ClientId]) -> Option<ClientId> {
+    // Prefer the customer whom the episode has named last.
+    if let Some(episode) = &frame.episode {
+        let mut named = episode.lines.iter().filter_map(|line| line.fact.client());
+        if let Some(id) = named.rfind(|id| candidates.contains(id)) {
+            return Some(id);
+        }
     }
-    let (style, corner, hand) = match form {
-        Form::Wide | Form::Low => (CustomerStyle::Corner, Point::new(10.0, 6.0), Point::new(180.0, 70.0)),
-        Form::World => (CustomerStyle::Corner, Point::new(16.0, 8.0), Point::new(180.0, 70.0)),
-        Form::Narrow => (CustomerStyle::SmallCorner, Point::new(4.0, 2.0), Point::new(126.0, 52.0)),
-        Form::SmallWorld => (CustomerStyle::SmallCorner, Point::new(8.0, 2.0), Point::new(140.0, 52.0)),
-    };
-    let seat = |(x, facing): (f64, f64)| Seat {
-        style,
-        corner: Point::new(x, corner.y),
-        anchor: Point::new(x + facing * hand.x, corner.y + hand.y),
-        facing,
-        has_name: style == CustomerStyle::Corner || count > 1,
-    };
-    let seats = [(corner.x, 1.0), (size.x - corner.x, -1.0)].into_iter().take(count).map(seat).collect();
-    let area = match form {
-        Form::World => Rect { left: WORLD_LINES.width, width: size.x - WORLD_LINES.width - 6.0, ..whole },
-        Form::SmallWorld => Rect { left: 4.0, top: 84.0, width: size.x - 8.0, height: size.y - 76.0 },
-        _ => whole,
-    };
-    (seats, area)
-}
 
-/// A crowd stands in columns on the left, or in rows at the bottom of a narrow picture.
-fn crowd(form: Form, whole: Rect, count: usize) -> (Vec<Seat>, Rect) {
-    let seat = |x, y| {
-        let at = Point::new(x, y);
-        Seat { style: CustomerStyle::Crowd, corner: at, anchor: at, facing: 1.0, has_name: false }
-    };
-    if form.is_small() {
-        let top = whole.height - CROWD_STEP.y * count.div_ceil(CROWD_ROW) as f64;
-        let place = |nth: usize| {
-            seat(20.0 + 40.0 * (nth % CROWD_ROW) as f64, top + 18.0 + CROWD_STEP.y * (nth / CROWD_ROW) as f64)
-        };
-        return ((0..count).map(place).collect(), Rect { height: top - 4.0, ..whole });
+    // Next comes one whom a broken promise has harmed.
+    for client in &frame.clients {
+        if client.account.has_violation && candidates.contains(&client.id) {
+            return Some(client.id);
+        }
     }
-    let left = CROWD_STEP.x * count.div_ceil(CROWD_COLUMN) as f64 + 20.0;
-    let place = |nth: usize| {
-        let (column, row) = ((nth / CROWD_COLUMN) as f64, (nth % CROWD_COLUMN) as f64);
-        seat(26.0 + CROWD_STEP.x * column, 40.0 + 0.19 * whole.height * row)
-    };
-    ((0..count).map(place).collect(), Rect { left, width: whole.width - left, ..whole })
+
+    // Otherwise, take the one who has traded last.
+    let longest_log = &frame.servers.iter().max_by_key(|server| server.last_index)?.log;
+    let trades = longest_log.iter().filter(|entry| entry.item.is_some());
+    trades.filter_map(|entry| entry.client).rfind(|id| candidates.contains(id))
 }

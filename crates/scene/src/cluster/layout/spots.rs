@@ -1,52 +1,93 @@
-//! Reserves a spot for the count of each server: beside it or, where there is no room, inside the ring.
+//! Finds a *spot* for a server's count of votes or copies: beside the server or, without room there, inside the ring.
+//!
+//! For a server at the upper right of the ring, the candidates lie like this. They are numbered from best to worst.
+//!
+//! ```text
+//!                            3. diagonally, away from the middle
+//!                   server   strip   2. beyond the strip
+//!     inside                 1. diagonally, towards the middle
+//! ```
 
 use super::Layout;
+use super::places::{RING_INSIDE_SHARE, TOLERANCE, is_clear};
 use crate::graphics::geometry::{Point, Rect};
-use crate::graphics::ring::{REACH, Ring};
+use crate::graphics::ring::REACH;
 
-const SPOT: Point = Point::new(156.0, 58.0);
+const WIDTH: f64 = 156.0;
+const HEIGHT: f64 = 58.0;
+
+/// A count does not fill its spot, so the spot may overlap its neighbours by this much.
+const OVERLAP_BESIDE: f64 = 7.0;
+const OVERLAP_INSIDE: f64 = 16.0;
+
+/// The horizontal distance from the centre of a server to that of a diagonal spot.
+const DIAGONAL_DISTANCE: f64 = 128.0;
+/// The spot towards the middle is moved down by this much, and the other two are moved up.
+const NUDGE: f64 = 6.0;
+/// The distance from the edge of a server to the centre of the spot beyond its strip.
+const BEYOND_STRIP_DISTANCE: f64 = 186.0;
+
+/// The room that the spot inside leaves for a server on either side, before scaling.
+const INSIDE_MARGIN: f64 = 36.0;
+/// The spot inside moves up or down by this share of the way to its server.
+const INSIDE_LEAN: f64 = 0.12;
 
 impl Layout {
-    /// The spot inside the ring, which leans towards this position.
-    pub fn spot_inside(&self, at: Point) -> Rect {
-        let width = self.ring.map_or(SPOT.x, |ring| 2.0 * (0.95 * ring.radius - 36.0 * self.scale));
-        Rect::around(Point::new(self.middle.x, self.middle.y + 0.12 * (at.y - self.middle.y)), width, SPOT.y)
+    /// The spot inside the ring for the server at this position.
+    pub fn spot_inside(&self, server: Point) -> Rect {
+        let width = match self.ring {
+            Some(ring) => 2.0 * (RING_INSIDE_SHARE * ring.radius - INSIDE_MARGIN * self.scale),
+            None => WIDTH,
+        };
+        let y = self.middle.y + INSIDE_LEAN * (server.y - self.middle.y);
+        Rect::around(Point::new(self.middle.x, y), width, HEIGHT)
     }
 
+    /// Whether a spot of full width fits inside the ring.
     pub fn has_room_inside(&self) -> bool {
-        let is_wide_enough = |ring: Ring| ring.radius - REACH * self.scale >= SPOT.x / 2.0 - 16.0;
-        self.ring.is_some_and(is_wide_enough)
+        let Some(ring) = self.ring else { return false };
+        let free_radius = ring.radius - REACH * self.scale;
+        free_radius >= WIDTH / 2.0 - OVERLAP_INSIDE
     }
 
-    pub fn spot_beside(&self, at: Point) -> Option<Rect> {
+    /// The best free spot beside the server at this position.
+    pub fn spot_beside(&self, server: Point) -> Option<Rect> {
         if self.ring.is_none() || self.form.is_small() || self.form.is_comparison() {
             return None;
         }
-        let (aside, down, reach) = (at.x - self.middle.x, at.y - self.middle.y, REACH * self.scale);
-        let (side, rise) =
-            (if aside < -1.0 { -1.0 } else { 1.0 }, -down.signum() * (reach + SPOT.y / 2.0) + 6.0);
-        let spot = |(x, y): (f64, f64)| {
-            let x = (at.x + side * x).clamp(self.area.left + SPOT.x / 2.0, self.width - SPOT.x / 2.0);
-            Rect::around(Point::new(x, (at.y + y).max(SPOT.y / 2.0)), SPOT.x, SPOT.y)
-        };
-        let servers = self.servers.iter().map(|(_, at)| Rect::around(*at, 2.0 * reach, 2.0 * reach));
-        let taken: Vec<Rect> =
-            servers.chain(self.strips.iter().map(|(_, it)| *it)).chain(self.reserved()).collect();
-        let is_free = |spot: &Rect| {
-            spot.bottom() <= self.height && taken.iter().all(|it| !it.overlaps(&spot.grown(-7.0)))
-        };
-        // Towards the middle of the picture's height, or else beyond the strip.
-        let places = [(128.0, rise), (reach + 186.0, -6.0), (128.0, -rise)];
-        places.into_iter().skip(usize::from(aside.abs() < 1.0)).map(spot).find(is_free)
+
+        let mut taken = self.reserved();
+        taken.extend(self.servers.iter().map(|other| self.server_square(other.at)));
+        taken.extend(self.strips.iter().map(|(_, strip)| *strip));
+
+        let mut spots = self.candidate_spots(server).into_iter();
+        spots.find(|spot| spot.bottom() <= self.height && is_clear(spot.grown(-OVERLAP_BESIDE), &taken))
     }
 
-    /// The places that messages keep clear of.
-    pub(super) fn count_places(&self) -> impl Iterator<Item = Rect> {
-        let spots = self
-            .servers
-            .iter()
-            .filter(|_| self.corners.is_none())
-            .filter_map(|(_, at)| self.spot_beside(*at));
-        self.corners.into_iter().flatten().chain(spots)
+    /// The best comes first.
+    fn candidate_spots(&self, server: Point) -> Vec<Rect> {
+        let reach = REACH * self.scale;
+        let from_middle = Point::new(server.x - self.middle.x, server.y - self.middle.y);
+        let outwards = if from_middle.x < -TOLERANCE { -1.0 } else { 1.0 };
+
+        let diagonal_x = server.x + outwards * DIAGONAL_DISTANCE;
+        let beyond_strip_x = server.x + outwards * (reach + BEYOND_STRIP_DISTANCE);
+        let towards_middle = -from_middle.y.signum() * (reach + HEIGHT / 2.0) + NUDGE;
+
+        // For a server at the very top or bottom, the first candidate would lie on the ring.
+        let mut spots = Vec::new();
+        if from_middle.x.abs() >= TOLERANCE {
+            spots.push(self.spot_around(diagonal_x, server.y + towards_middle));
+        }
+        spots.push(self.spot_around(beyond_strip_x, server.y - NUDGE));
+        spots.push(self.spot_around(diagonal_x, server.y - towards_middle));
+        spots
+    }
+
+    /// The spot with this centre, moved into the picture if it would stick out at a side or at the top.
+    fn spot_around(&self, x: f64, y: f64) -> Rect {
+        let x = x.clamp(self.area.left + WIDTH / 2.0, self.width - WIDTH / 2.0);
+        let y = y.max(HEIGHT / 2.0);
+        Rect::around(Point::new(x, y), WIDTH, HEIGHT)
     }
 }
