@@ -10,7 +10,7 @@ use model::timeline::History;
 use model::wire::{FromWorker, Start, ToWorker};
 use scene::graphics::shape::{Content, Shape};
 use scene::timeline::text_formats;
-use scene::timeline::{Diagram, Told, View};
+use scene::timeline::{Diagram, Room, Told, ToldLine, View};
 use search::Rng;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -227,11 +227,15 @@ fn an_election_fills_the_picture_with_its_terms_and_messages_named_once() {
         world.advance(6_000);
         world.act(Command::CrashLeader);
         world.advance(16_000);
-        let lines: Vec<_> =
-            world.frame().episode.as_ref().unwrap().lines.iter().map(|it| (it.event_number, it.at)).collect();
+        let episode = world.frame().episode.unwrap();
+        let lines: Vec<_> = episode
+            .lines
+            .iter()
+            .map(|line| ToldLine { event_number: line.event_number, at: line.at })
+            .collect();
         let view = View {
-            room: Some((800.0, 500.0)),
-            told: Told { ended_at: lines.last().map(|(_, at)| *at), lines },
+            room: Some(Room { width: 800.0, height: 500.0 }),
+            told: Told { ended_at: lines.last().map(|line| line.at), lines },
             ..View::default()
         };
         let diagram = Diagram::new(world.history().into(), view);

@@ -12,5 +12,5 @@ pub fn svg(picture: &Diagram, words: &Words) -> String {
         picture.draw_texts(&whole, &whole, words),
         vec![picture.heads(0.0, words)],
     ];
-    file(shapes.concat(), picture.axis.length, picture.breadth, 0.0)
+    file(shapes.concat(), picture.axis.length, picture.cross_axis.breadth, 0.0)
 }

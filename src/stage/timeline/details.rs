@@ -11,7 +11,7 @@ use model::frame::Line;
 use model::words::plain;
 use player::Action;
 use scene::text::labels::{self, args};
-use scene::timeline::Diagram;
+use scene::timeline::{Diagram, Related};
 
 /// The lists of causes and effects name at most this many events, the closest ones.
 const MAX_LISTED: usize = 100;
@@ -47,7 +47,8 @@ fn details(store: Store, picture: Memo<Option<Diagram>>, selected: RwSignal<Opti
     let heard = move || picture.read().as_ref()?.describe_trigger(&store.words.read_value());
     let lists = Memo::new(move |_| {
         let picture = picture.read();
-        let [causes, effects] = picture.as_ref().map(Diagram::causes_and_effects).unwrap_or_default();
+        let Related { causes, effects } =
+            picture.as_ref().map(Diagram::causes_and_effects).unwrap_or_default();
         let list = |key: &str, count: usize, events: &[(usize, &Line)]| {
             let events: Vec<_> = events.iter().map(|(step, line)| (*step, timed_text(store, line))).collect();
             (store.fill(key, &args([("count", plain(count))])), events)

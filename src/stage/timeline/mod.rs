@@ -22,7 +22,7 @@ use model::words::Words;
 use player::Action;
 use player::host::url_params::Page;
 use scene::graphics::shape::{Shape, group};
-use scene::timeline::{Diagram, Told, View};
+use scene::timeline::{Diagram, Room, Told, ToldLine, View};
 use scroller::Scroller;
 
 /// The drawn part of the time axis grows and shrinks by this length, so that most scrolling redraws no event.
@@ -41,8 +41,7 @@ pub fn Timeline(
     let size = aspect_ratio::size(scroller.element);
     let picture = Memo::new(move |_| {
         let is_vertical = is_upright.get();
-        let room =
-            size.get().map(|(width, height)| if is_vertical { (height, width) } else { (width, height) });
+        let room = size.get().map(|(width, height)| Room { width, height });
         // A recording's page grows with its timeline.
         let room = room.filter(|_| is_vertical || store.page() != Page::Recording);
         Some(Diagram::new(
@@ -51,8 +50,11 @@ pub fn Timeline(
         ))
     });
     let measure = move |of: fn(&Diagram) -> f64| Memo::new(move |_| picture.read().as_ref().map_or(0.0, of));
-    let (length, breadth, header) =
-        (measure(|it| it.axis.length), measure(|it| it.breadth), measure(|it| it.axis.spacing.header));
+    let (length, breadth, header) = (
+        measure(|it| it.axis.length),
+        measure(|it| it.cross_axis.breadth),
+        measure(|it| it.axis.spacing.header),
+    );
     Effect::new(move |_| size.with(|_| scroller.measure()));
     let now = clock_memo(store, |frame| frame.at);
     scroller.follow(store, picture, told, now, selected);
@@ -153,8 +155,11 @@ fn told(store: Store) -> Memo<Told> {
     let episode = episode::shown(store);
     Memo::new(move |_| {
         let episode = episode.read();
-        let lines =
-            episode.lines.iter().filter(|_| store.shows_episode()).map(|line| (line.event_number, line.at));
+        let lines = episode
+            .lines
+            .iter()
+            .filter(|_| store.shows_episode())
+            .map(|line| ToldLine { event_number: line.event_number, at: line.at });
         let last = match store.chosen_line() {
             Some(_) => episode.lines.last().map(|line| line.at),
             None => {

@@ -1,22 +1,34 @@
-//! The time axis of the timeline. It maps times to positions, and collapses idle periods into folds.
+//! The time axis of the timeline. It draws each period of activity to scale, as a *segment*, and collapses the idle
+//! time between two into a *fold* of fixed length.
+//!
+//! ```text
+//! │ header │ margin │ segment │ margin │░ shade ░│ margin │ segment │ two margins │
+//!                             ├────────── fold ───────────┤
+//! ├──────────────────────────────────── length ───────────────────────────────────┤
+//! ```
 
 use std::ops::Range;
 
 use model::ids::Endpoint;
 use model::time::Time;
-use model::timeline::History;
+use model::timeline::{History, Message};
+
+use super::ToldLine;
 
 /// The length of a simulated millisecond, in view box units. A message takes about 100 to 200 ms.
 const UNITS_PER_MS: f64 = 0.6;
 
 /// The axis is stretched until the fastest message is as long as one of this many milliseconds.
-const MESSAGE_MS: u64 = 40;
+const MESSAGE_MS_MIN: u64 = 40;
 
 /// An idle period longer than this is collapsed into a fold.
-const MAX_IDLE_MS: i64 = 400;
+const IDLE_MS_MAX: i64 = 400;
 
-/// To fill the picture, an episode is stretched by a factor within these limits. One that is longer still scrolls.
-const FIT: (f64, f64) = (0.18, 8.0);
+/// To fill the room, an episode is zoomed by a factor within these limits.
+const ZOOM_MIN: f64 = 0.18;
+const ZOOM_MAX: f64 = 8.0;
+/// Such an episode has one margin before it, and one and a half after it.
+const FITTED_MARGINS: f64 = 2.5;
 
 /// The least distance between two ticks.
 const TICK_GAP: f64 = 100.0;
@@ -26,134 +38,197 @@ const TICK_GAP: f64 = 100.0;
 pub struct Spacing {
     /// The heads of the lanes.
     pub header: f64,
-    /// The room for a figure at each end of a period of activity.
+    /// The room for a step's symbol at each end of a segment.
     pub margin: f64,
-    /// The pale band of a fold.
-    pub band: f64,
+    /// The pale rectangle that marks a fold.
+    pub shade: f64,
 }
 
 impl Spacing {
-    pub const ACROSS: Spacing = Spacing { header: 60.0, margin: 34.0, band: 56.0 };
-    pub const DOWN: Spacing = Spacing { header: 50.0, margin: 21.0, band: 20.0 };
+    pub const HORIZONTAL: Spacing = Spacing { header: 60.0, margin: 34.0, shade: 56.0 };
+    pub const VERTICAL: Spacing = Spacing { header: 50.0, margin: 21.0, shade: 20.0 };
 
     fn fold(self) -> f64 {
-        self.band + 2.0 * self.margin
+        self.shade + 2.0 * self.margin
     }
 }
 
 /// Maps times to positions on the time axis.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TimeAxis {
-    /// The periods of activity, each with its start position. A fold lies between each two.
-    stretches: Vec<(Range<Time>, f64)>,
+    segments: Vec<Segment>,
     pub length: f64,
     pub spacing: Spacing,
-    /// The length of a simulated microsecond, in view box units.
-    scale: f64,
+    units_per_us: f64,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+struct Segment {
+    period: Range<Time>,
+    /// The position of the period's start.
+    position: f64,
+}
+
+pub(super) struct Fold {
+    /// The position of its middle.
+    pub position: f64,
+    pub duration: Time,
 }
 
 impl TimeAxis {
-    /// No fold hides the times in `told`.
-    pub fn new(timeline: &History, told: impl Iterator<Item = Time>, spacing: Spacing) -> TimeAxis {
-        let steps = timeline.steps.iter().filter(|step| step.line.is_some()).map(|step| step.at);
-        let messages = timeline.messages.iter().filter(|message| timeline.shows(message));
-        let ends = messages.flat_map(|message| [timeline.steps[message.from].at, message.ends]);
-        let outside = timeline.global_events.iter().map(|line| line.at);
-        let mut times: Vec<Time> =
-            steps.chain(ends).chain(outside).chain(told).chain([timeline.end]).collect();
-        times.sort_unstable();
-        let slowdown = timeline.slowdown.unwrap_or_else(|| stretch_factor(timeline));
-        let max_idle_us = MAX_IDLE_MS * 1_000 / i64::from(slowdown);
-        let stretches = times.chunk_by(|one, next| next.us() - one.us() <= max_idle_us);
-        let stretches = stretches.map(|times| (times[0]..times[times.len() - 1], 0.0)).collect();
-        let mut axis = TimeAxis { stretches, length: 0.0, spacing, scale: 0.0 };
-        axis.set_scale(UNITS_PER_MS * f64::from(slowdown) / 1_000.0);
-        axis
+    pub(super) fn new(timeline: &History, episode_lines: &[ToldLine], spacing: Spacing) -> TimeAxis {
+        let slowdown = timeline.slowdown.unwrap_or_else(|| slowdown(timeline));
+        let idle_us_max = IDLE_MS_MAX * 1_000 / i64::from(slowdown);
+        let units_per_us = UNITS_PER_MS * f64::from(slowdown) / 1_000.0;
+
+        let times = active_times(timeline, episode_lines);
+        let bursts = times.chunk_by(|time, next| next.us() - time.us() <= idle_us_max);
+        let periods = bursts.map(|burst| burst[0]..burst[burst.len() - 1]).collect();
+        TimeAxis::of_periods(periods, units_per_us, spacing)
     }
 
-    fn set_scale(&mut self, scale: f64) {
-        (self.scale, self.length) = (scale, self.spacing.header + self.spacing.margin);
-        for (stretch, begins) in &mut self.stretches {
-            *begins = self.length;
-            self.length += scale * stretch.end.since(stretch.start).us() as f64 + self.spacing.fold();
+    fn of_periods(periods: Vec<Range<Time>>, units_per_us: f64, spacing: Spacing) -> TimeAxis {
+        let mut segments = Vec::new();
+        let mut position = spacing.header + spacing.margin;
+        for period in periods {
+            let length = units_per_us * us_between(period.start, period.end);
+            segments.push(Segment { period, position });
+            position += length + spacing.fold();
         }
-        self.length -= self.spacing.band;
+
+        // The last segment is followed by the margins of a fold, without its shade.
+        TimeAxis { segments, length: position - spacing.shade, spacing, units_per_us }
     }
 
-    /// Stretches the axis until this period fills a picture of the length `room`.
-    pub(super) fn fit(&mut self, period: &Range<Time>, room: f64) {
+    /// The axis at the scale at which this period fills the room.
+    pub(super) fn fitted(self, period: &Range<Time>, room_length: f64) -> TimeAxis {
+        // Only the segments change their length.
         let span = self.at(period.start)..self.at(period.end);
-        let folds = self.spacing.fold() * self.folds(&span).count() as f64;
-        let (active, free) =
-            (span.end - span.start - folds, room - self.spacing.header - 2.5 * self.spacing.margin - folds);
-        if active >= 1.0 && free / active >= FIT.0 {
-            self.set_scale(self.scale * (free / active).min(FIT.1));
+        let folds_length = self.spacing.fold() * self.folds(&span).len() as f64;
+        let segments_length = span.end - span.start - folds_length;
+        let available =
+            room_length - self.spacing.header - FITTED_MARGINS * self.spacing.margin - folds_length;
+
+        // A single instant cannot be stretched, and a very long period scrolls instead.
+        let zoom = available / segments_length;
+        if segments_length < 1.0 || zoom < ZOOM_MIN {
+            return self;
         }
+
+        let periods = self.segments.iter().map(|segment| segment.period.clone()).collect();
+        TimeAxis::of_periods(periods, self.units_per_us * zoom.min(ZOOM_MAX), self.spacing)
     }
 
-    /// The scroll position at which the picture begins with this time.
-    pub fn opening_at(&self, time: Time) -> f64 {
+    /// The axis with enough space at its end to scroll this time to the beginning of the room.
+    pub(super) fn scrollable_to(self, time: Time, room_length: f64) -> TimeAxis {
+        TimeAxis { length: self.length.max(self.scroll_position(time) + room_length), ..self }
+    }
+
+    /// The scroll position at which this time comes right after the heads.
+    pub(super) fn scroll_position(&self, time: Time) -> f64 {
         (self.at(time) - self.spacing.header - self.spacing.margin).max(0.0)
     }
 
-    /// The position of a time. A time within an idle period is interpolated across the fold.
+    /// The position of a time.
     pub fn at(&self, time: Time) -> f64 {
-        let after = self.stretches.partition_point(|(stretch, _)| stretch.start <= time);
-        let Some((stretch, begins)) = after.checked_sub(1).map(|nth| &self.stretches[nth]) else {
-            return 0.0;
-        };
-        let within = |from: Time, to: Time| self.scale * (to.us() - from.us()) as f64;
-        if time <= stretch.end {
-            return begins + within(stretch.start, time);
+        let begun = self.segments.partition_point(|segment| segment.period.start <= time);
+        let Some(Segment { period, position }) = self.segments[..begun].last() else { return 0.0 };
+        if time <= period.end {
+            return position + self.units_per_us * us_between(period.start, time);
         }
-        let ends = begins + within(stretch.start, stretch.end);
-        ends + self.stretches.get(after).map_or(0.0, |(next, _)| {
-            self.spacing.fold() * (time.us() - stretch.end.us()) as f64
-                / (next.start.us() - stretch.end.us()) as f64
-        })
+
+        // An idle time is interpolated across the fold.
+        let fold_start = position + self.units_per_us * us_between(period.start, period.end);
+        let Some(next) = self.segments.get(begun) else { return fold_start };
+        let idle_us = us_between(period.end, next.period.start);
+        fold_start + self.spacing.fold() * us_between(period.end, time) / idle_us
     }
 
-    /// The centre position and the duration of each fold in this span.
-    pub(super) fn folds(&self, span: &Range<f64>) -> impl Iterator<Item = (f64, Time)> {
-        let folds = self.stretches.windows(2).map(|two| {
-            let [(before, _), (after, begins)] = two else { unreachable!("windows of two") };
-            (begins - self.spacing.fold() / 2.0, Time::from_us(after.start.us() - before.end.us()))
-        });
-        folds.filter(|(at, _)| span.contains(at))
+    /// The folds whose middle lies in this span.
+    pub(super) fn folds(&self, span: &Range<f64>) -> Vec<Fold> {
+        let mut folds = Vec::new();
+        for [before, after] in self.segments.array_windows() {
+            let position = after.position - self.spacing.fold() / 2.0;
+            if span.contains(&position) {
+                let duration = Time::from_us(after.period.start.us() - before.period.end.us());
+                folds.push(Fold { position, duration });
+            }
+        }
+        folds
     }
 
-    /// The round number of milliseconds between two ticks.
+    /// The time between two ticks: the first of 1, 2, 5, 10, 20, … milliseconds that keeps them far enough apart.
     pub(super) fn tick_ms(&self) -> i64 {
-        let mut round = (0..6).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_i64.pow(power)));
-        round.find(|ms| self.scale * 1_000.0 * *ms as f64 >= TICK_GAP).unwrap_or(1)
+        let units_per_ms = self.units_per_us * 1_000.0;
+        for power in [1, 10, 100, 1_000, 10_000, 100_000] {
+            for ms in [power, 2 * power, 5 * power] {
+                if units_per_ms * ms as f64 >= TICK_GAP {
+                    return ms;
+                }
+            }
+        }
+        1
     }
 
-    /// The round times in this span, outside the folds.
+    /// The times of the ticks in this span. A fold has none.
     pub(super) fn ticks(&self, span: &Range<f64>) -> Vec<Time> {
-        let step = 1_000 * self.tick_ms();
+        let tick_us = 1_000 * self.tick_ms();
         let mut ticks = Vec::new();
-        for (stretch, begins) in &self.stretches {
-            let [from, to] =
-                [span.start, span.end].map(|at| stretch.start.us() + ((at - begins) / self.scale) as i64);
-            let (from, to) = (from.max(stretch.start.us()), to.min(stretch.end.us()));
-            ticks.extend(
-                ((from + step - 1).div_euclid(step)..=to.div_euclid(step))
-                    .map(|nth| Time::from_us(nth * step)),
-            );
+        for segment in &self.segments {
+            let start_us = self.us_at(segment, span.start).max(segment.period.start.us());
+            let end_us = self.us_at(segment, span.end).min(segment.period.end.us());
+
+            // Round the start up to a tick, and the end down.
+            let first = (start_us + tick_us - 1).div_euclid(tick_us);
+            let last = end_us.div_euclid(tick_us);
+            ticks.extend((first..=last).map(|nth| Time::from_us(nth * tick_us)));
         }
         ticks
     }
+
+    /// The time at a position, as if this segment went on in both directions.
+    fn us_at(&self, segment: &Segment, position: f64) -> i64 {
+        segment.period.start.us() + ((position - segment.position) / self.units_per_us) as i64
+    }
+}
+
+fn us_between(from: Time, to: Time) -> f64 {
+    (to.us() - from.us()) as f64
+}
+
+/// The times at which something is drawn, in order. No fold may hide them.
+fn active_times(timeline: &History, episode_lines: &[ToldLine]) -> Vec<Time> {
+    let mut times = vec![timeline.end];
+    times.extend(timeline.steps.iter().filter(|step| step.line.is_some()).map(|step| step.at));
+    times.extend(timeline.global_events.iter().map(|line| line.at));
+    times.extend(episode_lines.iter().map(|line| line.at));
+    for message in &timeline.messages {
+        if timeline.shows(message) {
+            times.push(timeline.steps[message.from].at);
+            times.push(message.ends);
+        }
+    }
+    times.sort_unstable();
+    times
 }
 
 /// The factor by which the time axis is stretched, so that even the fastest message between two servers is
-/// drawn with a slant. Otherwise an election on a fast network would collapse into one blot.
-fn stretch_factor(timeline: &History) -> u32 {
-    let is_server = |lane: usize| matches!(timeline.lanes[lane], Endpoint::Server(_));
-    let delays = timeline.messages.iter().filter_map(|message| {
-        let sender = &timeline.steps[message.from];
-        let counts =
-            timeline.shows(message) && !message.is_lost && is_server(sender.lane) && is_server(message.to);
-        counts.then(|| message.ends.since(sender.at).ms())
-    });
-    delays.min().map_or(1, |fastest| (MESSAGE_MS / fastest.max(1)).max(1) as u32)
+/// drawn with a slant. Otherwise all arrows of an election on a fast network would lie on top of each other.
+fn slowdown(timeline: &History) -> u32 {
+    let fastest_ms = timeline
+        .messages
+        .iter()
+        .filter(|message| {
+            timeline.shows(message) && !message.is_lost && is_between_servers(timeline, message)
+        })
+        .map(|message| message.ends.since(timeline.steps[message.from].at).ms())
+        .min();
+    let Some(fastest_ms) = fastest_ms else { return 1 };
+    (MESSAGE_MS_MIN / fastest_ms.max(1)).max(1) as u32
+}
+
+fn is_between_servers(timeline: &History, message: &Message) -> bool {
+    let sender = timeline.lanes[timeline.steps[message.from].lane];
+    let receiver = timeline.lanes[message.to];
+    matches!((sender, receiver), (Endpoint::Server(_), Endpoint::Server(_)))
 }
