@@ -270,6 +270,25 @@ impl Command {
     }
 }
 
+/// The sides into which [`Command::Partition`] splits these servers: its groups, including any empty ones, and then
+/// a side of its own for each server that is in no group.
+pub fn partition_sides(groups: &[Vec<ServerId>], servers: &[ServerId]) -> Vec<Vec<ServerId>> {
+    let mut sides = groups.to_vec();
+    for server in servers {
+        if !groups.iter().any(|group| group.contains(server)) {
+            sides.push(vec![*server]);
+        }
+    }
+    sides
+}
+
+/// Writes the sides of a partition, such as `AB | CD | E`.
+pub fn format_sides(sides: &[Vec<ServerId>]) -> String {
+    let letters: Vec<String> =
+        sides.iter().map(|side| side.iter().map(|server| server.letter()).collect()).collect();
+    letters.join(" | ")
+}
+
 /// A command and the time at which it took effect.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Timed {

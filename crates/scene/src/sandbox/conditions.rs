@@ -11,7 +11,7 @@ use model::words::{Words, plain};
 
 use crate::cluster::layout::remote_region;
 use crate::cluster::leader;
-use crate::text::labels::args;
+use crate::text::labels::{args, server_list};
 
 /// An editable word. The sentence templates contain its name in braces.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -148,7 +148,7 @@ impl<'a> Conditions<'a> {
         match word {
             Word::Server => self.server.to_string(),
             Word::Disk => self.words.text("what-if.slow").to_string(),
-            Word::Region => self.list(&self.region),
+            Word::Region => server_list(&self.region, |id| id.to_string(), self.words),
             Word::Distance => self.distance_label(self.ping_ms),
             Word::Loss => self.percent(self.sandbox.loss_percent),
         }
@@ -199,7 +199,12 @@ impl<'a> Conditions<'a> {
                     let is_needed = self.ping_ms > 0 && servers != self.region;
                     let commands = commands.filter(|_| is_needed).collect();
                     let chosen_servers = ChosenServers { server: None, region: Some(servers.clone()) };
-                    choice(self.list(&servers), servers == self.region, chosen_servers, commands)
+                    choice(
+                        server_list(&servers, |id| id.to_string(), self.words),
+                        servers == self.region,
+                        chosen_servers,
+                        commands,
+                    )
                 };
                 (1..count.min(4)).map(of_size).collect()
             }
@@ -245,18 +250,6 @@ impl<'a> Conditions<'a> {
 
     fn percent(&self, percent: u8) -> String {
         self.words.fill("what-if.percent", &args([("number", plain(percent))]))
-    }
-
-    /// Lists servers in prose: "C, D and E".
-    fn list(&self, servers: &[ServerId]) -> String {
-        let names: Vec<String> = servers.iter().map(ServerId::to_string).collect();
-        match names.split_last() {
-            Some((last, others @ [_, ..])) => {
-                let args = args([("others", plain(others.join(", "))), ("last", plain(last))]);
-                self.words.fill("what-if.and", &args)
-            }
-            _ => names.concat(),
-        }
     }
 }
 

@@ -1,6 +1,6 @@
 //! "Your actions": the commands of an experiment, each in two or three words.
 
-use model::command::Command;
+use model::command::{Command, format_sides, partition_sides};
 use model::frame::{ActionObject, PastAction};
 use model::ids::ServerId;
 use model::wire::Start;
@@ -72,7 +72,7 @@ fn name(action: &PastAction, servers: &[ServerId], words: &Words) -> String {
         Cut { from, to, .. } | Heal { from, to, .. } | Hold { from, to } | Release { from, to } => {
             (command.name(), format!("{from} → {to}"))
         }
-        Partition { groups, .. } => (command.name(), sides(groups, servers)),
+        Partition { groups, .. } => (command.name(), format_sides(&partition_sides(groups, servers))),
         Buy { .. }
         | Sell { .. }
         | Retry { .. }
@@ -90,12 +90,4 @@ fn name(action: &PastAction, servers: &[ServerId], words: &Words) -> String {
         _ => return command.name().to_string(),
     };
     words.fill(&format!("did.{key}"), &args([("it", plain(object))]))
-}
-
-/// Such as "ABE | CD". A server in no group is a side of its own.
-fn sides(groups: &[Vec<ServerId>], servers: &[ServerId]) -> String {
-    let alone =
-        servers.iter().filter(|id| !groups.iter().any(|group| group.contains(id))).map(ServerId::to_string);
-    let together = groups.iter().map(|group| group.iter().map(ServerId::to_string).collect::<String>());
-    together.chain(alone).collect::<Vec<_>>().join(" | ")
 }

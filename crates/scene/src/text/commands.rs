@@ -8,7 +8,7 @@ use model::time::Time;
 use model::words::{Words, plain, word};
 use strum::IntoStaticStr;
 
-use super::labels::{self, args};
+use super::labels::{self, args, server_list};
 
 /// The kinds of sentence. Their names are the suffixes of the text keys.
 #[derive(Clone, Copy, PartialEq, Eq, IntoStaticStr)]
@@ -193,15 +193,9 @@ fn step(timed: &Timed) -> CommandGroup {
 }
 
 fn sentence(step: &CommandGroup, words: &Words) -> String {
-    let names: Vec<String> = step.servers.iter().map(ServerId::to_string).collect();
-    let servers = match names.split_last() {
-        Some((last, others)) if !others.is_empty() => {
-            format!("{}{}{last}", others.join(", "), words.text("step.and"))
-        }
-        _ => names.concat(),
-    };
-    let has_many =
-        matches!(step.kind, Kind::Crash | Kind::Restart | Kind::TimeOut | Kind::Partition) && names.len() > 1;
+    let servers = server_list(&step.servers, |id| id.to_string(), words);
+    let has_many = matches!(step.kind, Kind::Crash | Kind::Restart | Kind::TimeOut | Kind::Partition)
+        && step.servers.len() > 1;
     let many = if has_many || step.count > 1 && step.item.is_none() { "-many" } else { "" };
     let key = format!("step.{}{many}", step.kind.into_str());
     let mut args = args([("servers", plain(servers)), ("count", plain(step.count))]);

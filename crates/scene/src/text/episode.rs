@@ -10,8 +10,8 @@ use model::time::Time;
 use model::words::{Args, Words, plain, word};
 
 use super::explanation::{Reason, Source, reason, source};
-use super::fact::{list, with_letters, wording};
-use super::labels::args;
+use super::fact::{with_letters, wording};
+use super::labels::{args, server_list};
 use crate::graphics::shape::term_class;
 
 /// Encloses a server's letter while a text is filled in. No translation contains it.
@@ -237,7 +237,7 @@ fn takeaway(
         Takeaway::Members => {
             let members: Vec<ServerId> =
                 frame.servers.iter().filter(|it| it.has_vote).map(|it| it.id).collect();
-            args([("servers", list(&members, |id| id.to_string(), words))])
+            args([("servers", plain(server_list(&members, |id| id.to_string(), words)))])
         }
         Takeaway::Refused if let Some(answer) = answer => {
             args([("answer", word(format!("say.answer-{}", answer.name())))])

@@ -5,7 +5,7 @@ use model::ids::{ClientId, ServerId};
 use model::shop::Item;
 use model::words::{Arg, Args, Words, plain, word};
 
-use super::labels::args;
+use super::labels::{args, server_list};
 
 /// The sentence and its explanation, which may be empty. `letter` writes a server's name.
 pub fn wording(fact: &Fact, letter: fn(ServerId) -> String, words: &Words) -> [String; 2] {
@@ -37,17 +37,6 @@ pub(super) fn with_letters(values: &Args, letter: fn(ServerId) -> String) -> Arg
         }
     }
     values
-}
-
-/// Such as "A, B and C".
-pub(super) fn list(servers: &[ServerId], letter: fn(ServerId) -> String, words: &Words) -> Arg {
-    let mut letters: Vec<String> = servers.iter().copied().map(letter).collect();
-    let last = plain(letters.pop().unwrap_or_default());
-    if letters.is_empty() {
-        last
-    } else {
-        plain(words.fill("fact.list", &args([("others", plain(letters.join(", "))), ("last", last)])))
-    }
 }
 
 fn text_name(fact: &Fact) -> &'static str {
@@ -103,7 +92,7 @@ fn values(fact: &Fact, letter: fn(ServerId) -> String, words: &Words) -> Args {
     let name = |client: ClientId| ("name", plain(words.name(&client.owner().name())));
     let (at, other) = (|id| ("server", plain(letter(id))), |id| ("other", plain(letter(id))));
     let (all, count) = (
-        |ids: &[ServerId]| ("servers", list(ids, letter, words)),
+        |ids: &[ServerId]| ("servers", plain(server_list(ids, letter, words))),
         |ids: &[ServerId]| ("count", plain(ids.len())),
     );
     let share = |have: u32, of: u32| [("have", plain(have)), ("of", plain(of))];

@@ -28,6 +28,16 @@ pub fn menu(id: ServerId, words: &Words) -> String {
     words.fill(key, &args([("server", plain(title(id, words)))]))
 }
 
+/// Such as "A, B and C". `letter` writes a server's name.
+pub fn server_list(servers: &[ServerId], letter: fn(ServerId) -> String, words: &Words) -> String {
+    let mut letters: Vec<String> = servers.iter().copied().map(letter).collect();
+    let last = letters.pop().unwrap_or_default();
+    if letters.is_empty() {
+        return last;
+    }
+    words.fill("fact.list", &args([("others", plain(letters.join(", "))), ("last", plain(last))]))
+}
+
 /// The display name of an endpoint: a server's letter, a machine's name or a customer's name.
 pub fn place(endpoint_name: Endpoint, words: &Words) -> String {
     match endpoint_name {

@@ -7,7 +7,7 @@
 mod decision_texts;
 mod single_server;
 
-use model::command::Command;
+use model::command::{Command, format_sides, partition_sides};
 use model::ids::{ClientId, Endpoint, RequestNumber, ServerId};
 use model::shop::{Item, ReadTarget};
 use model::words::{Arg, Args, grouped, plain, word};
@@ -334,7 +334,8 @@ fn command_text(sim: &Sim, command: &Command, details: &[Detail]) -> EventText {
         Command::Hold { from, to } => link_text(EventKind::Hold, *from, *to),
         Command::Release { from, to } => link_text(EventKind::Release, *from, *to),
         Command::Partition { groups, .. } => {
-            EventText::new(EventKind::Partition).with("groups", plain(groups_string(sim, groups))).key()
+            let sides = partition_sides(groups, &sim.server_ids());
+            EventText::new(EventKind::Partition).with("groups", plain(format_sides(&sides))).key()
         }
         Command::HealAll => EventText::new(EventKind::HealAll).key(),
         Command::Drop { .. } => intercepted_text(EventKind::Drop, details),
@@ -470,15 +471,6 @@ fn intercepted_text(kind: EventKind, details: &[Detail]) -> EventText {
 
 fn link_text(kind: EventKind, from: ServerId, to: ServerId) -> EventText {
     EventText::new(kind).with("from", plain(from)).with("to", plain(to))
-}
-
-/// Formats the groups of a partition, such as `AB | CD | E`. A server that is in no group is alone.
-fn groups_string(sim: &Sim, groups: &[Vec<ServerId>]) -> String {
-    let alone =
-        sim.server_ids().into_iter().filter(|server| !groups.iter().any(|group| group.contains(server)));
-    let groups: Vec<Vec<ServerId>> = groups.iter().cloned().chain(alone.map(|server| vec![server])).collect();
-    let letters = |group: &Vec<ServerId>| group.iter().map(|server| server.letter()).collect::<String>();
-    groups.iter().map(letters).collect::<Vec<_>>().join(" | ")
 }
 
 fn trade_text(kind: EventKind, details: &[Detail]) -> EventText {

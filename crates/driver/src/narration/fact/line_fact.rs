@@ -1,7 +1,7 @@
 //! Finds a fact that says more than an event's line of the event list, or that several servers can share, as in
 //! "B and C refuse A". Nothing here changes the ledger, or decides whether the event is a step.
 
-use model::command::Command;
+use model::command::{Command, partition_sides};
 use model::frame::{EventKind, Fact, Line, MessageKind, Objection};
 use model::ids::{Endpoint, EntryId, RequestNumber, ServerId};
 use raft::{ChangeRefusal, Note, StepDown, VoteRefusal};
@@ -38,8 +38,7 @@ pub fn of(
 
 /// Names the smaller side of a partition. `None` unless there are exactly two sides.
 fn cut_off(sim: &Sim, groups: &[Vec<ServerId>]) -> Option<Fact> {
-    let alone = sim.server_ids().into_iter().filter(|id| !groups.iter().any(|group| group.contains(id)));
-    let mut sides: Vec<_> = groups.iter().cloned().chain(alone.map(|id| vec![id])).collect();
+    let mut sides = partition_sides(groups, &sim.server_ids());
     sides.retain(|side| !side.is_empty());
 
     let [first, second] = sides.as_slice() else { return None };
