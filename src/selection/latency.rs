@@ -31,7 +31,7 @@ pub fn LatencyChart(store: Store) -> impl IntoView {
         Some(store.fill("what-if.wait-time", &args([("name", plain(name))])))
     };
     let verdict = localized_memo(store, latency::verdict);
-    let verdict = move |nth: usize| move || verdict.get().map(|it| it[nth].clone()).unwrap_or_default();
+    let verdict = move || verdict.get().unwrap_or_default();
     let since = localized_memo(store, latency::since);
     let since = move || {
         since.get().into_iter().flatten().map(|fact| view! { <li prop:textContent=fact></li> }).collect_view()
@@ -49,7 +49,10 @@ pub fn LatencyChart(store: Store) -> impl IntoView {
                 </p>
             </div>
             <ReplicaBars store latency/>
-            <p class="verdict" aria-live="polite"><b prop:textContent=verdict(0)></b>" "<span prop:textContent=verdict(1)></span></p>
+            <p class="verdict" aria-live="polite">
+                <b prop:textContent=move || verdict().sentence></b>" "
+                <span prop:textContent=move || verdict().explanation></span>
+            </p>
             <ul class="since">{since}</ul>
         </section>
     }

@@ -43,7 +43,7 @@ fn Stops(store: Store, chain: Arc<Chain>) -> impl IntoView {
         let nth = if is_last() { 0 } else { nth.get() + 1 };
         store.dispatch(Action::GoToStop(chain.get_value(), nth));
     };
-    speak(store, Speaker::Step, move || heading().map(Sentence::plain).into());
+    speak(store, Speaker::Step, move || heading().into_texts().map(Sentence::plain).into());
     let play = move |_| {
         store.dispatch(Action::ShowView(StageView::Ring));
         store.dispatch(Action::PlayFromStart);
@@ -51,9 +51,9 @@ fn Stops(store: Store, chain: Arc<Chain>) -> impl IntoView {
     view! {
         <div class="chain" class:shows-correct=shows_correct>
             <div class="chain-heading" role="status" aria-live="off">
-                <h1 prop:textContent=move || heading()[0].clone()></h1>
+                <h1 prop:textContent=move || heading().sentence></h1>
                 <p>
-                    <span prop:textContent=move || heading()[1].clone()></span>
+                    <span prop:textContent=move || heading().explanation></span>
                     {move || is_last().then(|| view! { " "<VerdictTag store promise/> })}
                 </p>
             </div>

@@ -9,6 +9,7 @@ use crate::widgets::shapes::ShapeGroup;
 use model::frame::Frame;
 use scene::cluster::layout::{Form, Layout};
 use scene::paint;
+use scene::text::Wording;
 
 #[component]
 pub fn EndingsPair(store: Store) -> impl IntoView {
@@ -48,7 +49,8 @@ fn figure(store: Store, frame: &Frame) -> AnyView {
     let words = store.words.read_value();
     let layout = Layout::of(frame, if matches_media(super::WIDE) { Form::Wide } else { Form::Narrow });
     let shapes = paint::picture(&scene::story_view::draw(frame, &layout), &words);
-    let [title, explanation] = scene::lesson_prompt::prompt(frame, &words).unwrap_or_default();
+    let Wording { sentence: title, explanation } =
+        scene::lesson_prompt::prompt(frame, &words).unwrap_or_default();
     view! {
         <figure>
             <figcaption>{title}</figcaption>

@@ -146,7 +146,7 @@ pub fn Episode(store: Store) -> impl IntoView {
     let role = move || store.lesson.get().is_none().then_some("status");
     // The contract promises the current step or state in the status.
     let now = frame_memo(store, move |frame| role().and_then(|_| headline(frame, &store.words.read_value())));
-    let now = move || now.get().flatten().map(|sentences| sentences.join(" "));
+    let now = move || now.get().flatten().map(|headline| headline.into_texts().join(" "));
     view! {
         <div class="episode" role=role aria-live="off" data-suggests=move || episode.with(|it| it.suggests)>
             <p class="question" prop:textContent=question></p>

@@ -65,7 +65,7 @@ fn each_chain_begins_with_a_decision_of_its_rule_and_goes_on_as_the_run_did() {
                         .contains('{'),
                     "{rule}"
                 );
-                let texts = [label(&chain, nth, words), heading(&chain, nth, words).concat()];
+                let texts = [label(&chain, nth, words), heading(&chain, nth, words).into_texts().concat()];
                 assert!(
                     texts.iter().all(|text| !text.is_empty() && !text.contains('{')),
                     "{rule}: {texts:?}"

@@ -9,6 +9,7 @@ use model::lesson::LessonId;
 use model::shop::Item;
 use model::time::Time;
 use model::wire::{Part, Start, ToWorker};
+use scene::text::Wording;
 use scene::text::heading::{Context, heading};
 
 use tests::{CHEOLSU, World, rule, words};
@@ -103,9 +104,9 @@ fn the_election_challenge_is_solved_by_its_hints_at_any_moment_and_keeps_its_hea
         world.act(Command::CrashLeader);
         world.advance(at.ms() + wait_ms);
         let frame = world.ask(ToWorker::Choose { name: "together".into() }).frame;
-        assert_eq!(heading(&frame, &context, &words)[0], words.text("heartbeat.game.task"));
+        assert_eq!(heading(&frame, &context, &words).sentence, words.text("heartbeat.game.task"));
         world.advance(frame.at.ms() + 20_000);
-        let [solved, learned] = heading(&world.frame(), &context, &words);
+        let Wording { sentence: solved, explanation: learned } = heading(&world.frame(), &context, &words);
         assert_eq!(
             [&solved, &learned],
             ["Solved in 2 moves!", words.text("heartbeat.game.learned")],

@@ -21,6 +21,7 @@ use player::Action;
 use player::host::incoming;
 use scene::cluster::majority::Majority;
 use scene::cluster::partition::suggested_groups;
+use scene::text::Wording;
 use scene::text::episode::{EpisodeView, LineView};
 use scene::text::headline::headline;
 use search::{Rng, parallel_for_each};
@@ -527,7 +528,7 @@ fn stopping_every_server_gets_an_answer_although_no_event_follows() {
         world.act(Command::Crash { server });
     }
     let frame = world.frame();
-    assert_eq!(scene::lesson_prompt::prompt(&frame, &words("en")).unwrap()[0], "All servers are down.");
+    assert_eq!(scene::lesson_prompt::prompt(&frame, &words("en")).unwrap().sentence, "All servers are down.");
     assert_eq!(frame.game.unwrap().main_button, Some(MainButton::Again));
 }
 
@@ -784,8 +785,9 @@ fn every_line_is_true_of_its_moment_and_every_takeaway_of_the_present() {
             assert!(answers_its_question(&episode), "seed {seed}: {:?}", texts(episode));
             assert!(!texts(korean).concat().contains(|it: char| it == '{' || it.is_control()), "seed {seed}");
             let stepped = episode.clone().with_step(frame, Stride::Story, &languages[0]);
-            let sentences =
-                texts(stepped).into_iter().chain(headline(frame, &languages[0]).into_iter().flatten());
+            let sentences = texts(stepped)
+                .into_iter()
+                .chain(headline(frame, &languages[0]).into_iter().flat_map(Wording::into_texts));
             for sentence in sentences.filter(|sentence| names_index(sentence)) {
                 indexed
                     .lock()

@@ -40,7 +40,7 @@ fn play_until(world: &mut World, is_reached: impl Fn(&Frame) -> bool) -> Frame {
 }
 
 fn heading(frame: &Frame) -> Option<String> {
-    lesson_prompt::prompt(frame, &words("en")).map(|[heading, _]| heading)
+    lesson_prompt::prompt(frame, &words("en")).map(|prompt| prompt.sentence)
 }
 
 fn home() -> World {

@@ -15,6 +15,7 @@ use scene::cluster::layout::{Form, Layout};
 use scene::cluster::message;
 use scene::cluster::motion::{self, Moment};
 use scene::graphics::geometry::Point;
+use scene::text::Wording;
 use scene::text::episode::{EpisodeView, LineView};
 use scene::text::heading::is_replay_over;
 use scene::text::headline::headline;
@@ -104,7 +105,9 @@ impl Viewing {
 
     /// Checks the words against the picture.
     fn read(&mut self, frame: &Frame) {
-        let told = sentences(frame).into_iter().chain(headline(frame, &WORDS).into_iter().flatten());
+        let told = sentences(frame)
+            .into_iter()
+            .chain(headline(frame, &WORDS).into_iter().flat_map(Wording::into_texts));
         self.faults
             .extend(told.filter(|it| names_index(it)).map(|it| format!("the picture has no index: {it}")));
         let Some(game) = &frame.game else { return };
@@ -138,7 +141,7 @@ impl Viewing {
         let has_new_line =
             lines(before) != lines(frame) && !matches!(newest, Some(Fact::Served { count: 3.., .. }));
         let is_about_heartbeats =
-            lesson_prompt::prompt(before, &WORDS).is_some_and(|[heading, _]| heading.contains("heartbeat"));
+            lesson_prompt::prompt(before, &WORDS).is_some_and(|prompt| prompt.sentence.contains("heartbeat"));
         // Of the messages that arrive at the instant of a new line, one has caused it.
         let mut causes_ms = Vec::new();
         for (id, (packet, ms)) in std::mem::take(&mut self.flying) {
@@ -187,7 +190,11 @@ fn lines(frame: &Frame) -> Vec<String> {
 
 /// The heading and the lines.
 fn sentences(frame: &Frame) -> Vec<String> {
-    lesson_prompt::prompt(frame, &WORDS).into_iter().flatten().chain(lines(frame)).collect()
+    lesson_prompt::prompt(frame, &WORDS)
+        .into_iter()
+        .flat_map(Wording::into_texts)
+        .chain(lines(frame))
+        .collect()
 }
 
 fn newest_line_at(frame: &Frame) -> Option<Time> {

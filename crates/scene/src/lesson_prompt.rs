@@ -9,15 +9,19 @@ use model::words::{Args, Words, plain};
 use crate::cluster::leader;
 use crate::story_view::lesson_pictures::single_server::people;
 use crate::story_view::lesson_pictures::throughput;
+use crate::text::Wording;
 use crate::text::headline::headline;
 use crate::text::labels::{args, grouped};
 
 /// The card's sentence and its explanation. `None` while the game plays without offering a move.
-pub fn prompt(frame: &Frame, words: &Words) -> Option<[String; 2]> {
+pub fn prompt(frame: &Frame, words: &Words) -> Option<Wording> {
     let (game, args) = (frame.game.as_ref()?, values(frame, words));
     let text = |part: String| words.fill(&game.text_key(&part), &args);
     if let Some(ending) = &game.ending {
-        return Some([text(format!("ending-{ending}")), text(format!("ending-{ending}-more"))]);
+        return Some(Wording {
+            sentence: text(format!("ending-{ending}")),
+            explanation: text(format!("ending-{ending}-more")),
+        });
     }
     // Without an ending, the game offers another try only when all servers are down.
     if game.main_button == Some(MainButton::Again) {
@@ -42,14 +46,20 @@ pub fn prompt(frame: &Frame, words: &Words) -> Option<[String; 2]> {
         game.chapter.iter().filter(|_| main.is_some()).map(|chapter| format!("ask-{first}-{chapter}"));
     for key in of_chapter.chain(of_machines).chain([format!("ask-{first}")]) {
         if let Some(question) = optional_text(&key) {
-            return Some([question, optional_text(&format!("{key}-more")).unwrap_or_default()]);
+            return Some(Wording {
+                sentence: question,
+                explanation: optional_text(&format!("{key}-more")).unwrap_or_default(),
+            });
         }
     }
     // The opening describes the run before anything has happened, and under the rule with which the game starts.
     if has_begun(frame) && main.is_none() {
         return None;
     }
-    Some([text("opening".to_string()), optional_text("opening-more").unwrap_or_default()])
+    Some(Wording {
+        sentence: text("opening".to_string()),
+        explanation: optional_text("opening-more").unwrap_or_default(),
+    })
 }
 
 /// The question that stands above a lesson's lines while it plays. An incident begins with its opening.
@@ -124,7 +134,7 @@ mod tests {
     fn prompt_shows_question_then_ending() {
         let sentence_of = |game: Game| {
             let frame = Frame { game: Some(game), ..frame() };
-            prompt(&frame, &words("en")).map(|[sentence, _]| sentence)
+            prompt(&frame, &words("en")).map(|prompt| prompt.sentence)
         };
         let text = |part: &str| Some(words("en").text(&format!("heartbeat.game.{part}")).to_string());
         assert_eq!(sentence_of(game(&["crash"], None)), text("ask-crash"));

@@ -13,6 +13,7 @@ use model::words::{Words, plain};
 use crate::cluster::partition;
 use crate::raft_view::{self, Focus, Viewport};
 use crate::selection::message::rpc_name;
+use crate::text::Wording;
 use crate::text::explanation::{RuleLine, pins, rule_line};
 use crate::text::headline::{headline, of_line};
 use crate::text::labels::{self, args};
@@ -33,14 +34,14 @@ pub fn label(chain: &Chain, nth: usize, words: &Words) -> String {
 }
 
 /// The heading of a stop, and the line below it.
-pub fn heading(chain: &Chain, nth: usize, words: &Words) -> [String; 2] {
+pub fn heading(chain: &Chain, nth: usize, words: &Words) -> Wording {
     let Stop { wrong: frame, correct } = &chain.stops[nth];
     let server = ("server", plain(chain.server));
     let (title, lead) = if nth == 0 {
         (words.fill("chain.heading", &args([server])), Some(input(chain, words)))
     } else if nth + 1 == chain.stops.len() {
         let text = |table| words.text(&format!("{table}.{}", chain.promise)).to_string();
-        return [text("violation"), text("violation-detail")];
+        return Wording { sentence: text("violation"), explanation: text("violation-detail") };
     } else {
         let ms = frame.at.since(chain.stops[0].wrong.at).ms();
         let seconds = ("seconds", plain(format!("{}.{}", ms / 1_000, ms % 1_000 / 100)));
@@ -49,7 +50,10 @@ pub fn heading(chain: &Chain, nth: usize, words: &Words) -> [String; 2] {
     };
     let on_both_sides =
         faults(frame, words).into_iter().filter(|fault| faults(correct, words).contains(fault));
-    [title, lead.into_iter().chain(on_both_sides).collect::<Vec<_>>().join(" ")]
+    Wording {
+        sentence: title,
+        explanation: lead.into_iter().chain(on_both_sides).collect::<Vec<_>>().join(" "),
+    }
 }
 
 fn input(chain: &Chain, words: &Words) -> String {
@@ -81,7 +85,7 @@ fn letters(servers: &[ServerId], separator: &str) -> String {
 
 /// The sentence below one side's picture, with its reasons.
 pub fn caption(chain: &Chain, nth: usize, frame: &Frame, words: &Words) -> RuleLine {
-    let [sentence, detail] = match rule_line(frame, words) {
+    let wording = match rule_line(frame, words) {
         // The Story view's words for a reply may praise the shop, although the reply is the trouble here.
         Some(_)
             if let Some(step) = frame.step.as_ref().filter(|step| step.line.kind == EventKind::Learns) =>
@@ -90,14 +94,14 @@ pub fn caption(chain: &Chain, nth: usize, frame: &Frame, words: &Words) -> RuleL
         }
         Some(line) => return line,
         None if nth == 0 => {
-            [words.fill("chain.nothing", &args([("server", plain(chain.server))])), String::new()]
+            Wording::alone(words.fill("chain.nothing", &args([("server", plain(chain.server))])))
         }
         None if nth + 1 == chain.stops.len() && frame.rules == chain.stops[0].wrong.rules => {
-            [words.text(&format!("violation.{}", chain.promise)).to_string(), String::new()]
+            Wording::alone(words.text(&format!("violation.{}", chain.promise)))
         }
         None => headline(frame, words).unwrap_or_default(),
     };
-    RuleLine::plain(sentence, detail)
+    RuleLine::plain(wording.sentence, wording.explanation)
 }
 
 /// One side of a stop as an inline `<svg>` element of this size in pixels.

@@ -7,11 +7,12 @@ use model::ids::{ClientId, ServerId};
 use model::words::{Args, Words, plain};
 
 use crate::cluster::layout::remote_region;
+use crate::text::Wording;
 use crate::text::labels::args;
 
 /// The cause of the newest purchase's latency, and an explanation. `None` until the reply has arrived, or if no
 /// condition applies.
-pub fn verdict(frame: &Frame, words: &Words) -> Option<[String; 2]> {
+pub fn verdict(frame: &Frame, words: &Words) -> Option<Wording> {
     let sandbox = frame.what_if.as_ref()?;
     let purchase = sandbox.purchase.as_ref().filter(|purchase| purchase.replied_at.is_some())?;
     explain_latency(frame, sandbox, purchase, words)
@@ -19,12 +20,7 @@ pub fn verdict(frame: &Frame, words: &Words) -> Option<[String; 2]> {
 
 /// Explains how distance, packet loss or a slow disk affected the purchase. `None` if none of them
 /// applies.
-fn explain_latency(
-    frame: &Frame,
-    sandbox: &WhatIf,
-    purchase: &Purchase,
-    words: &Words,
-) -> Option<[String; 2]> {
+fn explain_latency(frame: &Frame, sandbox: &WhatIf, purchase: &Purchase, words: &Words) -> Option<Wording> {
     let fill = |key: &str, args: &Args| words.fill(&format!("what-if.{key}"), args);
     let needed = usize::from(purchase.needed);
     let far = remote_region(frame).map(|far| far.servers.as_slice()).unwrap_or_default();
@@ -37,7 +33,7 @@ fn explain_latency(
     let faulty = frame.servers.iter().find(|server| server.disk_speed != DiskSpeed::Usual);
     let disk = |key: &str, server: &Server| {
         let args = args([("server", plain(server.id)), ("needed", plain(needed))]);
-        [fill(key, &args), fill(&format!("{key}-more"), &args)]
+        Wording { sentence: fill(key, &args), explanation: fill(&format!("{key}-more"), &args) }
     };
     let costs = |condition| sandbox.delay_causes.contains(&condition);
     Some(match (sold_by, faulty) {
@@ -46,14 +42,17 @@ fn explain_latency(
             let args = args([("needed", plain(needed)), ("near", plain(near)), ("leader", plain(leader))]);
             // With an even split, neither region has a quorum, so a different leader would not help.
             let key = if near * 2 == working.len() { "long-more" } else { "long-side" };
-            [fill("long", &args), fill(key, &args)]
+            Wording { sentence: fill("long", &args), explanation: fill(key, &args) }
         }
-        _ if costs(Condition::Loss) => ["lost", "lost-more"].map(|key| fill(key, &Args::new())),
+        _ if costs(Condition::Loss) => {
+            Wording { sentence: fill("lost", &Args::new()), explanation: fill("lost-more", &Args::new()) }
+        }
         (_, Some(server)) if costs(Condition::Disk) => disk("waits", server),
         (_, Some(server)) => disk("unnoticed", server),
         _ if !far.is_empty() => {
             let args = args([("far", plain(far.len())), ("needed", plain(needed)), ("near", plain(near))]);
-            [if far.len() == 1 { "far-one" } else { "far" }, "far-more"].map(|key| fill(key, &args))
+            let key = if far.len() == 1 { "far-one" } else { "far" };
+            Wording { sentence: fill(key, &args), explanation: fill("far-more", &args) }
         }
         _ => return None,
     })
@@ -192,7 +191,7 @@ pub(crate) mod tests {
     #[test]
     fn the_verdict_says_where_the_last_needed_copy_was() {
         let words = words("en");
-        let sentence_of = |frame: &Frame| verdict(frame, &words).expect("it is over")[0].clone();
+        let sentence_of = |frame: &Frame| verdict(frame, &words).expect("it is over").sentence;
         assert_eq!(verdict(&sold_by(["A", "B", "C"], &[], &[]), &words), None);
         assert_eq!(
             sentence_of(&sold_by(["A", "B", "C"], &["D", "E"], &[])),
@@ -200,9 +199,9 @@ pub(crate) mod tests {
         );
         let mut frame = sold_by(["B", "C", "D"], &["D", "E"], &[Condition::Disk, Condition::Distance]);
         frame.servers[0].disk_speed = DiskSpeed::Hangs;
-        let [sentence, why] = verdict(&frame, &words).expect("it is over");
+        let Wording { sentence, explanation } = verdict(&frame, &words).expect("it is over");
         assert_eq!(sentence, "Every purchase now waits for a distant server.");
-        assert_eq!(why, "A commit needs 3 copies, but each region has only 2 working disks.");
+        assert_eq!(explanation, "A commit needs 3 copies, but each region has only 2 working disks.");
         frame.what_if.as_mut().expect("the sandbox").regions.clear();
         frame.what_if.as_mut().expect("the sandbox").delay_causes.clear();
         assert_eq!(sentence_of(&frame), "The purchase did not wait for A’s bad disk.");

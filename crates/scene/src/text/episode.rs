@@ -50,7 +50,7 @@ impl LineView {
         LineView {
             event_number: 0,
             at: frame.at,
-            parts: parts(&wording(fact, marked, words)[0], &chips(frame)),
+            parts: parts(&wording(fact, marked, words).sentence, &chips(frame)),
         }
     }
 
@@ -62,12 +62,12 @@ impl LineView {
         stride: Stride,
         words: &Words,
     ) -> LineView {
-        let [text, _] = match (&step.explanation, headline) {
+        let text = match (&step.explanation, headline) {
             (Some(it), _) if stride == Stride::Raft => {
-                [words.fill(&it.decision, &with_letters(&it.args, marked)), String::new()]
+                words.fill(&it.decision, &with_letters(&it.args, marked))
             }
-            (_, Some(fact)) if step.line.stride <= Stride::Story => wording(fact, marked, words),
-            _ => wording(&Fact::Event(Box::new(step.line.clone())), marked, words),
+            (_, Some(fact)) if step.line.stride <= Stride::Story => wording(fact, marked, words).sentence,
+            _ => wording(&Fact::Event(Box::new(step.line.clone())), marked, words).sentence,
         };
         LineView {
             event_number: step.line.event_number,
@@ -177,7 +177,7 @@ fn question(question: Question, words: &Words) -> Option<String> {
 }
 
 fn line_view(line: &EpisodeLine, words: &Words) -> LineView {
-    let parts = parts(&wording(&line.fact, marked, words)[0], &line.chips);
+    let parts = parts(&wording(&line.fact, marked, words).sentence, &line.chips);
     LineView { event_number: line.event_number, at: line.at, parts }
 }
 

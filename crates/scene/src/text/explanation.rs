@@ -71,8 +71,8 @@ fn of_current_step(frame: &Frame, words: &Words) -> Option<RuleLine> {
     let line = &frame.step.as_ref()?.line;
     let Some(Explanation { decision, grounds, args, section, .. }) = frame.explanation() else {
         let told = headline(frame, words).filter(|_| line.stride <= Stride::Story);
-        let [decision, detail] = told.unwrap_or_else(|| of_line(line, words));
-        return Some(RuleLine::plain(decision, detail));
+        let wording = told.unwrap_or_else(|| of_line(line, words));
+        return Some(RuleLine::plain(wording.sentence, wording.explanation));
     };
     Some(RuleLine {
         decision: words.fill(decision, args),

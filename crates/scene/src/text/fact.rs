@@ -5,25 +5,29 @@ use model::ids::{ClientId, ServerId};
 use model::shop::Item;
 use model::words::{Arg, Args, Words, plain, word};
 
+use super::Wording;
 use super::labels::{args, server_list};
 
-/// The sentence and its explanation, which may be empty. `letter` writes a server's name.
-pub fn wording(fact: &Fact, letter: fn(ServerId) -> String, words: &Words) -> [String; 2] {
+/// `letter` writes a server's name.
+pub fn wording(fact: &Fact, letter: fn(ServerId) -> String, words: &Words) -> Wording {
     let filled = |key: String, values: &Args| words.get(&key).map(|_| words.fill(&key, values));
     if let Fact::Event(line) = fact {
         // Frequent events have shorter words than in the event list, whose lines lack a full stop.
         let values = with_letters(&line.args, letter);
         let listed = || words.fill("fact.listed", &args([("line", plain(words.fill(&line.text, &values)))]));
         let detail = filled(format!("event-detail.{}", line.kind), &values);
-        return [
-            filled(format!("fact.{}", line.text), &values).unwrap_or_else(listed),
-            detail.unwrap_or_default(),
-        ];
+        return Wording {
+            sentence: filled(format!("fact.{}", line.text), &values).unwrap_or_else(listed),
+            explanation: detail.unwrap_or_default(),
+        };
     }
     let (name, values) = (text_name(fact), values(fact, letter, words));
     let detail =
         [name, fact.name()].into_iter().find_map(|name| filled(format!("fact-detail.{name}"), &values));
-    [words.fill(&format!("fact.{name}"), &values), detail.unwrap_or_default()]
+    Wording {
+        sentence: words.fill(&format!("fact.{name}"), &values),
+        explanation: detail.unwrap_or_default(),
+    }
 }
 
 /// Writes the servers among the arguments with `letter`.
@@ -224,7 +228,7 @@ mod tests {
                 is_sold: true,
                 is_late: false,
             };
-            wording(&fact, |id| id.to_string(), &words(lang))[0].clone()
+            wording(&fact, |id| id.to_string(), &words(lang)).sentence
         };
         assert_eq!(sentence(1, vec![swords(1)], "en"), "A deletes Cheolsu’s sword.");
         assert_eq!(sentence(3, vec![swords(2)], "en"), "A, B and C delete Cheolsu’s 2 swords.");

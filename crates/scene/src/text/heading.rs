@@ -6,6 +6,7 @@ use model::lesson::LessonId;
 use model::time::Time;
 use model::words::Words;
 
+use super::Wording;
 use super::episode::{EpisodeView, LineView};
 use super::explanation::rule_line;
 use super::headline::headline;
@@ -40,18 +41,13 @@ pub enum Replay {
     Fix,
 }
 
-/// The sentence and its explanation.
-pub fn heading(frame: &Frame, context: &Context, words: &Words) -> [String; 2] {
-    let [sentence, explained] = of_game(frame, context, words)
+pub fn heading(frame: &Frame, context: &Context, words: &Words) -> Wording {
+    let usual = of_game(frame, context, words)
         .or_else(|| of_challenge(frame, context, words))
         .or_else(|| of_step(frame, context, words))
         .unwrap_or_else(|| opening(frame, context, words));
     let [of_bet, below] = context.bet.map(|bet| bet_headline(bet, frame, words)).unwrap_or_default();
-    [of_bet.unwrap_or(sentence), below.unwrap_or(explained)]
-}
-
-fn alone(sentence: impl Into<String>) -> [String; 2] {
-    [sentence.into(), String::new()]
+    Wording { sentence: of_bet.unwrap_or(usual.sentence), explanation: below.unwrap_or(usual.explanation) }
 }
 
 /// Whether a question slide has played its prepared run to the end.
@@ -59,7 +55,7 @@ pub fn is_replay_over(frame: &Frame) -> bool {
     frame.at >= frame.end && frame.game.as_ref().is_some_and(|game| game.ending.is_some())
 }
 
-fn of_game(frame: &Frame, context: &Context, words: &Words) -> Option<[String; 2]> {
+fn of_game(frame: &Frame, context: &Context, words: &Words) -> Option<Wording> {
     let game = frame.game.as_ref()?;
     let newest_line = || {
         let episode = EpisodeView::of(frame, words)?;
@@ -70,21 +66,24 @@ fn of_game(frame: &Frame, context: &Context, words: &Words) -> Option<[String; 2
     // While a lesson plays, the newest line explains its question. The Raft view tells each step instead.
     let question = || {
         let question = lesson_prompt::question(frame, words).filter(|_| !context.shows_raft)?;
-        Some([question, newest_line().unwrap_or_default()])
+        Some(Wording { sentence: question, explanation: newest_line().unwrap_or_default() })
     };
     let prompt = || lesson_prompt::prompt(frame, words).or_else(question);
     match &context.replay {
         // While the answer plays, the user has no moves to make, so keep showing the question.
         Some(Replay::Answer(question)) if !is_replay_over(frame) => {
-            Some([question.clone(), newest_line().unwrap_or_default()])
+            Some(Wording { sentence: question.clone(), explanation: newest_line().unwrap_or_default() })
         }
-        Some(Replay::Fix) if !is_replay_over(frame) => {
-            Some([words.text("slide.fix-plays").to_string(), newest_line().unwrap_or_default()])
-        }
+        Some(Replay::Fix) if !is_replay_over(frame) => Some(Wording {
+            sentence: words.text("slide.fix-plays").to_string(),
+            explanation: newest_line().unwrap_or_default(),
+        }),
         // An ending with moves left suggests what to try next. Omit that suggestion in the answer.
-        Some(Replay::Answer(_)) if !game.moves.is_empty() => prompt().map(|[text, _]| alone(text)),
+        Some(Replay::Answer(_)) if !game.moves.is_empty() => {
+            prompt().map(|prompt| Wording::alone(prompt.sentence))
+        }
         _ if context.hides_question && game.ending.is_none() => {
-            Some(alone(words.text(&format!("{}.link", game.lesson))))
+            Some(Wording::alone(words.text(&format!("{}.link", game.lesson))))
         }
         _ => prompt(),
     }
@@ -92,42 +91,49 @@ fn of_game(frame: &Frame, context: &Context, words: &Words) -> Option<[String; 2
 
 /// A challenge keeps its goal as the heading, and ends with what it teaches. The Raft view tells each step instead of
 /// the goal.
-fn of_challenge(frame: &Frame, context: &Context, words: &Words) -> Option<[String; 2]> {
+fn of_challenge(frame: &Frame, context: &Context, words: &Words) -> Option<Wording> {
     let text = |part: &str| Some(words.text(&format!("{}.game.{part}", context.lesson?)).to_string());
     if let Some(goal) = frame.goal {
-        return Some([lesson_prompt::solved(goal, words), text("learned")?]);
+        return Some(Wording { sentence: lesson_prompt::solved(goal, words), explanation: text("learned")? });
     }
     if frame.tasks.is_empty() || context.shows_raft {
         return None;
     }
     let newest = of_step(frame, context, words)
-        .map(|[sentence, below]| if context.shows_episode { below } else { sentence });
-    Some([text("task")?, newest.unwrap_or_else(|| words.text("game.press-server").to_string())])
+        .map(|step| if context.shows_episode { step.explanation } else { step.sentence });
+    Some(Wording {
+        sentence: text("task")?,
+        explanation: newest.unwrap_or_else(|| words.text("game.press-server").to_string()),
+    })
 }
 
-fn of_step(frame: &Frame, context: &Context, words: &Words) -> Option<[String; 2]> {
+fn of_step(frame: &Frame, context: &Context, words: &Words) -> Option<Wording> {
     if context.shows_episode && frame.game.is_none() {
         let episode = EpisodeView::of(frame, words)?;
         let newest = episode.lines.last()?.text();
-        return Some([
-            episode.question?,
-            if episode.takeaway.is_empty() { newest } else { episode.takeaway },
-        ]);
+        return Some(Wording {
+            sentence: episode.question?,
+            explanation: if episode.takeaway.is_empty() { newest } else { episode.takeaway },
+        });
     }
     let has_begun = frame.headline.as_ref().is_some_and(|(_, at)| Some(*at) >= context.opened_at);
     let decision = context.shows_raft.then(|| rule_line(frame, words)).flatten();
-    decision.map(|line| alone(line.decision)).or_else(|| headline(frame, words).filter(|_| has_begun))
+    decision
+        .map(|line| Wording::alone(line.decision))
+        .or_else(|| headline(frame, words).filter(|_| has_begun))
 }
 
-fn opening(frame: &Frame, context: &Context, words: &Words) -> [String; 2] {
+fn opening(frame: &Frame, context: &Context, words: &Words) -> Wording {
     match context.lesson {
-        Some(lesson) if frame.game.is_some() => alone(words.text(&format!("{lesson}.game.opening"))),
+        Some(lesson) if frame.game.is_some() => Wording::alone(words.text(&format!("{lesson}.game.opening"))),
         // The final lesson and the incidents have no challenge, but old links can open them in free play.
         Some(lesson) => {
             let task = words.get(&format!("{lesson}.game.task"));
-            [task.unwrap_or_else(|| words.text(&format!("{lesson}.link"))), words.text("game.press-server")]
-                .map(str::to_string)
+            Wording {
+                sentence: task.unwrap_or_else(|| words.text(&format!("{lesson}.link"))).to_string(),
+                explanation: words.text("game.press-server").to_string(),
+            }
         }
-        None => alone(&context.title),
+        None => Wording::alone(&context.title),
     }
 }

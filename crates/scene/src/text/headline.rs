@@ -3,14 +3,15 @@
 use model::frame::{Fact, Frame, Line};
 use model::words::Words;
 
+use super::Wording;
 use super::fact::wording;
 
-pub fn headline(frame: &Frame, words: &Words) -> Option<[String; 2]> {
+pub fn headline(frame: &Frame, words: &Words) -> Option<Wording> {
     Some(wording(&frame.headline.as_ref()?.0, |id| id.to_string(), words))
 }
 
 /// The same for any line of the event list.
-pub fn of_line(line: &Line, words: &Words) -> [String; 2] {
+pub fn of_line(line: &Line, words: &Words) -> Wording {
     wording(&Fact::Event(Box::new(line.clone())), |id| id.to_string(), words)
 }
 

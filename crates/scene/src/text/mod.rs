@@ -13,4 +13,7 @@ pub mod labels;
 pub mod machines;
 pub mod promises;
 pub mod slide;
+mod wording;
 pub mod worlds;
+
+pub use wording::Wording;

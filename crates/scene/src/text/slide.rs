@@ -24,8 +24,8 @@ impl Caption {
     /// The frame's step, or else its state.
     pub fn of_frame(frame: &Frame, words: &Words) -> Caption {
         let line = rule_line(frame, words).unwrap_or_else(|| {
-            let [sentence, detail] = headline(frame, words).unwrap_or_default();
-            RuleLine::plain(sentence, detail)
+            let wording = headline(frame, words).unwrap_or_default();
+            RuleLine::plain(wording.sentence, wording.explanation)
         });
         Caption { line, is_step: true, topic: None }
     }

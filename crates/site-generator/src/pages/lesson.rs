@@ -10,6 +10,7 @@ use model::wire::{FromWorker, ToWorker};
 use model::words::Words;
 use scene::editor::tasks::Task;
 use scene::lesson_prompt::prompt;
+use scene::text::Wording;
 
 use super::{article, principles, progress_card, pseudocode};
 
@@ -77,7 +78,8 @@ impl LessonArticle<'_> {
             bail!("a chapter of {} is too long for a link", self.lesson.id);
         };
         let has_ended = done.frame.game.as_ref().is_some_and(|game| game.ending.is_some());
-        let Some([ending, _]) = prompt(&done.frame, self.words).filter(|_| has_ended) else {
+        let Some(Wording { sentence: ending, .. }) = prompt(&done.frame, self.words).filter(|_| has_ended)
+        else {
             bail!("a chapter of {} has no ending", self.lesson.id);
         };
         Ok(html! { a href={ "../" (self.lesson.id) "/?view=raft&s=" (share) } { (ending) } })
