@@ -2,7 +2,7 @@
 
 use model::command::Command;
 use model::frame::{Frame, Packet, Stride};
-use model::ids::{Endpoint, ServerId};
+use model::ids::Endpoint;
 use model::rules::PAPER;
 use model::wire::Start;
 use player::Action;
@@ -10,21 +10,9 @@ use scene::selection::InspectTarget;
 use search::Rng;
 use tests::{World, sample_size};
 
-use crate::hands::{BUY, WORDS, offered, server};
-use crate::screen::Screen;
-
-pub fn pick<T: Clone>(rng: &mut Rng, items: &[T]) -> T {
-    items[rng.below(items.len() as u64) as usize].clone()
-}
-
-pub fn random_target(rng: &mut Rng, frame: &Frame) -> InspectTarget {
-    let one = rng.below(5) as u8;
-    match rng.below(4) {
-        0 => InspectTarget::Link(ServerId::new(one), ServerId::new((one + 1 + rng.below(4) as u8) % 5)),
-        1 | 2 if !frame.packets.is_empty() => InspectTarget::Message(pick(rng, &frame.packets).id),
-        _ => InspectTarget::Server(ServerId::new(one)),
-    }
-}
+use crate::support::hands::{BUY, WORDS, offered, server};
+use crate::support::random_input::{pick, random_target};
+use crate::support::screen::Screen;
 
 /// The messages and the faulty links that do not belong to the target.
 fn others(frame: &Frame, target: InspectTarget) -> (Vec<u64>, Vec<model::frame::Link>) {

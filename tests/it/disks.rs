@@ -9,7 +9,7 @@ use model::shop::Item;
 use model::time::Span;
 use model::wire::{Part, Start, ToWorker, pack};
 
-use crate::frames::busy;
+use crate::support::frame_size::busy;
 use tests::{World, rule};
 
 /// Starts lesson 3, which has one server. `log` selects a wrong rule for its log.

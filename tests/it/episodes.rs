@@ -15,7 +15,7 @@ use model::promise::PromiseId;
 use model::rules::PAPER;
 use model::rules::Rule;
 use model::shop::Item;
-use model::time::{Span, Time};
+use model::time::Time;
 use model::wire::{FromWorker, Part, Start, ToWorker};
 use player::Action;
 use player::host::incoming;
@@ -24,15 +24,15 @@ use scene::cluster::partition::suggested_groups;
 use scene::text::Wording;
 use scene::text::episode::{EpisodeView, LineView};
 use scene::text::headline::headline;
-use search::{Rng, parallel_for_each};
+use search::parallel_for_each;
 use tests::{CHEOLSU, World, rule, sample_size, words};
 
-use crate::screen::{Screen, View};
-use crate::sentences::{
-    Claim, click, is_newest_leader, leaders, matches, number, purchases, running, server,
+use crate::support::claims::{
+    Claim, is_newest_leader, leaders, matches, names_index, number, purchases, running, server,
 };
-
-const RETRY: Command = Command::Retry { client: CHEOLSU };
+use crate::support::lessons::{lessons_and_incidents, play_lesson};
+use crate::support::random_input::{RETRY, other_actions, press_at_random};
+use crate::support::screen::{Screen, View};
 
 /// The question, the lines, the takeaway and the suggested button.
 fn texts(episode: EpisodeView) -> Vec<String> {
@@ -438,37 +438,6 @@ fn answers_its_question(episode: &EpisodeView) -> bool {
         .any(|pattern| matches(pattern, &episode.takeaway).is_some())
 }
 
-/// The actions of a server, a message and the sandbox's conditions, apart from those of `click`.
-fn other_actions(frame: &Frame, server: ServerId, other: ServerId) -> Vec<Command> {
-    let (client, item, message) =
-        (CHEOLSU, Item::LegendarySword, frame.packets.last().map_or(0, |packet| packet.id));
-    vec![
-        Command::View { client, server: Some(server) },
-        Command::View { client, server: None },
-        Command::ViewStock { client, server: Some(server) },
-        Command::Buy { client, item, count: None, server: Some(server) },
-        Command::Sell { client, item, count: None, server: None },
-        Command::RetryAsNew { client },
-        Command::TimeOut { server },
-        Command::TransferLeadership { server },
-        Command::AddServer,
-        Command::RemoveServer { server },
-        Command::ReplaceServer { server },
-        Command::ClockRate { server, percent: 200 },
-        Command::SlowDisk { server, ms: None },
-        Command::SpeedUpDisk { server },
-        Command::Tear { server, index: None },
-        Command::Damage { server, index: None },
-        Command::Cut { from: server, to: other, both: true },
-        Command::Heal { from: server, to: other, both: true },
-        Command::Hold { from: server, to: other },
-        Command::Release { from: server, to: other },
-        Command::Drop { message },
-        Command::Delay { message, ms: None },
-        Command::Duplicate { message },
-    ]
-}
-
 fn told(world: &mut World, command: Command) -> Vec<String> {
     world.act(command);
     texts(EpisodeView::of(&world.ask(ToWorker::FinishEpisode).frame, &words("en")).unwrap())
@@ -574,15 +543,6 @@ fn the_count_of_copies_rests_where_its_line_does() {
     assert_eq!(counts.iter().map(Vec::len).collect::<Vec<_>>(), [3]);
 }
 
-/// Whether a sentence names a position in a log, which the Story view does not show.
-pub fn names_index(sentence: &str) -> bool {
-    let words: Vec<String> = sentence.to_lowercase().split(' ').map(str::to_string).collect();
-    words.windows(2).any(|pair| {
-        ["entry", "entries", "index", "record"].contains(&pair[0].as_str())
-            && pair[1].starts_with(|it: char| it.is_ascii_digit())
-    })
-}
-
 #[test]
 fn ten_quick_retries_find_the_reply_once() {
     let mut world = World::start(Start { at: Time::from_ms(6_000), ..Start::lost_receipt() });
@@ -619,69 +579,6 @@ fn however_the_network_stays_split_no_line_piles_up() {
             assert!(episode.lines.len() <= 8, "split {split}, {rules:?}: {:?}", episode.lines);
         }
     });
-}
-
-/// Presses eight times, often in mid-episode, and passes each frame after an event to `look`. Most presses are
-/// buttons of the home page or the sandbox.
-pub fn press_at_random(mut world: World, seed: u32, mut look: impl FnMut(&Frame)) {
-    let mut rng = Rng::new(seed, 89);
-    look(&world.frame());
-    for _ in 0..8 {
-        let longest = rng.pick(&[3, 12, 80]);
-        for _ in 0..rng.below(longest) {
-            look(&world.ask(ToWorker::Step(Stride::Line)).frame);
-        }
-        let frame = world.frame();
-        let first_up = running(&frame).next().map_or(ServerId::new(0), |server| server.id);
-        let command = match rng.below(5) {
-            2 if !frame.links.is_empty() => Command::HealAll,
-            2 if seed.is_multiple_of(2) => {
-                Command::Partition { groups: suggested_groups(&frame), customers: None }
-            }
-            0 if frame.crash_leader_refusal.is_some() => Command::Crash { server: first_up },
-            0 => Command::CrashLeader,
-            1 => RETRY,
-            3 if seed.is_multiple_of(3) || seed.is_multiple_of(5) => {
-                let [server, other] = [(); 2].map(|()| ServerId::new(rng.below(5) as u8));
-                let mut all = other_actions(&frame, server, other);
-                all.swap_remove(rng.below(all.len() as u64) as usize)
-            }
-            _ => click(&mut rng, &frame),
-        };
-        look(&world.ask(ToWorker::Press(vec![command])).frame);
-    }
-    look(&world.ask(ToWorker::FinishEpisode).frame);
-}
-
-/// Plays each chapter of a lesson by its main button, and passes each frame after an event to `look`.
-pub fn play_lesson(lesson: LessonId, mut look: impl FnMut(&Frame)) {
-    let mut driver = driver::Driver::new();
-    driver.receive(ToWorker::Load(Start { lesson: Some(lesson), seed: LessonId::SEED, ..Start::default() }));
-    // Lessons 1 and 2 have no cluster.
-    while let FromWorker::Done(done) = driver.receive(ToWorker::State)
-        && done.frame.episode.is_some()
-    {
-        let frame = done.frame;
-        look(&frame);
-        assert!(frame.at < Time::from_ms(600_000), "{lesson} does not end");
-        let request = match frame.game.as_ref().and_then(|game| game.main_button.clone()) {
-            Some(MainButton::Move(name)) if name != "go" => ToWorker::Choose { name },
-            Some(MainButton::Move(_) | MainButton::Resume(_)) | None => ToWorker::AdvanceToStep {
-                to: frame.at + Span::from_ms(60_000),
-                stride: Stride::Line,
-                stops_at_heartbeats: false,
-            },
-            Some(button) => match button.start() {
-                Some(start) => ToWorker::Load(start.clone()),
-                None => return,
-            },
-        };
-        driver.receive(request);
-    }
-}
-
-pub fn lessons_and_incidents() -> Vec<LessonId> {
-    LessonId::ALL.iter().chain(LessonId::INCIDENTS).copied().collect()
 }
 
 /// Parts of the sentences that say why an account has changed.

@@ -10,7 +10,7 @@ use tests::{rule, sample_size};
 use search::evidence::{Exploration, configurations, expected_violations, explore, is_linearizable};
 use search::{correct_rules, parallel_for_each};
 
-use super::hunt::from_env;
+use crate::support::from_env;
 
 #[test]
 fn the_published_figures_are_of_this_engine() {

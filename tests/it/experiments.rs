@@ -7,8 +7,8 @@ use player::Action;
 use scene::selection::InspectTarget;
 use tests::CHEOLSU;
 
-use crate::hands::{BUY, WORDS, id, in_flight, leaders, server, terms};
-use crate::screen::Screen;
+use crate::support::hands::{BUY, WORDS, id, in_flight, leaders, server, terms};
+use crate::support::screen::Screen;
 
 const HEAL: Action = Action::Command(Command::HealAll);
 

@@ -7,26 +7,9 @@ use model::ids::ServerId;
 use model::lesson::LessonId;
 use model::rules::{Queue, Rule, WebState};
 use model::wire::{Part, Start, ToWorker, pack, unpack};
-
 use tests::World;
 
-/// Fills the logs and the network with thirty quick purchases over slow links.
-pub fn busy() -> World {
-    let mut world = World::new(7);
-    world.until_led();
-    world.act(Command::Network {
-        loss_percent: None,
-        latency_ms: Some(1_000),
-        jitter_ms: Some(1_000),
-        reorder: None,
-    });
-    for _ in 0..30 {
-        world.buy();
-        let now = world.frame().at.ms();
-        world.advance(now + 150);
-    }
-    world
-}
+use crate::support::frame_size::busy;
 
 #[test]
 fn the_page_reads_the_frame_that_was_sent() {

@@ -16,7 +16,7 @@ use std::collections::BTreeSet;
 
 use tests::{World, sample_size, words};
 
-use crate::sentences::leaders;
+use crate::support::claims::leaders;
 
 fn begin(lesson: LessonId, is_switched: bool, seed: u32) -> World {
     let rules = Lesson::of(lesson).game.switch.filter(|_| is_switched);

@@ -16,10 +16,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 
 use tests::{World, rule, sample_size};
 
-/// Reads a number from an environment variable.
-pub fn from_env(name: &str, default: u32) -> u32 {
-    std::env::var(name).map_or(default, |value| value.parse().expect("a number"))
-}
+use crate::support::from_env;
 
 #[test]
 fn all_promises_are_kept_and_the_cluster_recovers() {

@@ -12,7 +12,7 @@ use model::wire::{FromWorker, Start, ToWorker};
 use player::Action;
 use tests::{CHEOLSU, words};
 
-use crate::screen::{Screen, View};
+use crate::support::screen::{Screen, View};
 
 /// The home page has a latency of over 100 ms, and the sandbox of 1 ms.
 fn shops() -> [Start; 2] {

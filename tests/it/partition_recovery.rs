@@ -20,7 +20,7 @@ use model::time::{Span, Time};
 use raft::Note;
 use simulation::sim::{Detail, Options, Sim, TraceEvent};
 
-use crate::hunt::from_env;
+use crate::support::from_env;
 use search::parallel_for_each;
 use tests::{CHEOLSU, rule};
 

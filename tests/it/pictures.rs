@@ -28,8 +28,8 @@ use scene::{Scene, paint};
 use search::{Rng, parallel_for_each};
 use tests::{World, leader, sample_size, words};
 
-use crate::episodes::press_at_random;
-use crate::explanations::for_each_step;
+use crate::support::random_input::press_at_random;
+use crate::support::random_runs::for_each_step;
 
 static LANGUAGES: LazyLock<[Words; 2]> = LazyLock::new(|| [words("en"), words("ko")]);
 

@@ -9,9 +9,9 @@ use scene::rulebook::home_rule::WRONG_CHOICES;
 use search::{Rng, parallel_for_each};
 use tests::sample_size;
 
-use crate::playing::{ELECTION, OLD_LINK, SCRIPT, drop_file, host, load, reloaded};
-use crate::screen::{ONE_OF_FIVE, Screen, majority};
-use crate::sentences::click;
+use crate::support::opening::{ELECTION, OLD_LINK, SCRIPT, drop_file, host, load, reloaded};
+use crate::support::random_input::click;
+use crate::support::screen::{ONE_OF_FIVE, Screen, majority};
 
 const SLIDES: [&str; 3] = [
     ELECTION,

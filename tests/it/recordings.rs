@@ -12,8 +12,8 @@ use model::rules::{CommitIndexRule, LogRule, Rule, Rules, Votes};
 use recording::{File, Recording};
 use search::parallel_for_each;
 
-use crate::hunt::from_env;
-use crate::vendor_logs::{VENDORS, files};
+use crate::support::from_env;
+use crate::support::vendor_logs::{VENDORS, files};
 
 /// Exports a run as a trace.
 fn trace_of(run: &search::RunResult) -> String {

@@ -13,7 +13,7 @@ use simulation::promise::Promises;
 use simulation::sim::{Answer, Options, Sim};
 use tests::{CHEOLSU, World, cheolsu, sample_size};
 
-use crate::hunt::from_env;
+use crate::support::from_env;
 
 fn pass(world: &mut World, ms: u64) {
     world.advance(world.frame().at.ms() + ms as i64);

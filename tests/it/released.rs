@@ -13,7 +13,6 @@ use model::time::{Span, Time};
 use model::timeline::{History, LaneStep};
 use model::wire::{FromWorker, Start, ToWorker};
 use model::words::Arg;
-use percent_encoding::percent_decode_str;
 use player::host::url_params::{self, Page, PageContext, Settings, contains_shared_run};
 use scene::slide::presses::Presses;
 use scene::text::slide::Caption;
@@ -21,6 +20,8 @@ use simulation::sim::Options;
 use solver::Picture;
 use solver::practice::{Exercise, Question};
 use tests::{World, words};
+
+use crate::support::parameters;
 
 const SHARES: [&str; 7] = [
     include_str!("../released/shares.txt"),
@@ -250,17 +251,6 @@ fn released_files_open_with_their_servers_and_code() {
         let frame = open_file(&format!("e08a8f5/{name}")).frame();
         assert_eq!((frame.servers.len(), frame.rules.written.is_some()), (servers, has_code), "{name}");
     }
-}
-
-pub fn parameters(url: &str) -> Vec<(String, String)> {
-    let query = url.split(['?', '#']).nth(1).expect("a query");
-    let pairs = query
-        .split('&')
-        .filter(|pair| !pair.is_empty())
-        .map(|pair| pair.split_once('=').expect("a name and a value"));
-    pairs
-        .map(|(name, value)| (name.to_string(), percent_decode_str(value).decode_utf8_lossy().into_owned()))
-        .collect()
 }
 
 /// Reads a URL as the page does, and checks that it has no complaint.

@@ -11,7 +11,7 @@ use simulation::share::SharedRun;
 use simulation::sim::ENGINE;
 use tests::{sample_size, words};
 
-use crate::hunt::from_env;
+use crate::support::from_env;
 use tests::golden::scripts;
 
 #[test]

@@ -18,9 +18,9 @@ use scene::slide::panels::Panels;
 use search::Rng;
 use tests::{CHEOLSU, sample_size};
 
-use crate::acting::{pick, random_target};
-use crate::hands::{BUY, WORDS, id, in_flight, offered};
-use crate::screen::Screen;
+use crate::support::hands::{BUY, WORDS, id, in_flight, offered};
+use crate::support::random_input::{pick, random_target};
+use crate::support::screen::Screen;
 
 const LAPTOP: Viewport = Viewport {
     width: 878.0,

@@ -1,23 +1,19 @@
 //! Clicks at random while runs play, and checks each claim of each sentence against the frame that it is
 //! shown with. The checks read the English words and the servers' state, and nothing that chose those words.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Mutex;
 
-use model::command::Command;
-use model::frame::{Answer, EntryKind, Frame, Role, Server};
-use model::ids::ServerId;
+use model::frame::{Answer, Role, Server};
 use model::rules::Rule;
-use model::shop::Item;
 use model::wire::Start;
 use player::Action;
 use search::{Rng, parallel_for_each};
-use tests::{CHEOLSU, sample_size, words};
+use tests::{sample_size, words};
 
-use crate::screen::{Screen, View};
-
-/// Checks a sentence against a frame. It gets the words that stand for the `_` in the pattern.
-pub type Claim = fn(&Frame, &[&str]) -> bool;
+use crate::support::claims::{Claim, is_newest_leader, leaders, matches, number, purchases, running, server};
+use crate::support::random_input::click;
+use crate::support::screen::{Screen, View};
 
 const CLAIMS: &[(&str, Claim)] = &[
     ("_ of _ servers have it: committed", |frame, is| {
@@ -75,68 +71,6 @@ const CLAIMS: &[(&str, Claim)] = &[
     ("Only _ of _ servers", |frame, is| running(frame).count() == number(is[0])),
     ("The network splits: _", |_, is| is[0].chars().filter(char::is_ascii_uppercase).count() == 5),
 ];
-
-pub fn number(word: &str) -> usize {
-    word.parse().expect("a number")
-}
-
-pub fn server<'a>(frame: &'a Frame, letter: &str) -> &'a Server {
-    let found = frame.servers.iter().find(|server| server.id.to_string() == letter);
-    found.unwrap_or_else(|| panic!("{letter} is not drawn at {:?}", frame.step))
-}
-
-pub fn running(frame: &Frame) -> impl Iterator<Item = &Server> {
-    frame.servers.iter().filter(|server| server.role != Role::Down && !server.paused)
-}
-
-pub fn leaders(frame: &Frame) -> impl Iterator<Item = &Server> {
-    frame.servers.iter().filter(|server| server.role == Role::Leader)
-}
-
-pub fn is_newest_leader(frame: &Frame, letter: &str) -> bool {
-    let named = server(frame, letter);
-    named.role == Role::Leader && leaders(frame).all(|leader| leader.term <= named.term)
-}
-
-pub fn purchases(server: &Server) -> impl Iterator<Item = u64> {
-    server.log.iter().filter(|entry| entry.kind == EntryKind::Buy).map(|entry| entry.index)
-}
-
-/// The words in the places of `_`, if the sentence begins with the pattern. A final `_` takes the rest.
-pub fn matches<'a>(pattern: &str, sentence: &'a str) -> Option<Vec<&'a str>> {
-    let mut parts = pattern.split('_');
-    let (mut rest, mut found) = (sentence.strip_prefix(parts.next()?)?, Vec::new());
-    for part in parts {
-        let end =
-            rest.find(|letter: char| !part.is_empty() && !letter.is_alphanumeric()).unwrap_or(rest.len());
-        found.push(&rest[..end]);
-        rest = rest[end..].strip_prefix(part)?;
-    }
-    Some(found)
-}
-
-pub fn click(rng: &mut Rng, frame: &Frame) -> Command {
-    let mut any = || ServerId::new(rng.below(frame.servers.len() as u64) as u8);
-    let (server, other) = (any(), any());
-    let down = frame.servers.iter().find(|one| one.role == Role::Down).map_or(server, |one| one.id);
-    let pair = BTreeSet::from([server, other]);
-    match rng.below(16) {
-        0..4 => Command::Buy { client: CHEOLSU, item: Item::LegendarySword, count: None, server: None },
-        4..6 => Command::Retry { client: CHEOLSU },
-        6..8 => Command::CrashLeader,
-        8 => Command::Crash { server },
-        9..11 => Command::Restart { server: down },
-        11 => Command::TimeOut { server },
-        12 => Command::LoseAnswer { client: CHEOLSU },
-        13 => {
-            let groups = vec![ServerId::all(5).filter(|id| !pair.contains(id)).collect()];
-            Command::Partition { groups, customers: None }
-        }
-        14 if frame.servers[usize::from(server.index())].paused => Command::ResumeServer { server },
-        14 => Command::PauseServer { server },
-        _ => Command::HealAll,
-    }
-}
 
 /// Half of the runs have the right rules. The others have one wrong rule, or follow the paper without its
 /// extensions.

@@ -14,7 +14,8 @@ use scene::text::description::{Detail, describe, describe_story};
 use scene::text::episode::EpisodeView;
 use tests::{World, sample_size, words};
 
-use crate::episodes::{lessons_and_incidents, play_lesson, press_at_random};
+use crate::support::lessons::{lessons_and_incidents, play_lesson};
+use crate::support::random_input::press_at_random;
 
 #[test]
 fn each_line_and_takeaway_is_announced_whole_when_it_appears() {

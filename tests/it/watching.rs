@@ -23,8 +23,8 @@ use scene::{lesson_prompt, story_view};
 use search::parallel_for_each;
 use tests::{rule, words};
 
-use crate::episodes::names_index;
-use crate::screen::{Screen, find};
+use crate::support::claims::names_index;
+use crate::support::screen::{Screen, find};
 
 const FLIGHT_MS_MIN: f64 = 500.0;
 const READING_MS_MIN: f64 = 1_900.0;

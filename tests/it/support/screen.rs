@@ -59,7 +59,7 @@ pub fn visit_with_warnings(url: &str) -> (Visit, Vec<String>) {
         shared: link.is_some(),
         prefers_reduced_motion: false,
     };
-    let (settings, warnings) = url_params::read(&crate::released::parameters(&format!("?{query}")), &context);
+    let (settings, warnings) = url_params::read(&super::parameters(&format!("?{query}")), &context);
     let question = Lesson::with_questions()
         .find(|(lesson, _)| page == Page::Lesson(lesson.id) && settings.ask.is_some());
     let question = question.map(|(lesson, question)| ClassQuestion {

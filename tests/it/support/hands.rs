@@ -13,7 +13,7 @@ use player::{Action, Visit};
 use scene::selection::{InspectTarget, Inspection, Press, Viewer, inspect};
 use tests::{CHEOLSU, words};
 
-use crate::screen::{Screen, visit};
+use super::screen::{Screen, visit};
 
 pub static WORDS: LazyLock<Words> = LazyLock::new(|| words("en"));
 

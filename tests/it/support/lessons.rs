@@ -1,0 +1,37 @@
+//! Plays the lessons from beginning to end.
+
+use model::frame::{Frame, MainButton, Stride};
+use model::lesson::LessonId;
+use model::time::{Span, Time};
+use model::wire::{FromWorker, Start, ToWorker};
+
+/// Plays each chapter of a lesson by its main button, and passes each frame after an event to `look`.
+pub fn play_lesson(lesson: LessonId, mut look: impl FnMut(&Frame)) {
+    let mut driver = driver::Driver::new();
+    driver.receive(ToWorker::Load(Start { lesson: Some(lesson), seed: LessonId::SEED, ..Start::default() }));
+    // Lessons 1 and 2 have no cluster.
+    while let FromWorker::Done(done) = driver.receive(ToWorker::State)
+        && done.frame.episode.is_some()
+    {
+        let frame = done.frame;
+        look(&frame);
+        assert!(frame.at < Time::from_ms(600_000), "{lesson} does not end");
+        let request = match frame.game.as_ref().and_then(|game| game.main_button.clone()) {
+            Some(MainButton::Move(name)) if name != "go" => ToWorker::Choose { name },
+            Some(MainButton::Move(_) | MainButton::Resume(_)) | None => ToWorker::AdvanceToStep {
+                to: frame.at + Span::from_ms(60_000),
+                stride: Stride::Line,
+                stops_at_heartbeats: false,
+            },
+            Some(button) => match button.start() {
+                Some(start) => ToWorker::Load(start.clone()),
+                None => return,
+            },
+        };
+        driver.receive(request);
+    }
+}
+
+pub fn lessons_and_incidents() -> Vec<LessonId> {
+    LessonId::ALL.iter().chain(LessonId::INCIDENTS).copied().collect()
+}
