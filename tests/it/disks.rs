@@ -7,9 +7,9 @@ use model::lesson::LessonId;
 use model::promise::PromiseId;
 use model::shop::Item;
 use model::time::Span;
-use model::wire::{Part, Start, ToWorker, pack};
+use model::wire::{Part, Start, ToWorker};
 
-use crate::support::frame_size::busy;
+use crate::support::frame_size::{Peak, busy, measure};
 use tests::{World, rule};
 
 /// Starts lesson 3, which has one server. `log` selects a wrong rule for its log.
@@ -206,15 +206,10 @@ fn in_a_cluster_only_the_requested_disk_is_sent() {
 fn a_busy_frame_with_a_disk_stays_small() {
     let mut world = busy();
     world.ask(ToWorker::Disk { of: Some(a()) });
-    let mut largest = 0;
-    for _ in 0..200 {
-        let frame = world.frame();
-        largest = largest.max(pack(&frame).len());
-        world.advance(frame.at.ms() + 33);
-    }
+    let Peak { bytes, .. } = measure(&mut world, 200);
     assert_eq!(world.frame().servers[0].disk.as_ref().map(|disk| disk.records.len()), Some(24));
-    assert!(largest <= FRAME_BYTES_MAX, "{largest} bytes");
-    println!("the largest frame with a disk: {largest} bytes");
+    assert!(bytes <= FRAME_BYTES_MAX, "{bytes} bytes");
+    println!("the largest frame with a disk: {bytes} bytes");
 }
 
 #[test]

@@ -28,7 +28,7 @@ use search::parallel_for_each;
 use tests::{CHEOLSU, World, rule, sample_size, words};
 
 use crate::support::claims::{
-    Claim, is_newest_leader, leaders, matches, names_index, number, purchases, running, server,
+    self, Claim, is_newest_leader, leaders, matches, names_index, number, purchases, running, server,
 };
 use crate::support::lessons::{lessons_and_incidents, play_lesson};
 use crate::support::random_input::{RETRY, other_actions, press_at_random};
@@ -257,10 +257,7 @@ const LINES: &[(&str, Claim)] = &[
         leader.role == Role::Leader
             && frame.servers.iter().all(|one| one.role != Role::Down && is_reached(one))
     }),
-    ("Leader _ sends copies", |frame, is| {
-        let leader = server(frame, is[0]);
-        leader.role == Role::Leader && purchases(leader).any(|index| index > leader.commit_index)
-    }),
+    ("Leader _ sends copies", claims::is_copying),
     ("_ of _ servers have it: committed", |frame, is| {
         let has_copies = |leader: &Server, index| {
             let is_copy =
@@ -278,12 +275,9 @@ const LINES: &[(&str, Claim)] = &[
         let arrival = frame.step.as_ref().and_then(|step| step.arrival);
         arrival.is_some_and(|it| it.is_lost && it.to == Endpoint::Client(CHEOLSU))
     }),
-    ("_ finds #_ in its reply cache: no charge.", |frame, is| {
-        let id = server(frame, is[0]).id;
-        frame.answers.iter().any(|saved| saved.server == id && saved.number as usize == number(is[1]))
-    }),
+    ("_ finds #_ in its reply cache: no charge.", claims::has_cached_reply),
     ("The shop charges Cheolsu again.", |frame, _| is_broken(frame, PromiseId::AtMostOnce)),
-    ("_ crashes.", |frame, is| server(frame, is[0]).role == Role::Down),
+    ("_ crashes.", claims::is_down),
     ("_ and _ are cut off.", |frame, is| {
         let side: Vec<ServerId> = is.iter().map(|letter| server(frame, letter).id).collect();
         running(frame).all(|one| one.sends_to.iter().all(|to| side.contains(to) == side.contains(&one.id)))
@@ -328,12 +322,12 @@ const LINES: &[(&str, Claim)] = &[
     ("_ adds _.", |frame, is| {
         server(frame, is[0]).log.last().is_some_and(|it| it.kind == EntryKind::Members)
     }),
-    ("_ restarts", |frame, is| server(frame, is[0]).role != Role::Down),
-    ("_’s timer runs out. Could", |frame, is| server(frame, is[0]).role == Role::PreCandidate),
+    ("_ restarts", claims::is_up),
+    ("_’s timer runs out. Could", claims::is_pre_candidate),
     ("_’s timer runs out. It asks", |frame, is| {
         is_candidate(frame, is[0]) && !server(frame, is[0]).votes.is_empty()
     }),
-    ("_ asks for votes.", |frame, is| is_candidate(frame, is[0])),
+    ("_ asks for votes.", claims::is_campaigning),
     ("Nobody won. Now _ asks", |frame, is| {
         is_candidate(frame, is[0]) && leaders(frame).all(|leader| leader.term + 1 < server(frame, is[0]).term)
     }),

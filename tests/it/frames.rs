@@ -9,7 +9,7 @@ use model::rules::{Queue, Rule, WebState};
 use model::wire::{Part, Start, ToWorker, pack, unpack};
 use tests::World;
 
-use crate::support::frame_size::busy;
+use crate::support::frame_size::{FRAME_MS, Peak, busy, measure};
 
 #[test]
 fn the_page_reads_the_frame_that_was_sent() {
@@ -80,15 +80,10 @@ fn a_frame_stays_small_when_twenty_customers_buy_at_once() {
         let mut world =
             World::start(Start { lesson: Some(lesson), part: Part::Challenge, rules, ..Start::default() });
         world.act(Command::Burst { count: 20 });
-        let (mut largest, mut messages) = (pack(&world.frame()).len(), 0);
-        for _ in 0..200 {
-            let frame = world.frame();
-            (largest, messages) = (largest.max(pack(&frame).len()), messages.max(frame.packets.len()));
-            world.advance(frame.at.ms() + 33);
-        }
+        let Peak { bytes, messages, .. } = measure(&mut world, 200);
         assert!(messages >= 20, "all requests are in flight: {messages}");
-        assert!(largest <= FRAME_BYTES_MAX, "{largest} bytes");
-        println!("the largest frame of twenty customers, {queue:?}: {largest} bytes");
+        assert!(bytes <= FRAME_BYTES_MAX, "{bytes} bytes");
+        println!("the largest frame of twenty customers, {queue:?}: {bytes} bytes");
     }
 }
 
@@ -96,17 +91,9 @@ fn a_frame_stays_small_when_twenty_customers_buy_at_once() {
 fn a_busy_frame_stays_small() {
     let mut world = busy();
     let now = world.frame().at.ms();
-    world.advance(now + 33);
-    let (mut largest, mut messages, mut entries) = (0, 0, 0);
-    // At 60 frames per second and double speed, the page advances in steps of 33 ms.
-    for _ in 0..400 {
-        let frame = world.frame();
-        largest = largest.max(pack(&frame).len());
-        messages = messages.max(frame.packets.len());
-        entries = entries.max(frame.servers.iter().map(|server| server.log.len()).sum());
-        world.advance(frame.at.ms() + 33);
-    }
+    world.advance(now + FRAME_MS);
+    let Peak { bytes, messages, entries } = measure(&mut world, 400);
     assert!(messages >= 30 && entries == 5 * 24, "only {messages} messages and {entries} entries");
-    assert!(largest <= FRAME_BYTES_MAX, "{largest} bytes");
-    println!("the largest frame: {largest} bytes");
+    assert!(bytes <= FRAME_BYTES_MAX, "{bytes} bytes");
+    println!("the largest frame: {bytes} bytes");
 }

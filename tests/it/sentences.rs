@@ -11,7 +11,9 @@ use player::Action;
 use search::{Rng, parallel_for_each};
 use tests::{sample_size, words};
 
-use crate::support::claims::{Claim, is_newest_leader, leaders, matches, number, purchases, running, server};
+use crate::support::claims::{
+    self, Claim, is_newest_leader, leaders, matches, number, purchases, running, server,
+};
 use crate::support::random_input::click;
 use crate::support::screen::{Screen, View};
 
@@ -26,10 +28,7 @@ const CLAIMS: &[(&str, Claim)] = &[
         leaders(frame)
             .any(|leader| purchases(leader).any(|index| index <= leader.commit_index && is_it(leader, index)))
     }),
-    ("Leader _ copies the order", |frame, is| {
-        let leader = server(frame, is[0]);
-        leader.role == Role::Leader && purchases(leader).any(|index| index > leader.commit_index)
-    }),
+    ("Leader _ copies the order", claims::is_copying),
     ("_ commits entry _.", |frame, is| server(frame, is[0]).commit_index >= number(is[1]) as u64),
     ("_ accepts entry _.", |frame, is| server(frame, is[0]).last_index >= number(is[1]) as u64),
     ("_ of _ have confirmed it", |frame, is| {
@@ -40,10 +39,7 @@ const CLAIMS: &[(&str, Claim)] = &[
         frame.clients[0].requests.iter().any(|request| request.answer == Some(Answer::Done))
     }),
     ("Cheolsu is still waiting", |frame, _| frame.clients[0].requests.iter().any(|request| request.waiting)),
-    ("_ finds #_ in its reply cache", |frame, is| {
-        let id = server(frame, is[0]).id;
-        frame.answers.iter().any(|saved| saved.server == id && saved.number == number(is[1]) as u64)
-    }),
+    ("_ finds #_ in its reply cache", claims::has_cached_reply),
     ("_ gets _ of _ votes and leads", |frame, is| is_newest_leader(frame, is[0])),
     ("_ sends heartbeats", |frame, is| is_newest_leader(frame, is[0]) && !server(frame, is[0]).paused),
     ("_ leads term _.", |frame, is| {
@@ -55,9 +51,9 @@ const CLAIMS: &[(&str, Claim)] = &[
         old.role == Role::Leader && !old.paused && leaders(frame).any(|new| new.term > old.term)
     }),
     ("There is no leader.", |frame, _| leaders(frame).count() == 0),
-    ("_’s timer runs out. Could", |frame, is| server(frame, is[0]).role == Role::PreCandidate),
-    ("_ starts an election", |frame, is| server(frame, is[0]).role == Role::Candidate),
-    ("_ asks for votes", |frame, is| server(frame, is[0]).role == Role::Candidate),
+    ("_’s timer runs out. Could", claims::is_pre_candidate),
+    ("_ starts an election", claims::is_campaigning),
+    ("_ asks for votes", claims::is_campaigning),
     ("_ grants its vote to _.", |frame, is| server(frame, is[0]).voted_for == Some(server(frame, is[1]).id)),
     ("The vote is split", |frame, _| {
         let newest = running(frame).map(|one| one.term).max();
@@ -66,8 +62,8 @@ const CLAIMS: &[(&str, Claim)] = &[
         let is_counted = |voter: &Server| candidates.iter().any(|one| one.votes.contains(&voter.id));
         candidates.len() > 1 && running(frame).all(is_counted)
     }),
-    ("_ crashes.", |frame, is| server(frame, is[0]).role == Role::Down),
-    ("_ restarts", |frame, is| server(frame, is[0]).role != Role::Down),
+    ("_ crashes.", claims::is_down),
+    ("_ restarts", claims::is_up),
     ("Only _ of _ servers", |frame, is| running(frame).count() == number(is[0])),
     ("The network splits: _", |_, is| is[0].chars().filter(char::is_ascii_uppercase).count() == 5),
 ];

@@ -52,3 +52,34 @@ pub fn names_index(sentence: &str) -> bool {
             && pair[1].starts_with(|it: char| it.is_ascii_digit())
     })
 }
+
+// The claims that both headlines and episodes make. The first blank of their patterns is a server.
+
+pub fn is_down(frame: &Frame, blanks: &[&str]) -> bool {
+    server(frame, blanks[0]).role == Role::Down
+}
+
+pub fn is_up(frame: &Frame, blanks: &[&str]) -> bool {
+    server(frame, blanks[0]).role != Role::Down
+}
+
+pub fn is_pre_candidate(frame: &Frame, blanks: &[&str]) -> bool {
+    server(frame, blanks[0]).role == Role::PreCandidate
+}
+
+pub fn is_campaigning(frame: &Frame, blanks: &[&str]) -> bool {
+    server(frame, blanks[0]).role == Role::Candidate
+}
+
+/// The server leads, and has an uncommitted purchase.
+pub fn is_copying(frame: &Frame, blanks: &[&str]) -> bool {
+    let leader = server(frame, blanks[0]);
+    leader.role == Role::Leader && purchases(leader).any(|index| index > leader.commit_index)
+}
+
+/// The second blank is the number of the request.
+pub fn has_cached_reply(frame: &Frame, blanks: &[&str]) -> bool {
+    let id = server(frame, blanks[0]).id;
+    let request = number(blanks[1]) as u64;
+    frame.answers.iter().any(|saved| saved.server == id && saved.number == request)
+}
