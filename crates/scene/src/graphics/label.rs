@@ -13,6 +13,9 @@ pub const LINE: f64 = 19.0;
 /// The distance from the middle of a line to its baseline, relative to the type size.
 const BASELINE: f64 = 0.36;
 
+/// Bold type is this many times as wide as regular type.
+const BOLD_FACTOR: f64 = 1.05;
+
 const REMARK_GAP: f64 = 8.0;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,9 +44,13 @@ impl Label {
         Label { text, at, size: FONT, anchor: Anchor::Middle, is_bold: false, class: "", remark: None }
     }
 
+    pub fn at(text: impl ToString, at: Point) -> Label {
+        Label::new(text, at.x, at.y)
+    }
+
     /// The first of these texts that is at most `width` wide in bold type.
     pub fn fitting(texts: impl IntoIterator<Item = String>, at: Point, width: f64) -> Option<Label> {
-        let text = texts.into_iter().find(|text| text_width(text, FONT, true) <= width)?;
+        let text = texts.into_iter().find(|text| bold_width(text, FONT) <= width)?;
         Some(Label::new(text, at.x, at.y))
     }
 
@@ -59,6 +66,11 @@ impl Label {
         Label { is_bold: true, ..self }
     }
 
+    /// Grey, for a text of less importance.
+    pub fn faint(self) -> Label {
+        self.class("faint")
+    }
+
     pub fn class(self, class: &'static str) -> Label {
         Label { class, ..self }
     }
@@ -69,11 +81,11 @@ impl Label {
 
     /// Bold if `is_important`, and grey otherwise.
     pub fn stress(self, is_important: bool) -> Label {
-        if is_important { self.bold() } else { self.class("faint") }
+        if is_important { self.bold() } else { self.faint() }
     }
 
     pub fn width(&self) -> f64 {
-        let remark = self.remark.as_ref().map_or(0.0, |it| REMARK_GAP + text_width(it, self.size, false));
+        let remark = self.remark.as_ref().map_or(0.0, |remark| REMARK_GAP + regular_width(remark, self.size));
         text_width(&self.text, self.size, self.is_bold) + remark
     }
 
@@ -107,25 +119,42 @@ impl Label {
 }
 
 /// Estimates the width of a text in a typical sans-serif font.
+pub fn regular_width(text: &str, size: f64) -> f64 {
+    text.chars().map(character_width).sum::<f64>() * size
+}
+
+pub fn bold_width(text: &str, size: f64) -> f64 {
+    regular_width(text, size) * BOLD_FACTOR
+}
+
+/// For a text whose weight is known only at run time.
 pub fn text_width(text: &str, size: f64, is_bold: bool) -> f64 {
-    let width =
-        |character: char| match character {
-            'i' | 'l' | 'j' | 'I' | '.' | ',' | ':' | '!' | ' ' | '’' => 0.28,
-            'f' | 'r' | 't' | '-' | '(' | ')' => 0.38,
-            'm' | 'w' | 'M' | 'W' => 0.88,
-            'A'..='Z' => 0.66,
-            '–' | '≤' => 0.6,
-            _ if character.is_ascii() => 0.57,
-            // Combining accents.
-            '\u{300}'..='\u{36f}' => 0.0,
-            // The letters of alphabets, such as accented Latin, Greek and Cyrillic.
-            ..'\u{1100}' | '\u{1e00}'..'\u{2000}' if character.is_alphabetic() => {
-                if character.is_uppercase() { 0.68 } else { 0.58 }
+    if is_bold { bold_width(text, size) } else { regular_width(text, size) }
+}
+
+/// Relative to the type size.
+fn character_width(character: char) -> f64 {
+    match character {
+        'i' | 'l' | 'j' | 'I' | '.' | ',' | ':' | '!' | ' ' | '’' => 0.28,
+        'f' | 'r' | 't' | '-' | '(' | ')' => 0.38,
+        'm' | 'w' | 'M' | 'W' => 0.88,
+        'A'..='Z' => 0.66,
+        '–' | '≤' => 0.6,
+        // The rest of ASCII.
+        ..='\u{7f}' => 0.57,
+        // Combining accents.
+        '\u{300}'..='\u{36f}' => 0.0,
+        // The letters of alphabets, such as accented Latin, Greek and Cyrillic.
+        ..'\u{1100}' | '\u{1e00}'..'\u{2000}' if character.is_alphabetic() => {
+            if character.is_uppercase() {
+                0.68
+            } else {
+                0.58
             }
-            // Hangul, Chinese, Japanese and symbols.
-            _ => 0.94,
-        };
-    text.chars().map(width).sum::<f64>() * size * if is_bold { 1.05 } else { 1.0 }
+        }
+        // Hangul, Chinese, Japanese and symbols.
+        _ => 0.94,
+    }
 }
 
 /// Breaks a text into lines of bold type that are at most `width` times as wide as the type size.
@@ -133,7 +162,7 @@ pub fn wrap(text: &str, width: f64) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for word in text.split(' ') {
         match lines.last_mut() {
-            Some(line) if text_width(&format!("{line} {word}"), 1.0, true) <= width => {
+            Some(line) if bold_width(&format!("{line} {word}"), 1.0) <= width => {
                 line.extend([" ", word]);
             }
             _ => lines.push(word.to_string()),
@@ -148,7 +177,7 @@ mod tests {
 
     #[test]
     fn accented_and_cyrillic_letters_are_as_narrow_as_latin_ones() {
-        let width = |text| text_width(text, 1.0, false);
+        let width = |text| regular_width(text, 1.0);
         for text in ["éèôã", "ведо", "λόγο", "e\u{301}e\u{300}oa"] {
             assert!((width(text) - width("eeoa")).abs() < 0.1, "{text}");
         }
