@@ -24,6 +24,9 @@ pub const SERVER_HALF_SIZE: f64 = 34.0;
 /// From this scale on, a server or machine gets thinner lines, so that they match those around it.
 pub const LARGE_SCALE: f64 = 1.2;
 
+/// The distance between a cited value and its outline.
+pub(crate) const CITED_MARGIN: f64 = 2.5;
+
 const PILE_HALF_SIZE: f64 = 15.0;
 
 /// The path of a leader's crown, relative to the server's center.
@@ -31,13 +34,18 @@ pub(crate) const CROWN: &str = "M-16 -45 L-8.5 -38.5 L0 -52 L8.5 -38.5 L16 -45 L
 
 /// The CSS class of a server's group.
 pub fn server_class(server: &ServerShape) -> String {
+    class_with_state("server", server)
+}
+
+/// A CSS class, followed by those for the server's role, term and state.
+pub(crate) fn class_with_state(class: &str, server: &ServerShape) -> String {
     let paused = if server.paused { " paused" } else { "" };
     let newcomer = if server.has_vote { "" } else { " newcomer" };
     let colour = if server.is_lone { "gen-1 lone".to_string() } else { term_class(server.term) };
     let selected = if server.is_selected { " selected" } else { "" };
     let dimmed = if server.is_dimmed { " dimmed" } else { "" };
     let large = if server.scale >= LARGE_SCALE { " large" } else { "" };
-    format!("server {} {colour}{paused}{newcomer}{selected}{dimmed}{large}", server.role.name())
+    format!("{class} {} {colour}{paused}{newcomer}{selected}{dimmed}{large}", server.role.name())
 }
 
 /// The contents of a server's group, with its centre at the origin.
@@ -88,7 +96,7 @@ fn face(server: &ServerShape) -> Vec<Shape> {
         Face::Eyes(gaze) => [eyes(*gaze), vec![letter(16.5, 24.0)]].concat(),
         Face::Caption { text, is_cited } => {
             let caption = Label::new(text, 0.0, 15.0).size(least).class("caption");
-            let outline = is_cited.then(|| rectangle("cited", caption.rect().grown(2.5), 7.0));
+            let outline = is_cited.then(|| rectangle("cited", caption.rect().grown(CITED_MARGIN), 7.0));
             [letter(-11.0, 26.0), caption.shape()].into_iter().chain(outline).collect()
         }
         Face::Plain => vec![letter(0.0, 34.0)],
@@ -145,6 +153,11 @@ fn pile_center(server: &ServerShape) -> Point {
 /// 100, so dash offsets are percentages.
 pub fn timer_ring() -> Shape {
     Shape::new("path").with("d", "M-12 -44 h24 a32 32 0 0 1 32 32 v24 a32 32 0 0 1 -32 32 h-24 a32 32 0 0 1 -32 -32 v-24 a32 32 0 0 1 32 -32").with("pathLength", 100)
+}
+
+/// The outline around that ring, for a step that cites the timer.
+pub(crate) fn cited_timer(server: &ServerShape) -> Shape {
+    rounded_square("cited", server.at, 51.0 * server.scale, 38.0 * server.scale)
 }
 
 pub fn floors(scene: &Scene, words: &Words) -> Vec<Shape> {

@@ -235,7 +235,7 @@ fn draw_figure(frame: &Frame, (subject, x, y, scale): &Figure) -> Option<Shape> 
             let waits = frame.clients.first()?.requests.first()?.waiting;
             ("packet".to_string(), if waits { bubble("?", 0.0) } else { Vec::new() })
         }
-        Copies => ("copies".to_string(), vec![Majority::of_story(frame)?.sockets(WIDTH.into()).0]),
+        Copies => ("copies".to_string(), vec![Majority::of_story(frame)?.sockets(WIDTH.into())]),
         Log => ("log".to_string(), log(frame)),
     };
     let placement = format!("{} scale({scale})", translate(Point::new(*x, *y)));

@@ -6,7 +6,7 @@ use model::ids::Endpoint;
 
 use crate::cluster::queries::is_isolated;
 use crate::cluster::{LinkKind, LinkShape, PacketShape, is_cut, message, motion};
-use crate::graphics::geometry::{Point, along};
+use crate::graphics::geometry::{Point, along, fractions};
 
 /// How much of its route the message of a server that is cut off covers. That is just enough to see it leave.
 const AT_OUTLINE: f64 = 0.12;
@@ -15,20 +15,25 @@ const AT_OUTLINE: f64 = 0.12;
 const SAMPLES: u8 = 40;
 
 /// The fraction of its path at which a message meets an outline or a wall.
-pub(crate) fn barrier(shape: &PacketShape, frame: &Frame, links: &[LinkShape]) -> Option<f64> {
-    match shape.packet.from {
-        _ if !is_blocked(&shape.packet, frame) => None,
+pub(crate) fn barrier(packet: &Packet, path: &[Point], frame: &Frame, links: &[LinkShape]) -> Option<f64> {
+    if !is_blocked(packet, frame) {
+        return None;
+    }
+    match packet.from {
         Endpoint::Server(sender) if is_isolated(frame, sender) => Some(AT_OUTLINE),
-        _ => fractions().find(|fraction| touches_wall(along(&shape.path, *fraction), links)),
+        _ => fractions(SAMPLES).find(|fraction| touches_wall(along(path, *fraction), links)),
     }
 }
 
 /// Slows a message down, so that it takes most of its time to reach the barrier.
 pub(crate) fn stopped(shape: PacketShape, frame: &Frame, links: &[LinkShape]) -> PacketShape {
-    let Some(barrier) = barrier(&shape, frame, links) else { return shape };
+    let Some(barrier) = barrier(&shape.packet, &shape.path, frame, links) else { return shape };
     // A lost message always stops at the same fraction of its path, so the path is shortened to match.
     let kept = barrier / motion::WALL;
-    PacketShape { path: fractions().map(|fraction| along(&shape.path, kept * fraction)).collect(), ..shape }
+    PacketShape {
+        path: fractions(SAMPLES).map(|fraction| along(&shape.path, kept * fraction)).collect(),
+        ..shape
+    }
 }
 
 /// Outlines and walls stand between servers. A customer's message is lost for other reasons.
@@ -41,9 +46,6 @@ fn is_blocked(packet: &Packet, frame: &Frame) -> bool {
 
 fn touches_wall(at: Point, links: &[LinkShape]) -> bool {
     let mut walls = links.iter().filter(|link| link.kind == LinkKind::Wall);
-    walls.any(|wall| fractions().any(|fraction| wall.route.at(fraction).distance(at) < message::RADIUS))
-}
-
-fn fractions() -> impl Iterator<Item = f64> {
-    (0..=SAMPLES).map(|nth| f64::from(nth) / f64::from(SAMPLES))
+    walls
+        .any(|wall| fractions(SAMPLES).any(|fraction| wall.route.at(fraction).distance(at) < message::RADIUS))
 }

@@ -129,7 +129,7 @@ fn in_a_corner(client: &ClientShape, scale: f64, words: &Words) -> Vec<Shape> {
     let anchor = if facing > 0.0 { Anchor::Start } else { Anchor::End };
     let line = |text: String, y: f64| Label::new(text, facing * 6.0 * scale, y).anchor(anchor).bold();
     let (name_size, size) = if is_small { (FONT, 17.0) } else { (18.0, 21.0) };
-    let below = 112.0 * scale + 13.0;
+    let below = FIGURE_HEIGHT * scale + 13.0;
     let mirror = format!("scale({} {scale})", facing * scale);
     let mut shapes = vec![group("", vec![face(client.id, client.mood, 1.0)]).with("transform", mirror)];
     shapes.extend(
@@ -152,9 +152,12 @@ fn in_a_corner(client: &ClientShape, scale: f64, words: &Words) -> Vec<Shape> {
 fn inventory(client: &ClientShape, scale: f64, words: &Words) -> Shape {
     let facing = client.seat.facing;
     let size = 42.0 * scale;
-    let first = Point::new(facing * (104.0 * scale + 0.55 * size), 112.0 * scale - size / 2.0);
+    let first = Point::new(facing * (FIGURE_WIDTH * scale + 0.55 * size), FIGURE_HEIGHT * scale - size / 2.0);
     if has_only_a_receipt(client) {
-        return group("inventory", vec![receipt(Point::new(facing * 104.0 * scale, first.y), facing, words)]);
+        return group(
+            "inventory",
+            vec![receipt(Point::new(facing * FIGURE_WIDTH * scale, first.y), facing, words)],
+        );
     }
     let mut shapes = Vec::new();
     let mut at = first;
@@ -200,7 +203,15 @@ fn receipt(edge: Point, facing: f64, words: &Words) -> Shape {
     group("worthless", vec![paper, label.shape()]).with("transform", format!("{} rotate(-4)", translate(at)))
 }
 
-/// Draws a customer's head and shoulders, 104 units wide and 112 high before scaling.
+/// The size of a customer's head and shoulders, before scaling.
+pub const FIGURE_WIDTH: f64 = 104.0;
+pub const FIGURE_HEIGHT: f64 = 112.0;
+
+/// The width and the centre of the head with its hair, within that figure.
+const HEAD_WIDTH: f64 = 76.0;
+const HEAD_CENTER: Point = Point::new(FIGURE_WIDTH / 2.0, 44.0);
+
+/// Draws a customer's head and shoulders, with the top left corner at the origin.
 pub fn face(id: ClientId, mood: Mood, scale: f64) -> Shape {
     let shirt = path_shape("shirt", "M8 112 c0 -24 18 -32 44 -32 s44 8 44 32 Z");
     let collar = path_shape("collar", "M40 82 q12 12 24 0");
@@ -208,7 +219,15 @@ pub fn face(id: ClientId, mood: Mood, scale: f64) -> Shape {
     group("face", shapes).with("transform", format!("scale({scale})"))
 }
 
-/// Draws a head centred at (52, 48). Even-numbered customers have long hair.
+/// Draws only the head, to mark something as this customer's.
+pub fn head_icon(id: ClientId, center: Point, width: f64) -> Shape {
+    let scale = width / HEAD_WIDTH;
+    let transform =
+        format!("{} scale({scale:.2}) {}", translate(center), translate(HEAD_CENTER.scaled(-1.0)));
+    group("face", head(id, Mood::Calm)).with("transform", transform)
+}
+
+/// Draws the head at its place in the figure. Even-numbered customers have long hair.
 pub fn head(id: ClientId, mood: Mood) -> Vec<Shape> {
     let eye = |x: f64, radius: f64, look: f64, pupil: f64| {
         let white = circle("white", radius).with("cx", x).with("cy", 46);

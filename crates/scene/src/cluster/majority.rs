@@ -12,7 +12,7 @@ use model::words::{Words, plain};
 
 use super::queries::{all_accept_writes, leader};
 use crate::graphics::geometry::{Point, Rect};
-use crate::graphics::label::{Anchor, FONT, LINE, Label, text_width};
+use crate::graphics::label::{FONT, Label, bold_width};
 use crate::graphics::shape::{Shape, circle, group, rectangle, term_class};
 use crate::text::labels::args;
 
@@ -188,35 +188,35 @@ impl Majority {
         };
         let (count, needed) = (plain(self.members.len()), plain(self.needed));
         let values = args([("count", count), ("needed", needed), ("of", plain(self.of))]);
-        let whole = Some(words.fill(&key, &values)).filter(|text| text_width(text, FONT, true) <= room);
+        let whole = Some(words.fill(&key, &values)).filter(|text| bold_width(text, FONT) <= room);
         whole.unwrap_or_else(|| words.fill(&format!("count.{subject}"), &values))
     }
 
-    /// The sockets around the origin, and their width. They overlap if they would be wider than `room`.
-    pub fn sockets(&self, room: f64) -> (Shape, f64) {
-        sockets(&self.members, self.is_own_pending.then_some(&self.server), self.needed, self.term, room)
+    /// The sockets around the origin. They overlap if they would be wider than `room`.
+    pub fn sockets(&self, room: f64) -> Shape {
+        let pending = self.is_own_pending.then_some(&self.server);
+        let (shape, _) = sockets(&self.members, pending, self.needed, self.term, room);
+        shape
     }
 
-    /// The sockets with their caption above them.
-    pub fn in_corner(&self, corner: Rect, words: &Words) -> Shape {
-        let (sockets, _) = self.sockets(corner.width);
-        let x = corner.center().x;
-        let caption =
-            Label::fitting(self.captions(words), Point::new(x, corner.top + LINE / 2.0), corner.width + 2.0);
-        let sockets = sockets.at(Point::new(x, corner.bottom() - HEIGHT / 2.0));
-        group("", std::iter::once(sockets).chain(caption.map(|caption| caption.bold().shape())).collect())
+    pub fn sockets_width(&self, room: f64) -> f64 {
+        SocketRow::new(self.members.len(), self.needed, room).width
     }
+}
 
-    /// The sockets with their caption after them, at the right end of a line. Also returns where they begin.
-    pub fn in_line(&self, line: Rect, words: &Words) -> (Shape, f64) {
-        let y = line.center().y;
-        let [long, short] = self.captions(words);
-        let caption = Label::new(if line.width > 320.0 { long } else { short }, line.right(), y)
-            .bold()
-            .anchor(Anchor::End);
-        let end = caption.rect().left - 10.0;
-        let (sockets, width) = self.sockets(end - line.left);
-        (group("", vec![sockets.at(Point::new(end - width / 2.0, y)), caption.shape()]), end - width)
+/// The spacing of the sockets in their frame.
+struct SocketRow {
+    /// One less than the number of sockets.
+    gaps: f64,
+    step: f64,
+    width: f64,
+}
+
+impl SocketRow {
+    fn new(members: usize, needed: usize, room: f64) -> SocketRow {
+        let gaps = needed.max(members).saturating_sub(1) as f64;
+        let step = STEP.min((room - HEIGHT) / gaps);
+        SocketRow { gaps, step, width: step * gaps + HEIGHT }
     }
 }
 
@@ -239,8 +239,7 @@ pub fn sockets<T: Display>(
     term: u64,
     room: f64,
 ) -> (Shape, f64) {
-    let gaps = (needed.max(members.len()).max(1) - 1) as f64;
-    let step = STEP.min((room - HEIGHT) / gaps);
+    let SocketRow { gaps, step, width } = SocketRow::new(members.len(), needed, room);
     let socket = |nth: usize| {
         let (class, server) = match nth.checked_sub(usize::from(pending.is_some())) {
             None => ("socket pending", pending),
@@ -251,7 +250,6 @@ pub fn sockets<T: Display>(
         let shapes = std::iter::once(circle(class, 12.5)).chain(letter).collect();
         group("", shapes).at(Point::new(step * (nth as f64 - gaps / 2.0), 0.0))
     };
-    let width = step * gaps + HEIGHT;
     let frame = rectangle("frame", Rect::around(Point::default(), width, HEIGHT), HEIGHT / 2.0);
     let shapes = std::iter::once(frame).chain((0..=gaps as usize).map(socket)).collect();
     (group(&format!("majority {}", term_class(term)), shapes), width)

@@ -6,7 +6,7 @@ use model::ids::{Endpoint, ServerId};
 
 use super::layout::{Lane, Layout};
 use super::message::{self, Look};
-use super::partition;
+use super::partition::{self, Wall};
 use super::piles::Shift;
 use super::queries::{is_cut, is_down, is_isolated};
 use crate::graphics::geometry::{Point, Route};
@@ -36,6 +36,28 @@ pub enum LinkKind {
     Queue,
 }
 
+impl LinkShape {
+    /// One link for both directions between two servers.
+    pub fn undirected(
+        kind: LinkKind,
+        lower: ServerId,
+        higher: ServerId,
+        layout: &Layout,
+    ) -> Option<LinkShape> {
+        let route = layout.line(Endpoint::Server(lower), Endpoint::Server(higher))?;
+        Some(LinkShape { kind, route, between: Some((lower, higher)) })
+    }
+}
+
+/// How a view draws faulty links.
+#[derive(Clone, Copy, Default)]
+pub struct LinkStyle {
+    /// A held link is a [`LinkKind::Queue`].
+    pub has_queues: bool,
+    /// A link that is cut in both directions is [`LinkKind::Severed`].
+    pub has_scissors: bool,
+}
+
 /// A message in flight.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PacketShape {
@@ -56,6 +78,12 @@ impl PacketShape {
 
 /// Adds the route to a message. `None` if the layout does not contain both of its endpoints.
 pub fn packet_shape(packet: &frame::Packet, layout: &Layout, look: Look) -> Option<PacketShape> {
+    let path = packet_path(packet, layout, look)?;
+    let heading = path.first()?.heading_to(*path.last()?);
+    Some(PacketShape::new(packet, path, message::symbol(packet, Some(heading), look)))
+}
+
+pub fn packet_path(packet: &frame::Packet, layout: &Layout, look: Look) -> Option<Vec<Point>> {
     let mut path = layout.path(packet.from, packet.to, lane_of(packet.kind))?;
     // An order is wider than other messages, so it stops short, before its number disappears behind the server.
     if packet.kind == MessageKind::Request
@@ -65,8 +93,7 @@ pub fn packet_shape(packet: &frame::Packet, layout: &Layout, look: Look) -> Opti
         let overhang = message::ORDER_WIDTH / 2.0 - 6.0;
         *end = end.plus(end.direction_to(*before), overhang.min(end.distance(*before)));
     }
-    let symbol = message::symbol(packet, Some(path.first()?.heading_to(*path.last()?)), look);
-    Some(PacketShape::new(packet, path, symbol))
+    Some(path)
 }
 
 fn lane_of(kind: MessageKind) -> Lane {
@@ -75,37 +102,67 @@ fn lane_of(kind: MessageKind) -> Lane {
 
 /// The links to draw. Cut and held links come last, so that their walls and gates are drawn on top.
 pub fn links(frame: &Frame, layout: &Layout) -> Vec<LinkShape> {
-    // An isolated server gets one outline instead of a wall on each link, and a crashed server needs no
-    // walls.
-    let needs_wall = |id| !is_isolated(frame, id) && !is_down(frame, id);
+    styled_links(frame, layout, LinkStyle::default())
+}
+
+pub fn styled_links(frame: &Frame, layout: &Layout, style: LinkStyle) -> Vec<LinkShape> {
     let wall = partition::wall(frame, layout);
-    let is_shown = |link: &&frame::Link| match (link.from, link.to, &wall) {
-        (Endpoint::Server(from), Endpoint::Server(to), Some(wall)) if wall.is_between(from, to) => false,
-        (Endpoint::Server(from), Endpoint::Server(to), _) => needs_wall(from) && needs_wall(to),
-        _ => true,
-    };
-    let faulty = frame.links.iter().filter(is_shown).filter_map(|link| {
-        let kind = if link.cut { LinkKind::Cut } else { LinkKind::Held };
-        let between = match (link.from, link.to) {
-            (Endpoint::Server(from), Endpoint::Server(to)) => Some((from.min(to), from.max(to))),
-            _ => None,
-        };
-        Some(LinkShape { kind, route: layout.route(link.from, link.to, Lane::Middle)?, between })
-    });
-    let whole = wall.iter().flat_map(|wall| &wall.routes).map(|route| LinkShape {
-        kind: LinkKind::Wall,
-        route: *route,
-        between: None,
-    });
-    working_links(frame, layout).chain(faulty).chain(whole).collect()
+    let mut links: Vec<LinkShape> = working_links(frame, layout).collect();
+
+    for fault in &frame.links {
+        // Both directions of a severed link have the same shape.
+        if needs_own_mark(frame, fault, wall.as_ref())
+            && let Some(link) = faulty_link(frame, fault, layout, style)
+            && !links.contains(&link)
+        {
+            links.push(link);
+        }
+    }
+
+    for route in wall.into_iter().flat_map(|wall| wall.routes) {
+        links.push(LinkShape { kind: LinkKind::Wall, route, between: None });
+    }
+    links
+}
+
+/// A partition gets one wall, and an isolated server one outline, instead of a mark on each link. A crashed server
+/// needs none.
+fn needs_own_mark(frame: &Frame, fault: &frame::Link, wall: Option<&Wall>) -> bool {
+    let Some((lower, higher)) = servers_of(fault) else { return true };
+    if wall.is_some_and(|wall| wall.is_between(lower, higher)) {
+        return false;
+    }
+    [lower, higher].into_iter().all(|id| !is_isolated(frame, id) && !is_down(frame, id))
+}
+
+fn faulty_link(frame: &Frame, fault: &frame::Link, layout: &Layout, style: LinkStyle) -> Option<LinkShape> {
+    let between = servers_of(fault);
+    if style.has_scissors
+        && let Some((lower, higher)) = between
+        && is_cut(frame, lower, higher)
+        && is_cut(frame, higher, lower)
+    {
+        return LinkShape::undirected(LinkKind::Severed, lower, higher, layout);
+    }
+
+    let held_kind = if style.has_queues { LinkKind::Queue } else { LinkKind::Held };
+    let kind = if fault.cut { LinkKind::Cut } else { held_kind };
+    Some(LinkShape { kind, route: layout.route(fault.from, fault.to, Lane::Middle)?, between })
+}
+
+/// The lower server first. `None` if one end is a customer.
+fn servers_of(link: &frame::Link) -> Option<(ServerId, ServerId)> {
+    match (link.from, link.to) {
+        (Endpoint::Server(from), Endpoint::Server(to)) => Some((from.min(to), from.max(to))),
+        _ => None,
+    }
 }
 
 /// The pairs of servers that can communicate in at least one direction.
 fn working_links<'a>(frame: &'a Frame, layout: &'a Layout) -> impl Iterator<Item = LinkShape> + 'a {
     let ids = frame.servers.iter().map(|server| server.id);
     let pairs = ids.clone().flat_map(move |a| ids.clone().filter(move |b| a < *b).map(move |b| (a, b)));
-    pairs.filter(|(a, b)| !(is_cut(frame, *a, *b) && is_cut(frame, *b, *a))).filter_map(|(a, b)| {
-        let route = layout.line(Endpoint::Server(a), Endpoint::Server(b))?;
-        Some(LinkShape { kind: LinkKind::Working, route, between: Some((a, b)) })
-    })
+    pairs
+        .filter(|(a, b)| !(is_cut(frame, *a, *b) && is_cut(frame, *b, *a)))
+        .filter_map(|(a, b)| LinkShape::undirected(LinkKind::Working, a, b, layout))
 }

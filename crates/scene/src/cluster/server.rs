@@ -56,7 +56,71 @@ pub struct ServerShape {
     pub has_room_below: bool,
 }
 
+/// Each constructor adds some details to the one before it.
 impl ServerShape {
+    /// Only the body with its letter, in the look of its role and its term.
+    pub fn plain(frame: &Frame, server: &frame::Server, at: Point, scale: f64) -> ServerShape {
+        let hides_crown = server.role == Role::Leader && all_accept_writes(frame);
+        ServerShape {
+            id: server.id,
+            at,
+            scale,
+            role: if hides_crown { Role::Follower } else { server.role },
+            has_vote: server.has_vote,
+            paused: server.paused,
+            term: server.term,
+            is_lone: frame.servers.len() == 1 && !is_free_play(frame),
+            queue: server.queue,
+            inbox: server.inbox,
+            entries_total: server.last_index,
+            committed: server.commit_index,
+
+            face: Face::Plain,
+            shown_term: None,
+            is_selected: false,
+            is_dimmed: false,
+            inward: Point::default(),
+            speech: None,
+            is_isolated: false,
+            timer: None,
+            pile: Vec::new(),
+            disk_hangs: false,
+            clock_rate: ClockRate::default(),
+            lease_left: None,
+            has_room_below: false,
+        }
+    }
+
+    /// Adds the election timer, the lease, and the signs of a faulty network, disk or clock.
+    pub fn with_status(frame: &Frame, server: &frame::Server, at: Point, scale: f64) -> ServerShape {
+        ServerShape {
+            timer: if server.role == Role::Down { None } else { server.timer.clone() },
+            lease_left: server.lease_left.map(|left| Span::from_ms(left.ms().div_ceil(100) * 100)),
+            is_isolated: is_isolated(frame, server.id),
+            disk_hangs: server.disk_speed == DiskSpeed::Hangs,
+            clock_rate: server.clock_rate,
+            ..ServerShape::plain(frame, server, at, scale)
+        }
+    }
+
+    /// Adds the eyes, a notable term and a disputed balance. `None` if the server is not part of the layout.
+    pub fn with_eyes(frame: &Frame, server: &frame::Server, layout: &Layout) -> Option<ServerShape> {
+        let at = layout.at(Endpoint::Server(server.id))?;
+        let is_comparison = layout.form.is_comparison();
+        let is_lesson = !is_free_play(frame);
+        let balance = if is_running(server) { disputed_balance(frame, server, is_comparison) } else { None };
+
+        Some(ServerShape {
+            face: Face::Eyes(gaze(server, layout)),
+            shown_term: if is_comparison { None } else { notable_term(frame, server) },
+            speech: balance.map(Speech::Balance),
+            inward: nearest_axis(at.direction_to(layout.middle)),
+            is_lone: frame.servers.len() == 1 && (is_lesson || layout.lesson_picture.is_some()),
+            has_room_below: is_lesson && (layout.strips.is_empty() || !layout.form.is_small()),
+            ..ServerShape::with_status(frame, server, at, layout.scale_of(server.id))
+        })
+    }
+
     /// Removes the speech bubble and the number badges, for pictures without text.
     pub fn without_text(self) -> ServerShape {
         ServerShape { speech: None, shown_term: None, queue: 0, inbox: 0, lease_left: None, ..self }
@@ -86,62 +150,41 @@ pub enum Gaze {
     Unknown,
 }
 
+/// A server of the Story view. It has a pile of purchases, unless the picture shows its log.
 pub fn server_shape(frame: &Frame, server: &frame::Server, layout: &Layout) -> Option<ServerShape> {
-    let is_running = |server: &frame::Server| !matches!(server.role, Role::Down | Role::Unknown);
-    let running = frame.servers.iter().filter(|server| is_running(server));
-    let newest = running.map(|server| server.term).max();
-    let is_behind = is_running(server) && newest != Some(server.term);
-    let leaders = frame.servers.iter().filter(|server| server.role == Role::Leader).count();
-    // With several leaders, the term shows which one is current. It is hidden under the wrong rule
-    // that ignores terms.
+    let shape = ServerShape::with_eyes(frame, server, layout)?;
+    if layout.lesson_picture.is_some() || !layout.strips.is_empty() {
+        return Some(shape);
+    }
+
+    let purchases =
+        server.log.iter().rev().filter(|entry| entry.item.is_some() && !is_refused(frame, server, entry));
+    let mut pile = Vec::new();
+    for entry in purchases.take(PILE_MAX) {
+        let term = if shape.is_lone { 1 } else { entry.term };
+        pile.push(Tile { term: Some(term), ..Tile::of(server, entry) });
+    }
+    Some(ServerShape { pile, ..shape })
+}
+
+fn is_running(server: &frame::Server) -> bool {
+    !matches!(server.role, Role::Down | Role::Unknown)
+}
+
+/// The term of a server that is behind, or of one of several leaders, where it shows which is current.
+fn notable_term(frame: &Frame, server: &frame::Server) -> Option<u64> {
+    if frame.rules.term == TermRule::Ignored || !is_running(server) {
+        return None;
+    }
+
+    let is_behind = frame.servers.iter().any(|other| is_running(other) && other.term > server.term);
+    let leaders = frame.servers.iter().filter(|other| other.role == Role::Leader).count();
     let is_rival = server.role == Role::Leader && leaders > 1;
-    let counts = frame.rules.term != TermRule::Ignored;
-    let sold = server.log.iter().rev().filter(|entry| !is_refused(frame, server, entry));
-    let purchases = sold.filter(|entry| entry.item.is_some()).map(|entry| Tile::of(server, entry));
-    let is_lone = frame.servers.len() == 1 && (layout.lesson_picture.is_some() || !is_free_play(frame));
-    let purchases = purchases.map(|tile| if is_lone { Tile { term: Some(1), ..tile } } else { tile });
-    let at = layout.at(Endpoint::Server(server.id))?;
-    let scale = layout.scale_of(server.id);
-    let shows_log = layout.lesson_picture.is_some() || !layout.strips.is_empty();
-    Some(ServerShape {
-        id: server.id,
-        at,
-        scale,
-        role: if all_accept_writes(frame) && server.role == Role::Leader {
-            Role::Follower
-        } else {
-            server.role
-        },
-        has_vote: server.has_vote,
-        paused: server.paused,
-        term: server.term,
-        shown_term: ((is_behind || is_rival) && counts && !layout.form.is_comparison())
-            .then_some(server.term),
-        face: Face::Eyes(gaze(server, layout)),
-        is_lone,
-        is_selected: false,
-        is_dimmed: false,
-        inward: match at.direction_to(layout.middle) {
-            Point { x, y } if x.abs() > y.abs() => Point::new(x.signum(), 0.0),
-            Point { y, .. } => Point::new(0.0, y.signum()),
-        },
-        speech: if is_running(server) {
-            disputed_balance(frame, server, layout.form.is_comparison()).map(Speech::Balance)
-        } else {
-            None
-        },
-        is_isolated: is_isolated(frame, server.id),
-        timer: server.timer.clone().filter(|_| server.role != Role::Down),
-        queue: server.queue,
-        inbox: server.inbox,
-        pile: purchases.take(if shows_log { 0 } else { PILE_MAX }).collect(),
-        entries_total: server.last_index,
-        committed: server.commit_index,
-        disk_hangs: server.disk_speed == DiskSpeed::Hangs,
-        clock_rate: server.clock_rate,
-        has_room_below: !is_free_play(frame) && (layout.strips.is_empty() || !layout.form.is_small()),
-        lease_left: server.lease_left.map(|left| Span::from_ms(left.ms().div_ceil(100) * 100)),
-    })
+    if is_behind || is_rival { Some(server.term) } else { None }
+}
+
+fn nearest_axis(Point { x, y }: Point) -> Point {
+    if x.abs() > y.abs() { Point::new(x.signum(), 0.0) } else { Point::new(0.0, y.signum()) }
 }
 
 /// True if the server's reply cache shows that this entry's request was refused. If the server has not

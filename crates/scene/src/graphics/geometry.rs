@@ -16,6 +16,19 @@ impl Point {
         Point::new(self.x + direction.x * length, self.y + direction.y * length)
     }
 
+    pub(crate) fn scaled(self, factor: f64) -> Point {
+        Point::new(self.x * factor, self.y * factor)
+    }
+
+    pub(crate) fn vector_to(self, other: Point) -> Point {
+        Point::new(other.x - self.x, other.y - self.y)
+    }
+
+    /// The dot product. It is positive if two vectors point the same way.
+    pub fn dot(self, other: Point) -> f64 {
+        self.x * other.x + self.y * other.y
+    }
+
     pub(crate) fn middle(self, other: Point) -> Point {
         Point::new((self.x + other.x) / 2.0, (self.y + other.y) / 2.0)
     }
@@ -70,6 +83,10 @@ impl Rect {
 
     pub fn center(&self) -> Point {
         self.at(0.5, 0.5)
+    }
+
+    pub fn shorter_side(&self) -> f64 {
+        self.width.min(self.height)
     }
 
     /// The rectangle with a margin on every side.
@@ -139,9 +156,18 @@ impl Route {
     }
 }
 
+/// The fractions from 0 to 1 that divide something into equal pieces.
+pub fn fractions(pieces: u8) -> impl Iterator<Item = f64> {
+    (0..=pieces).map(move |nth| f64::from(nth) / f64::from(pieces))
+}
+
+pub fn length(path: &[Point]) -> f64 {
+    path.windows(2).map(|pair| pair[0].distance(pair[1])).sum()
+}
+
 /// The point at a fraction of a path's length.
 pub fn along(path: &[Point], fraction: f64) -> Point {
-    let mut rest = fraction * path.windows(2).map(|pair| pair[0].distance(pair[1])).sum::<f64>();
+    let mut rest = fraction * length(path);
     for pair in path.windows(2) {
         let length = pair[0].distance(pair[1]);
         if rest <= length {

@@ -13,7 +13,9 @@ pub fn entry(name: &str) -> &'static str {
     }
 }
 
-/// The icon of a button, in a 24 by 24 box.
+pub const BUTTON_SIZE: f64 = 24.0;
+
+/// The icon of a button, in a square of [`BUTTON_SIZE`].
 pub fn button(name: &str) -> &'static str {
     match name {
         "crash" => "M13 2 L5 14 H11 L9 22 L19 9 H12.5 Z",

@@ -78,6 +78,11 @@ impl Ring {
         self.edge(direction(nth, self.count))
     }
 
+    /// The centres of all servers.
+    pub fn seats(&self) -> impl Iterator<Item = Point> {
+        (0..self.count).map(|nth| self.seat(nth))
+    }
+
     /// The point of the ring that belongs to this point of the unit circle.
     pub fn edge(&self, Point { x, y }: Point) -> Point {
         self.middle.plus(Point::new(x * self.stretch, y), self.radius)

@@ -53,12 +53,17 @@ impl Tile {
 
     pub fn without_tick(self, width: f64, height: f64, mut content: Vec<Shape>) -> Shape {
         let paper = Rect::around(Point::default(), width, height);
-        content.insert(0, rectangle("paper", paper, 0.24 * width.min(height)));
+        content.insert(0, rectangle("paper", paper, corner_radius(paper)));
         let colour = term_class(self.term.unwrap_or(0));
         let committed = if self.is_committed { " committed" } else { "" };
         let unsynced = if self.is_unsynced { " unsynced" } else { "" };
         group(&format!("tile {colour}{committed}{unsynced}"), content)
     }
+}
+
+/// An empty slot has the same corners as the tile that will fill it.
+pub fn corner_radius(paper: Rect) -> f64 {
+    0.24 * paper.shorter_side()
 }
 
 /// The tick in the lower right corner of a committed entry, for those who cannot tell pale from solid.

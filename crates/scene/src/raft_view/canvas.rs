@@ -1,7 +1,10 @@
-//! The facts that the parts of the Raft view share while they draw one frame: the columns, the cited values,
-//! and the positions of the rows.
+//! The facts that the parts of the picture share while they draw one frame: who acts, which values are cited, and
+//! where the entries stand.
+//!
+//! The *rule line* above the picture gives the reasons for a step. A reason *cites* values, such as a server's term.
+//! Each of them is a [`Pin`], and the picture outlines it or writes it out.
 
-use model::frame::{ChangeKind, Frame, Pin, ProgressMarks, Role, Server};
+use model::frame::{ChangeKind, Frame, Pin, Progress, ProgressMarks, Role, Server};
 use model::ids::{ClientId, ServerId};
 use model::words::{Words, plain};
 
@@ -25,37 +28,55 @@ pub struct Focus {
     pub reduced_motion: bool,
 }
 
+/// A place in a server's log, which need not hold an entry.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct LogPosition {
+    pub server: ServerId,
+    pub index: u64,
+}
+
+/// The request that a server has just found in its reply cache.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct CacheHit {
+    pub client: ClientId,
+    pub number: u64,
+}
+
 pub struct Canvas<'a> {
     pub frame: &'a Frame,
     pub layout: &'a RaftLayout,
     pub focus: Focus,
     pub words: &'a Words,
-    pub columns: Columns,
+    /// The server of the current step.
+    pub acting: Option<&'a Server>,
+    /// The leader to whose values the rule line refers: the one that acts, even if it is deposed, or else the newest.
+    pub deciding_leader: Option<&'a Server>,
+    /// The cited values, and the places in the logs that they point to.
     pub pins: Vec<Pin>,
+    pub cited_positions: Vec<LogPosition>,
     pub marks: ProgressMarks,
+    pub columns: Columns,
 }
 
 impl<'a> Canvas<'a> {
     pub fn new(frame: &'a Frame, layout: &'a RaftLayout, focus: Focus, words: &'a Words) -> Canvas<'a> {
-        let pins: Vec<Pin> = explanation::pins(frame).filter(|_| focus.is_explained).collect();
-        let marks = match layout.is_free_play {
-            _ if focus.is_story || !layout.panels.logs => ProgressMarks::default(),
-            true => ProgressMarks::BOTH,
-            false => pins.iter().fold(frame.cited_progress, ProgressMarks::with),
-        };
-        let mut canvas = Canvas { frame, layout, focus, words, columns: Columns::default(), pins, marks };
-        if focus.is_story {
-            canvas.columns = Columns::of_orders(frame, layout);
+        let acting = acting_server(frame);
+        let deciding_leader = acting.filter(|server| server.role == Role::Leader).or_else(|| leader(frame));
+
+        let pins = if focus.is_explained { explanation::pins(frame).collect() } else { Vec::new() };
+        let cited_positions: Vec<_> =
+            pins.iter().filter_map(|pin| position_of(*pin, deciding_leader)).collect();
+        let marks = progress_marks(frame, layout, focus, &pins);
+
+        let columns = if focus.is_story {
+            Columns::of_orders(frame, layout)
         } else if layout.panels.logs {
-            let commits = frame
-                .servers
-                .iter()
-                .filter(|server| canvas.shows_commit_index(server.id))
-                .map(|server| server.commit_index);
-            let cited: Vec<u64> = canvas.cited_cells().map(|(_, index)| index).chain(commits).collect();
-            canvas.columns = Columns::new(frame, layout, &cited, marks);
-        }
-        canvas
+            Columns::of_entries(frame, layout, &cited_indexes(frame, &pins, &cited_positions), marks)
+        } else {
+            Columns::default()
+        };
+
+        Canvas { frame, layout, focus, words, acting, deciding_leader, pins, cited_positions, marks, columns }
     }
 
     /// The text `raft.<name>`.
@@ -73,19 +94,34 @@ impl<'a> Canvas<'a> {
     }
 
     pub fn shows_commit_index(&self, id: ServerId) -> bool {
-        self.is_cited(Pin::CommitIndex(id)) || self.is_cited(Pin::LastApplied(id))
+        cites_commit_index(&self.pins, id)
     }
 
     pub fn selected_server(&self) -> Option<ServerId> {
         self.focus.selected?.server()
     }
 
-    /// The leader to whom the marks belong: the selected one, or else the newest.
+    /// The leader whose matchIndex and nextIndex the rows show. Selecting a leader shows its own.
     pub fn marked_leader(&self) -> Option<&'a Server> {
-        let is_selected =
-            |server: &&Server| Some(server.id) == self.selected_server() && server.role == Role::Leader;
-        let otherwise = if self.layout.is_free_play { leader(self.frame) } else { self.deciding_leader() };
-        self.frame.servers.iter().find(is_selected).or(otherwise)
+        if let Some(id) = self.selected_server()
+            && let Some(selected) = self.frame.servers.iter().find(|server| server.id == id)
+            && selected.role == Role::Leader
+        {
+            return Some(selected);
+        }
+        if self.layout.is_free_play { leader(self.frame) } else { self.deciding_leader }
+    }
+
+    /// What that leader knows of a follower.
+    pub fn marked_progress(&self, follower: ServerId) -> Option<&'a Progress> {
+        progress_of(self.marked_leader()?, follower)
+    }
+
+    pub fn cache_hit(&self, server: ServerId) -> Option<CacheHit> {
+        self.frame.changes(server).find_map(|change| match *change {
+            ChangeKind::CacheHit { client, number } => Some(CacheHit { client, number }),
+            _ => None,
+        })
     }
 
     /// False for a server that has left the cluster. Its last messages may still be in flight.
@@ -93,49 +129,73 @@ impl<'a> Canvas<'a> {
         self.frame.servers.iter().any(|server| server.id == id)
     }
 
-    /// The places in the logs that the reasons refer to, each as a server and an index.
-    pub fn cited_cells(&self) -> impl Iterator<Item = (ServerId, u64)> {
-        let progress = |follower| self.deciding_leader()?.progress.iter().find(|it| it.server == follower);
-        let cells = self.pins.iter().filter_map(move |pin| match *pin {
-            Pin::Entry { server, index } => Some((server, index)),
-            Pin::MatchIndex { follower } => Some((follower, progress(follower)?.matched)),
-            Pin::NextIndex { follower } => Some((follower, progress(follower)?.next)),
-            _ => None,
-        });
-        cells.filter(|(_, index)| *index > 0)
-    }
-
-    /// The request that a server has just found in its reply cache.
-    pub fn cache_hit(&self, server: ServerId) -> Option<(ClientId, u64)> {
-        self.frame.changes(server).find_map(|change| match change {
-            ChangeKind::CacheHit { client, number } => Some((*client, *number)),
-            _ => None,
-        })
-    }
-
-    /// The server of the current step.
-    pub fn acting(&self) -> Option<&'a Server> {
-        let step = self.frame.step.as_ref()?;
-        let id = step.explanation.as_ref().map(|explanation| explanation.server).or(step.line.server)?;
-        self.frame.servers.iter().find(|server| server.id == id)
-    }
-
-    /// The leader whose knowledge is shown. A deposed leader that decides takes precedence, because the rule
-    /// line refers to its values.
-    pub fn deciding_leader(&self) -> Option<&'a Server> {
-        self.acting().filter(|server| server.role == Role::Leader).or_else(|| leader(self.frame))
-    }
-
-    /// The height of the centre of a server's row.
+    /// The middle of the tiles in a server's row.
     pub fn row_y(&self, id: ServerId) -> f64 {
-        let RaftLayout { rows, pitch, tile_height, .. } = *self.layout;
         let nth = self.frame.servers.iter().position(|server| server.id == id).unwrap_or(0);
-        rows.top + pitch * nth as f64 + 2.0 + tile_height / 2.0
+        self.layout.table.row_y(nth)
+    }
+
+    /// The strip that the tiles of a server's log can fill.
+    pub fn log_area(&self, id: ServerId) -> Rect {
+        let table = &self.layout.table;
+        Rect { top: self.row_y(id) - table.tile_height / 2.0, height: table.tile_height, ..table.logs }
     }
 
     /// The place of an entry, whether or not the server has it.
     pub fn cell(&self, id: ServerId, index: u64) -> Rect {
-        let at = Point::new(self.columns.x(index), self.row_y(id));
-        Rect::around(at, self.columns.tile_width(), self.layout.tile_height)
+        let center = Point::new(self.columns.x(index), self.row_y(id));
+        Rect::around(center, self.columns.tile_width(), self.layout.table.tile_height)
     }
+}
+
+fn acting_server(frame: &Frame) -> Option<&Server> {
+    let step = frame.step.as_ref()?;
+    let id = match &step.explanation {
+        Some(explanation) => explanation.server,
+        None => step.line.server?,
+    };
+    frame.servers.iter().find(|server| server.id == id)
+}
+
+fn progress_of(leader: &Server, follower: ServerId) -> Option<&Progress> {
+    leader.progress.iter().find(|progress| progress.server == follower)
+}
+
+fn progress_marks(frame: &Frame, layout: &RaftLayout, focus: Focus, pins: &[Pin]) -> ProgressMarks {
+    if focus.is_story || !layout.panels.logs {
+        return ProgressMarks::default();
+    }
+    if layout.is_free_play {
+        return ProgressMarks::BOTH;
+    }
+    pins.iter().fold(frame.cited_progress, ProgressMarks::with)
+}
+
+/// The place in a log that a cited value points to. Index 0 has none.
+fn position_of(pin: Pin, leader: Option<&Server>) -> Option<LogPosition> {
+    let position = match pin {
+        Pin::Entry { server, index } => LogPosition { server, index },
+        Pin::MatchIndex { follower } => {
+            LogPosition { server: follower, index: progress_of(leader?, follower)?.matched }
+        }
+        Pin::NextIndex { follower } => {
+            LogPosition { server: follower, index: progress_of(leader?, follower)?.next }
+        }
+        _ => return None,
+    };
+    if position.index > 0 { Some(position) } else { None }
+}
+
+fn cited_indexes(frame: &Frame, pins: &[Pin], positions: &[LogPosition]) -> Vec<u64> {
+    let mut indexes: Vec<u64> = positions.iter().map(|position| position.index).collect();
+    for server in &frame.servers {
+        if cites_commit_index(pins, server.id) {
+            indexes.push(server.commit_index);
+        }
+    }
+    indexes
+}
+
+fn cites_commit_index(pins: &[Pin], id: ServerId) -> bool {
+    pins.contains(&Pin::CommitIndex(id)) || pins.contains(&Pin::LastApplied(id))
 }

@@ -1,123 +1,160 @@
-//! Draws the clients with the state of their newest request, and computes the paths of their messages.
+//! Draws each seated customer with the status of his newest request. `seats.rs` decides where he sits.
+//!
+//! ```text
+//! ┌────────┐
+//! │ figure │ item    Only the Story view shows his items,
+//! │        │ item    and his balance as the status.
+//! └────────┘
+//!    name
+//!   status
+//! ```
 
 use model::frame::{Answer, Client, EntryKind, Fact, Request};
-use model::ids::{ClientId, Endpoint};
+use model::ids::ClientId;
 use model::shop::Item;
 
 use super::canvas::Canvas;
-use super::seats::{Seat, seated};
-use crate::cluster::customer::{self, Mood};
-use crate::cluster::layout::Lane;
-use crate::graphics::geometry::Point;
+use super::seats::{self, Seat, seated};
+use crate::cluster::customer::{self, FIGURE_HEIGHT, FIGURE_WIDTH, Mood};
+use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::items::draw_item;
-use crate::graphics::label::{Anchor, FONT, LINE, Label, text_width};
-use crate::graphics::shape::{Shape, group, translate};
+use crate::graphics::label::{Anchor, FONT, LINE, Label, regular_width};
+use crate::graphics::shape::{Shape, group};
 use crate::text::labels;
 
-/// The distance of a request's path, and of a reply's, from the line between them.
-const LANE: f64 = 7.0;
+const ITEM_SIZE: f64 = 26.0;
+/// From the lower right corner of the face to the centre of the first item. The next one stands above it.
+const ITEM_OFFSET: Point = Point::new(6.0, -22.0);
 
-/// The distance of a path's end from the reply cache.
-const MARGIN: f64 = 19.0;
+struct Portrait {
+    id: ClientId,
+    mood: Mood,
+    /// The top left corner of the figure.
+    corner: Point,
+    scale: f64,
+    labels: Vec<Label>,
+    items: Vec<OwnedItem>,
+}
 
-/// A client's head, `size` wide, as an icon for its requests.
-pub fn head(id: ClientId, at: Point, size: f64) -> Shape {
-    let transform = format!("{} scale({:.2}) translate(-52 -44)", translate(at), size / 76.0);
-    group("face", customer::head(id, Mood::Calm)).with("transform", transform)
+struct OwnedItem {
+    item: Item,
+    center: Point,
 }
 
 pub fn draw(canvas: &Canvas) -> Vec<Shape> {
-    let Canvas { frame, layout, .. } = *canvas;
-    let mut shapes: Vec<Shape> =
-        seated(frame, layout).into_iter().map(|(id, seat)| portrait(canvas, id, seat)).collect();
-    let others = frame.clients.len().saturating_sub(layout.seats.len());
-    if others > 0 && layout.panels.caches && !layout.panels.ring {
-        let Point { x, y } = other_clients(canvas);
-        shapes.push(Label::new(canvas.fill("more-clients", others), x, y).stress(false).shape());
+    let mut shapes = Vec::new();
+    for (id, seat) in seated(canvas.frame, canvas.layout) {
+        shapes.push(paint(lay_out(canvas, id, seat)));
     }
+    shapes.extend(unseated_label(canvas).map(Label::shape));
     shapes
 }
 
-/// The place that stands for all clients without a seat.
-fn other_clients(canvas: &Canvas) -> Point {
-    let first = canvas.layout.seats[0].area;
-    Point::new(first.center().x, first.top - LINE / 2.0)
+/// Such as "+3 clients". Only the column beside the reply caches has room for it.
+fn unseated_label(canvas: &Canvas) -> Option<Label> {
+    let Canvas { frame, layout, .. } = canvas;
+    let unseated = frame.clients.len().saturating_sub(layout.seats.len());
+    if unseated == 0 || layout.panels.ring || !layout.panels.caches {
+        return None;
+    }
+    Some(Label::at(canvas.fill("more-clients", unseated), seats::place_of_unseated(&layout.seats)).faint())
 }
 
-fn portrait(canvas: &Canvas, id: ClientId, seat: Seat) -> Shape {
+fn lay_out(canvas: &Canvas, id: ClientId, seat: Seat) -> Portrait {
+    // A customer is no client until he has sent a request.
     let client = canvas.frame.clients.iter().find(|client| client.id == id);
     let mood = client.map_or(Mood::Calm, |client| Mood::of(canvas.frame, client));
-    let scale = (seat.face.height / 1.12).floor() / 100.0;
-    let corner = Point::new(seat.face.center().x - 52.0 * scale, seat.face.top);
-    let mut shapes = vec![group("", vec![customer::face(id, mood, scale)]).at(corner)];
+
+    let scale_percent = (seat.face.height / (FIGURE_HEIGHT / 100.0)).floor();
+    let scale = scale_percent / 100.0;
+    let corner = Point::new(seat.face.center().x - FIGURE_WIDTH / 2.0 * scale, seat.face.top);
+
+    let mut labels = Vec::new();
     if let Some(line) = seat.name {
-        let is_below = line.top > seat.face.bottom();
-        let (anchor, x) =
-            if is_below { (Anchor::Middle, line.center().x) } else { (Anchor::Start, line.left) };
-        let name = Label::new(canvas.words.name(&id.owner().name()), x, line.center().y).bold();
-        let texts = client.map(|client| states(canvas, client)).unwrap_or_default();
-        let text = texts.into_iter().find(|text| text_width(text, FONT, false) <= line.width);
-        let class = if mood == Mood::Shocked { "alarm" } else { "faint" };
-        let state = text.map(|text| Label::new(text, x, line.center().y + LINE).class(class));
-        shapes.extend(std::iter::once(name).chain(state).map(|label| label.anchor(anchor).shape()));
-        if canvas.focus.is_story && is_below {
-            let owned =
-                client.into_iter().flat_map(|client| &client.account.items).filter(|(_, count)| **count > 0);
-            let at = |nth: usize| {
-                Point::new(seat.face.right() + 6.0, seat.face.bottom() - 22.0 - 26.0 * nth as f64)
-            };
-            shapes.extend(owned.enumerate().map(|(nth, (item, _))| draw_item(*item, at(nth), 26.0)));
+        labels.push(label_in(line, seat, canvas.words.name(&id.owner().name())).bold());
+        if let Some(status) = client.and_then(|client| fitting_status(canvas, client, line.width)) {
+            let next_line = Rect { top: line.top + LINE, ..line };
+            let label = label_in(next_line, seat, status);
+            labels.push(if mood == Mood::Shocked { label.class("alarm") } else { label.faint() });
         }
+    }
+
+    let items = match client {
+        Some(client) if canvas.focus.is_story && seat.has_name_below() => owned_items(client, seat.face),
+        _ => Vec::new(),
+    };
+    Portrait { id, mood, corner, scale, labels, items }
+}
+
+/// A text is centred below the face, and aligned to the left beside it.
+fn label_in(line: Rect, seat: Seat, text: String) -> Label {
+    if seat.has_name_below() {
+        Label::at(text, line.center())
+    } else {
+        Label::new(text, line.left, line.center().y).anchor(Anchor::Start)
+    }
+}
+
+fn owned_items(client: &Client, face: Rect) -> Vec<OwnedItem> {
+    let mut items = Vec::new();
+    let mut center = Point::new(face.right() + ITEM_OFFSET.x, face.bottom() + ITEM_OFFSET.y);
+    for (&item, &count) in &client.account.items {
+        if count > 0 {
+            items.push(OwnedItem { item, center });
+            center.y -= ITEM_SIZE;
+        }
+    }
+    items
+}
+
+fn paint(portrait: Portrait) -> Shape {
+    let figure = customer::face(portrait.id, portrait.mood, portrait.scale);
+    let mut shapes = vec![group("", vec![figure]).at(portrait.corner)];
+    shapes.extend(portrait.labels.into_iter().map(Label::shape));
+    for owned in portrait.items {
+        shapes.push(draw_item(owned.item, owned.center, ITEM_SIZE));
     }
     group("", shapes)
 }
 
-/// The line below a name, and shorter versions of it.
-fn states(canvas: &Canvas, client: &Client) -> Vec<String> {
-    let mut texts =
-        Vec::from_iter(canvas.focus.is_story.then(|| labels::money(client.account.money, canvas.words)));
-    if let Some(request) = client.requests.first() {
-        texts.extend([status(canvas, client, request), format!("#{}", request.number)]);
+/// The most useful status that fits into this width.
+fn fitting_status(canvas: &Canvas, client: &Client, width: f64) -> Option<String> {
+    let mut candidates = Vec::new();
+    if canvas.focus.is_story {
+        candidates.push(labels::money(client.account.money, canvas.words));
     }
-    texts.extend(
-        client.last_stock.as_ref().map(|view| canvas.fill("in-stock", view.items[&Item::LegendarySword])),
-    );
-    texts
+    if let Some(newest) = client.requests.first() {
+        candidates.push(request_status(canvas, client, newest));
+        candidates.push(format!("#{}", newest.number));
+    }
+    if let Some(stock) = &client.last_stock {
+        candidates.push(canvas.fill("in-stock", stock.items[&Item::LegendarySword]));
+    }
+
+    candidates.into_iter().find(|text| regular_width(text, FONT) <= width)
 }
 
-fn status(canvas: &Canvas, client: &Client, request: &Request) -> String {
-    let is_charged_once = matches!(canvas.frame.headline, Some((Fact::Tells { client: id, is_cached: true, .. }, _)) if id == client.id);
-    match request.answer.filter(|answer| !request.waiting && *answer != Answer::Accepted) {
-        Some(_) if is_charged_once => canvas.text("charged-once"),
-        Some(answer) => {
-            format!("#{} {}", request.number, canvas.text(reply_name(answer, Some(request.kind))))
+/// Such as "waits for #2" or "#2 bought".
+fn request_status(canvas: &Canvas, client: &Client, request: &Request) -> String {
+    // "Accepted" only says that the outcome will follow.
+    let outcome = request.answer.filter(|answer| *answer != Answer::Accepted);
+
+    if let Some(answer) = outcome
+        && !request.waiting
+    {
+        if headline_tells_of_cached_reply(canvas, client.id) {
+            return canvas.text("charged-once");
         }
-        None if is_retry(request) => canvas.fill("retries", request.number),
-        None => canvas.fill("waits-for", request.number),
+        return format!("#{} {}", request.number, canvas.text(reply_name(answer, Some(request.kind))));
     }
+
+    let was_sent_before = request.tries > 1 || outcome.is_some();
+    canvas.fill(if was_sent_before { "retries" } else { "waits-for" }, request.number)
 }
 
-/// Whether a request that is waiting has been sent before.
-fn is_retry(request: &Request) -> bool {
-    request.tries > 1 || request.answer.is_some_and(|answer| answer != Answer::Accepted)
-}
-
-/// The name of a client's request, or of the cached reply to it. `None` unless it is clear which request that
-/// is.
-pub fn message_name(canvas: &Canvas, client: Endpoint, is_reply: bool) -> Option<String> {
-    let frame = canvas.frame;
-    let client = frame.clients.iter().find(|it| Endpoint::Client(it.id) == client)?;
-    let acting = canvas.acting()?.id;
-    let (_, number) = canvas.cache_hit(acting).unzip();
-    let saved = frame
-        .answers
-        .iter()
-        .find(|it| (it.server, it.client, Some(it.number)) == (acting, client.id, number));
-    Some(match (number, is_reply) {
-        (_, true) => super::reply_caches::reply(canvas.frame, saved?, canvas.words),
-        (Some(number), false) => canvas.fill("retry", number),
-        (None, false) => canvas.text("request"),
-    })
+fn headline_tells_of_cached_reply(canvas: &Canvas, id: ClientId) -> bool {
+    let Some((Fact::Tells { client, is_cached, .. }, _)) = canvas.frame.headline else { return false };
+    client == id && is_cached
 }
 
 /// The name of the short text for a reply to a request of this kind.
@@ -129,29 +166,4 @@ pub fn reply_name(answer: Answer, kind: Option<EntryKind>) -> &'static str {
         (Answer::Unknown, _) => "unknown",
         _ => "refused",
     }
-}
-
-/// The path between a client and a server. Without a ring, it ends at the reply cache, which is the first thing that
-/// a request meets. `None` for other messages, and if the caches are not shown.
-pub fn path(canvas: &Canvas, from: Endpoint, to: Endpoint) -> Option<Vec<Point>> {
-    let layout = Some(canvas.layout).filter(|layout| layout.panels.caches)?;
-    let (client, server, lane) = match (from, to) {
-        (Endpoint::Client(client), Endpoint::Server(server)) => (client, server, -LANE),
-        (Endpoint::Server(server), Endpoint::Client(client)) => (client, server, LANE),
-        _ => return None,
-    };
-    canvas.has_row(server).then_some(())?;
-    if layout.panels.ring {
-        return layout.stage.path(from, to, Lane::Outer);
-    }
-    let seat = seated(canvas.frame, layout).into_iter().find(|(id, _)| *id == client);
-    let y = seat.map_or_else(|| other_clients(canvas).y, |(_, seat)| seat.hand.y);
-    let mut path = vec![
-        Point::new(layout.seats[0].hand.x, y + lane),
-        Point::new(layout.rows.right() + MARGIN, canvas.row_y(server) + lane),
-    ];
-    if lane > 0.0 {
-        path.reverse();
-    }
-    Some(path)
 }

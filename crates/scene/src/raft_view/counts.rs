@@ -1,131 +1,251 @@
-//! Places the counts of votes and copies in the corners of the ring, or below the logs beside the legend.
+//! Places the counts of votes and copies in the corners of the ring, or in the footer beside the legend. A count has a
+//! *socket* for each server that it needs. Where those do not fit, a one-line *tally* stands for it.
+//!
+//! ```text
+//!    two free corners         one free corner            too little room
+//!    B needs 3 votes        B: 1 vote, needs 3         B: 1 vote, needs 3
+//!      (B)( )( )                     (B)( )( )        D: 2 votes, needs 3
+//!
+//!    the footer:   legend …          (A)(B)( )  A needs 3 copies
+//! ```
 
 use model::frame::{ChangeKind, EntryKind, Pin};
 use model::ids::Endpoint;
+use model::sort::SortFew;
 use model::words::plain;
 
 use super::canvas::Canvas;
-use super::{marks, notes};
 use crate::cluster::majority::{self, Majority, Subject};
 use crate::graphics::geometry::{Point, Rect};
-use crate::graphics::label::{Anchor, FONT, LINE, Label, text_width};
-use crate::graphics::shape::Shape;
+use crate::graphics::label::{Anchor, FONT, LINE, Label, bold_width};
+use crate::graphics::shape::{Shape, group};
 use crate::text::explanation::pins;
 use crate::text::labels::args;
 
-/// The entry whose copies the leader is counting: the one that it decides on, or else its newest. A no-op
-/// would distract from the election or the repair that it comes with.
+/// The corners show at most this many counts.
+const COUNTS_MAX: usize = 2;
+/// The distance of a count from the right edge of its corner.
+const MARGIN: f64 = 2.0;
+/// A centred caption may be this much wider than its corner.
+const CAPTION_OVERHANG: f64 = 2.0;
+/// A wider footer has the long caption.
+const FOOTER_WIDTH_FOR_LONG_CAPTION: f64 = 320.0;
+/// The space between the sockets and their caption in the footer.
+const CAPTION_GAP: f64 = 10.0;
+
+pub struct Counts {
+    in_corners: Vec<Part>,
+    in_footer: Option<Captioned>,
+}
+
+enum Part {
+    Captioned(Captioned),
+    Sockets(Sockets),
+    Tally(Label),
+}
+
+struct Captioned {
+    sockets: Sockets,
+    caption: Option<Label>,
+}
+
+struct Sockets {
+    count: Majority,
+    center: Point,
+    /// The sockets overlap to stay within this width.
+    room: f64,
+}
+
+/// The entry whose copies the leader is counting: the one that it decides on, or else its newest.
 pub fn counted_index(canvas: &Canvas) -> Option<u64> {
-    let (frame, leader) = (canvas.frame, canvas.deciding_leader()?);
-    let cited = pins(frame).find_map(|pin| match pin {
-        Pin::Entry { index, .. } => Some(index),
-        _ => None,
-    });
-    match cited {
-        _ if frame.changes(leader.id).any(|change| *change == ChangeKind::Committed) => {
-            Some(leader.commit_index)
+    let frame = canvas.frame;
+    let leader = canvas.deciding_leader?;
+    if frame.changes(leader.id).any(|change| *change == ChangeKind::Committed) {
+        return Some(leader.commit_index);
+    }
+
+    // A step that cites a matchIndex together with an entry counts that entry.
+    if pins(frame).any(|pin| matches!(pin, Pin::MatchIndex { .. })) {
+        for pin in pins(frame) {
+            if let Pin::Entry { index, .. } = pin {
+                return Some(index);
+            }
         }
-        Some(index) if pins(frame).any(|pin| matches!(pin, Pin::MatchIndex { .. })) => Some(index),
-        _ => leader
-            .log
-            .last()
-            .filter(|last| last.index > leader.commit_index && last.kind != EntryKind::Empty)
-            .map(|last| last.index),
+    }
+
+    // A no-op would distract from the election or the repair that it comes with.
+    let newest = leader.log.last()?;
+    if newest.index <= leader.commit_index || newest.kind == EntryKind::Empty {
+        return None;
+    }
+    Some(newest.index)
+}
+
+impl Counts {
+    pub fn new(canvas: &Canvas) -> Counts {
+        let layout = canvas.layout;
+        let votes = Majority::of_votes(canvas.frame);
+        let copies = copies(canvas);
+
+        let Some(footer) = layout.footer.filter(|footer| footer.height >= majority::HEIGHT) else {
+            return Counts {
+                in_corners: in_corners(canvas, acting_first(canvas, votes, copies)),
+                in_footer: None,
+            };
+        };
+
+        if !layout.panels.ring {
+            let first = acting_first(canvas, votes, copies).into_iter().next();
+            return Counts {
+                in_corners: Vec::new(),
+                in_footer: first.map(|count| in_footer(canvas, count, footer)),
+            };
+        }
+
+        // With room in both places, the votes belong to the ring, and the copies to the logs.
+        Counts {
+            in_corners: in_corners(canvas, votes),
+            in_footer: copies.map(|count| in_footer(canvas, count, footer)),
+        }
+    }
+
+    /// The left edge of the count in the footer.
+    pub fn left_in_footer(&self) -> Option<f64> {
+        let Sockets { count, center, room } = &self.in_footer.as_ref()?.sockets;
+        Some(center.x - count.sockets_width(*room) / 2.0)
+    }
+
+    pub fn paint(&self) -> Vec<Shape> {
+        let mut shapes = Vec::new();
+        for part in &self.in_corners {
+            shapes.push(match part {
+                Part::Captioned(captioned) => captioned.paint(),
+                Part::Sockets(sockets) => sockets.paint(),
+                Part::Tally(label) => label.clone().shape(),
+            });
+        }
+        shapes.extend(self.in_footer.as_ref().map(Captioned::paint));
+        shapes
     }
 }
 
-pub fn draw(canvas: &Canvas) -> Vec<Shape> {
-    let Canvas { frame, layout, words, .. } = *canvas;
-    let copies = || Majority::of_copies(frame, canvas.deciding_leader()?, counted_index(canvas)?);
-    let mut counts = Majority::of_votes(frame);
-    let line = layout.footer.filter(|footer| footer.height >= majority::HEIGHT);
-    let below = if line.is_some() && layout.panels.ring {
-        copies()
+impl Captioned {
+    fn paint(&self) -> Shape {
+        let mut shapes = vec![self.sockets.paint()];
+        shapes.extend(self.caption.clone().map(Label::shape));
+        group("", shapes)
+    }
+}
+
+impl Sockets {
+    fn paint(&self) -> Shape {
+        self.count.sockets(self.room).at(self.center)
+    }
+}
+
+fn copies(canvas: &Canvas) -> Option<Majority> {
+    Majority::of_copies(canvas.frame, canvas.deciding_leader?, counted_index(canvas)?)
+}
+
+/// All counts, beginning with those of the server that acts.
+fn acting_first(canvas: &Canvas, votes: Vec<Majority>, copies: Option<Majority>) -> Vec<Majority> {
+    let acting = canvas.acting.map(|server| server.id);
+    let mut counts = votes;
+    counts.extend(copies);
+    counts.sort_few_by_key(|count| Some(count.server) != acting);
+    counts
+}
+
+fn in_corners(canvas: &Canvas, mut counts: Vec<Majority>) -> Vec<Part> {
+    let corners = &canvas.layout.count_corners;
+    let Some(&right_corner) = corners.last() else { return Vec::new() };
+
+    // Two counts stand in the order of their servers, from left to right.
+    counts.truncate(COUNTS_MAX);
+    if let [first, second] = &counts[..]
+        && server_x(canvas, first) > server_x(canvas, second)
+    {
+        counts.reverse();
+    }
+
+    let fits_sockets = counts.len() <= corners.len() && right_corner.height >= LINE + majority::HEIGHT;
+    if !fits_sockets {
+        return tallies(canvas, &counts, right_corner);
+    }
+
+    match &counts[..] {
+        [only] if corners.len() == 1 => right_aligned(canvas, only, right_corner),
+        [only] if server_x(canvas, only) >= canvas.layout.stage.middle.x => {
+            vec![centered(canvas, only, right_corner)]
+        }
+        _ => counts.iter().zip(corners).map(|(count, corner)| centered(canvas, count, *corner)).collect(),
+    }
+}
+
+fn server_x(canvas: &Canvas, count: &Majority) -> f64 {
+    canvas.layout.stage.at(Endpoint::Server(count.server)).unwrap_or_default().x
+}
+
+fn centered(canvas: &Canvas, count: &Majority, corner: Rect) -> Part {
+    let x = corner.center().x;
+    let top_line = Point::new(x, corner.top + LINE / 2.0);
+    let caption = Label::fitting(count.captions(canvas.words), top_line, corner.width + CAPTION_OVERHANG);
+
+    let center = Point::new(x, corner.bottom() - majority::HEIGHT / 2.0);
+    let sockets = Sockets { count: count.clone(), center, room: corner.width };
+    Part::Captioned(Captioned { sockets, caption: caption.map(Label::bold) })
+}
+
+fn right_aligned(canvas: &Canvas, count: &Majority, corner: Rect) -> Vec<Part> {
+    let room = corner.width - MARGIN;
+    let x = corner.right() - count.sockets_width(room) / 2.0 - MARGIN;
+    let center = Point::new(x, corner.bottom() - majority::HEIGHT / 2.0);
+
+    let mut parts = vec![Part::Sockets(Sockets { count: count.clone(), center, room })];
+    parts.extend(tally(canvas, count, corner));
+    parts
+}
+
+fn in_footer(canvas: &Canvas, count: Majority, footer: Rect) -> Captioned {
+    let y = footer.center().y;
+    let [long, short] = count.captions(canvas.words);
+    let text = if footer.width > FOOTER_WIDTH_FOR_LONG_CAPTION { long } else { short };
+    let caption = Label::new(text, footer.right(), y).bold().anchor(Anchor::End);
+
+    let right = caption.rect().left - CAPTION_GAP;
+    let room = right - footer.left;
+    let center = Point::new(right - count.sockets_width(room) / 2.0, y);
+    Captioned { sockets: Sockets { count, center, room }, caption: Some(caption) }
+}
+
+fn tallies(canvas: &Canvas, counts: &[Majority], corner: Rect) -> Vec<Part> {
+    let mut parts = Vec::new();
+    for (nth, count) in counts.iter().enumerate() {
+        parts.extend(tally(canvas, count, Rect { top: corner.top + LINE * nth as f64, ..corner }));
+    }
+    parts
+}
+
+/// Such as "B: 1 vote, needs 3", or else "B: 1/3", at the top right of an area.
+fn tally(canvas: &Canvas, count: &Majority, area: Rect) -> Option<Part> {
+    let counted = count.members.len();
+    let is_of_copies = matches!(count.subject, Subject::Copies(_));
+    let prefix = if is_of_copies { String::new() } else { format!("{}: ", count.server) };
+
+    let in_words = if is_of_copies && counted > count.needed {
+        // Copies that arrive after the commit have not decided it.
+        canvas.words.fill("count.copies", &args([("count", plain(counted))]))
+    } else if !is_of_copies && counted == 0 {
+        // A candidate's own vote counts once it is on disk, but "0 votes" would contradict the step's caption.
+        let [needs_votes, _] = count.captions(canvas.words);
+        needs_votes
     } else {
-        counts.extend(copies());
-        counts.sort_by_key(|count| Some(count.server) != canvas.acting().map(|server| server.id));
-        counts.first().cloned()
+        let room = area.width - bold_width(&prefix, FONT);
+        format!("{prefix}{}", count.caption_beside(room, canvas.words))
     };
-    let (sockets, end) = below.zip(line).map(|(count, line)| count.in_line(line, words)).unzip();
-    let mut shapes = in_corners(canvas, counts);
-    shapes.extend(sockets);
-    if let Some(footer) = layout.footer.filter(|_| layout.panels.logs) {
-        let left = footer.left + 4.0;
-        shapes.extend(legend(
-            canvas,
-            Rect { left, width: end.unwrap_or(footer.right()) - left - 4.0, ..footer },
-        ));
-    }
-    shapes
-}
+    let in_figures = format!("{prefix}{counted}/{}", count.needed);
 
-fn in_corners(canvas: &Canvas, mut counts: Vec<Majority>) -> Vec<Shape> {
-    let stage = &canvas.layout.stage;
-    let x = |count: &Majority| stage.at(Endpoint::Server(count.server)).unwrap_or_default().x;
-    let Some(right) = canvas.layout.count_corners.last() else { return Vec::new() };
-    counts.truncate(2);
-    counts.sort_by(|one, other| x(one).total_cmp(&x(other)));
-    if right.height < majority::HEIGHT + LINE || counts.len() > canvas.layout.count_corners.len() {
-        let line =
-            |(nth, count)| caption(canvas, count, Rect { top: right.top + LINE * nth as f64, ..*right });
-        return counts.iter().enumerate().filter_map(line).collect();
-    }
-    if let ([only], [_]) = (&counts[..], &canvas.layout.count_corners[..]) {
-        let (sockets, width) = only.sockets(right.width - 2.0);
-        let at = Point::new(right.right() - width / 2.0 - 2.0, right.bottom() - majority::HEIGHT / 2.0);
-        return std::iter::once(sockets.at(at)).chain(caption(canvas, only, *right)).collect();
-    }
-    let starts_right = matches!(&counts[..], [only] if x(only) >= stage.middle.x);
-    let corners = canvas.layout.count_corners.iter().skip(usize::from(starts_right));
-    counts.iter().zip(corners).map(|(count, corner)| count.in_corner(*corner, canvas.words)).collect()
-}
-
-/// Such as "B: 1 vote, needs 3", at the top right of an area.
-fn caption(canvas: &Canvas, count: &Majority, area: Rect) -> Option<Shape> {
-    let owner = if matches!(count.subject, Subject::Copies(_)) {
-        String::new()
-    } else {
-        format!("{}: ", count.server)
-    };
-    // Copies that arrive after the commit have not decided it.
-    let text = match owner.is_empty() && count.members.len() > count.needed {
-        true => canvas.words.fill("count.copies", &args([("count", plain(count.members.len()))])),
-        false => count.caption_beside(area.width - text_width(&owner, FONT, true), canvas.words),
-    };
-    // A candidate's own vote counts once it is on disk, but "0 votes" would contradict the step's caption.
-    let [needs, _] = count.captions(canvas.words);
-    let whole = if count.members.is_empty() && !owner.is_empty() { needs } else { format!("{owner}{text}") };
-    let texts = [whole, format!("{owner}{}/{}", count.members.len(), count.needed)];
-    let label = Label::fitting(texts, Point::new(area.right() - 2.0, area.top + LINE / 2.0), area.width)?;
-    Some(label.anchor(Anchor::End).bold().class("tally").shape())
-}
-
-/// The meaning of the tiles and of the marks: side by side, or on two lines if the area is high enough.
-fn legend(canvas: &Canvas, area: Rect) -> Vec<Shape> {
-    let has_removed =
-        canvas.frame.servers.iter().any(|server| notes::removed(canvas, server).next().is_some());
-    let has_bars = canvas.frame.servers.iter().any(|server| marks::is_cut_off(canvas, server));
-    let leader = canvas.marked_leader().map(|leader| leader.id.to_string()).unwrap_or_default();
-    let (names, class): (&[&str], _) = match canvas.focus.is_story {
-        false if has_removed => (&["removed-legend"], "alarm"),
-        _ if has_bars => (&["cut-legend", "short-cut-legend"], "alarm"),
-        true => (&["story-legend"], "faint"),
-        false => (&["legend", "medium-legend", "short-legend"], "faint"),
-    };
-    let fits = |text: &String, width: f64| text_width(text, FONT, false) <= width;
-    let middle = area.center().y;
-    let (of_marks, y, width) = match marks::legend(canvas).filter(|text| fits(text, area.width)) {
-        None => (None, middle, area.width),
-        Some(text) if area.height >= majority::HEIGHT => {
-            (Some(Label::new(text, area.left, middle - 9.0).anchor(Anchor::Start)), middle + 10.0, area.width)
-        }
-        Some(text) => {
-            let label = Label::new(text, area.right(), middle).anchor(Anchor::End);
-            let width = area.width - label.width() - 8.0;
-            (Some(label), middle, width)
-        }
-    };
-    let text = names.iter().map(|name| canvas.fill(name, &leader)).find(|text| fits(text, width));
-    let of_tiles = text.map(|text| Label::new(text, area.left, y).anchor(Anchor::Start).class(class));
-    of_tiles.into_iter().chain(of_marks).map(Label::shape).collect()
+    let end = Point::new(area.right() - MARGIN, area.top + LINE / 2.0);
+    let label = Label::fitting([in_words, in_figures], end, area.width)?;
+    Some(Part::Tally(label.anchor(Anchor::End).bold().class("tally")))
 }

@@ -1,36 +1,50 @@
-//! Divides the picture into the ring, the logs, the reply caches and the customers. The places of the ring and the
-//! logs depend only on the space, the panels and the number of servers.
+//! Divides the picture into the ring, the table and the customers' seats. The places of the ring and the table depend
+//! only on the space, the panels and the number of servers, so they stay still while a run plays.
+//!
+//! ```text
+//!             with the ring                         without it
+//! ┌───────┬───┬───────┐ ┌───────────┐   ┌───────────┬────────┬───────┐
+//! │ seats │   │ count │ │           │   │           │        │       │
+//! ├───────┘   └───────┤ │   table   │   │   table   │ arrows │ seats │
+//! │       ring        │ ├───────────┤   ├───────────┤        │       │
+//! │                   │ │  footer   │   │  footer   │        │       │
+//! └───────────────────┘ └───────────┘   └───────────┴────────┴───────┘
+//!       ring area        table area               table area
+//! ```
+//!
+//! An upright picture has the ring area above the table area. `ring_place.rs`, `table.rs` and `seats.rs` lay out
+//! the parts.
 
 use model::frame::Frame;
 use model::ids::ClientId;
 
-use super::ring_place;
+use super::ring_place::{self, RingPlace};
 use super::seats::{self, Seat};
-use super::viewport::{RING_HEIGHT_MIN, Viewport};
+use super::table::Table;
+use super::viewport::Viewport;
 use crate::cluster::layout::Layout;
 use crate::cluster::majority;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::LINE;
-use crate::paint::SERVER_HALF_SIZE;
 use crate::slide::panels::Panels;
 
-const BADGE_WIDTH: f64 = 52.0;
-const HEADING_HEIGHT: f64 = LINE + 5.0;
-/// The footer holds a count and the legend, or only the legend.
-pub(super) const FOOTER_HEIGHT: f64 = majority::HEIGHT + 6.0;
-const LEGEND_HEIGHT: f64 = LINE + 9.0;
+/// The space above and below the footer's contents.
+const FOOTER_MARGIN: f64 = 3.0;
+/// The height of a footer with a count and the legend, and of one with only the legend.
+pub const FOOTER_HEIGHT: f64 = majority::HEIGHT + 2.0 * FOOTER_MARGIN;
+const LOW_FOOTER_HEIGHT: f64 = LINE + 9.0;
+/// An upright picture with a ring needs this height for a footer. A phone is lower.
+const UPRIGHT_HEIGHT_FOR_FOOTER: f64 = 470.0;
+
+/// The height that the ring needs above the table.
+pub const RING_HEIGHT_MIN: f64 = 170.0;
+/// The space to the left of the ring area, and between it and the table area.
+const RING_MARGIN: f64 = 2.0;
 const RING_GAP: f64 = 14.0;
 
-/// The limits of the distance between two rows.
-const PITCHES: (f64, f64) = (21.0, 64.0);
-/// From this distance on, a slide has room for a note under each row.
-const PITCH_WITH_NOTES: f64 = 54.0;
-
-/// A phone is lower than this, and has no room for a legend.
-const UPRIGHT_HEIGHT_WITH_LEGEND: f64 = 470.0;
-
-/// A reply cache that is this wide gives the reply in words.
-pub(super) const WIDE_CACHE: f64 = 108.0;
+/// Without a ring, the customers' arrows have this much room between the table and the seats.
+const ARROWS_WIDTH: f64 = 150.0;
+const UPRIGHT_ARROWS_WIDTH: f64 = 46.0;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct RaftLayout {
@@ -41,20 +55,11 @@ pub struct RaftLayout {
     pub(super) is_upright: bool,
     /// The corners above the ring that are free for counts, from left to right.
     pub(super) count_corners: Vec<Rect>,
-    /// The area of the rows, from the small servers to the reply caches, without the headings.
-    pub(super) rows: Rect,
-    pub(super) pitch: f64,
-    pub(super) tile_height: f64,
-    /// The left edge and the width of the columns. Without a ring, messages use the space after them, up to
-    /// `gutter_end`.
-    pub(super) columns: (f64, f64),
-    pub(super) gutter_end: f64,
-    /// The width of the reply caches, at the right end of the rows.
-    pub(super) cache_width: f64,
+    pub(super) table: Table,
+    pub(super) footer: Option<Rect>,
     pub(super) seats: Vec<Seat>,
     /// The customer for whom the buttons act. He has a seat even before his first request.
     pub(super) customer: ClientId,
-    pub(super) footer: Option<Rect>,
 }
 
 impl RaftLayout {
@@ -63,154 +68,187 @@ impl RaftLayout {
     }
 
     pub fn for_customer(frame: &Frame, viewport: Viewport, customer: ClientId) -> RaftLayout {
-        let count = frame.servers.len();
-        let panels = viewport.panels_for(frame);
-        let is_upright = viewport.is_upright();
-        let zoom = viewport.zoom(count);
-        let size = Point::new((viewport.width / zoom).floor(), (viewport.height / zoom).floor());
-        let footer = match panels.ring {
-            true if is_upright && size.y < UPRIGHT_HEIGHT_WITH_LEGEND => 0.0,
-            true if viewport.is_free_play => LEGEND_HEIGHT,
-            _ => FOOTER_HEIGHT,
-        };
-        let (ring_area, area) = divide(size, panels, viewport, count, footer);
-        let beside = match panels.caches && !panels.ring {
-            true => seats::WIDTH + if is_upright { 46.0 } else { 150.0 },
-            false => 0.0,
-        };
-        let for_rows = Rect { width: area.width - beside, height: area.height - footer, ..area };
-        let (rows, pitch, tile_height) = fit_rows(for_rows, count, panels, viewport);
-        let cache_width = cache_width(panels, is_upright, frame.clients.len());
-        let gutter_end = rows.right() - cache_width;
-        let gutter = match panels {
-            Panels { ring: true, .. } => 2.0,
-            _ if panels.caches || is_upright => 38.0,
-            _ => 130.0,
+        let space = Space::new(frame, viewport);
+        let panels = space.panels;
+        let areas = space.divide();
+        let table = Table::new(frame, space.room_for_table(areas.table), panels, viewport);
+
+        let customers = if panels.caches { count_customers(frame, customer) } else { 0 };
+        let places = if panels.ring {
+            Places::on_ring(frame, &space, areas.ring, customers)
+        } else {
+            Places::along_table(frame, &space, &table, seats::in_column(areas.table, customers))
         };
 
-        let is_waiting_to_join = frame.clients.iter().all(|client| client.id != customer);
-        let customers = if panels.caches { frame.clients.len() + usize::from(is_waiting_to_join) } else { 0 };
-        let ids = frame.servers.iter().map(|server| server.id);
-        let (stage, seats, count_corners) = if panels.ring {
-            let (ring, [left, right]) = ring_place::fit(count, ring_area, panels.caches);
-            let seats = seats::in_corner(left, customers);
-            let hands: Vec<Point> = seats.iter().map(|seat| seat.hand).collect();
-            let taken =
-                seats.last().map_or(left, |seat| Rect { width: seat.area.right() - left.left, ..left });
-            let servers = ids.enumerate().map(|(nth, id)| (id, ring.seat(nth))).collect();
-            let stage = Layout::of_servers(size, ring.scale, servers).on_ring(ring, [taken, right], &hands);
-            (stage, seats, if panels.caches { vec![right] } else { vec![left, right] })
-        } else {
-            let at = |nth: usize| {
-                Point::new(
-                    rows.left + BADGE_WIDTH / 2.0,
-                    rows.top + pitch * nth as f64 + 2.0 + tile_height / 2.0,
-                )
-            };
-            let servers = ids.enumerate().map(|(nth, id)| (id, at(nth))).collect();
-            (
-                Layout::of_servers(size, badge_scale(tile_height), servers),
-                seats::in_column(area, customers),
-                Vec::new(),
-            )
-        };
         RaftLayout {
-            stage,
+            stage: places.stage,
             panels,
             is_free_play: viewport.is_free_play,
-            is_upright,
-            count_corners,
-            rows,
-            pitch,
-            tile_height,
-            columns: (rows.left + BADGE_WIDTH, gutter_end - gutter - rows.left - BADGE_WIDTH),
-            gutter_end,
-            cache_width,
-            seats,
+            is_upright: viewport.is_upright(),
+            count_corners: places.count_corners,
+            footer: space.footer_below(&table),
+            table,
+            seats: places.seats,
             customer,
-            footer: (footer > 0.0 && panels.has_rows()).then(|| Rect {
-                top: rows.bottom() + 3.0,
-                height: footer - 6.0,
-                ..rows
-            }),
+        }
+    }
+}
+
+/// The clients of the run, and the chosen customer if he is not yet one of them.
+fn count_customers(frame: &Frame, chosen: ClientId) -> usize {
+    let has_joined = frame.clients.iter().any(|client| client.id == chosen);
+    if has_joined { frame.clients.len() } else { frame.clients.len() + 1 }
+}
+
+/// The whole picture, and what it must hold.
+struct Space {
+    viewport: Viewport,
+    panels: Panels,
+    servers: usize,
+    /// The sizes of the picture and of the list of messages, in units.
+    size: Point,
+    list: Point,
+}
+
+struct Areas {
+    ring: Rect,
+    table: Rect,
+}
+
+impl Space {
+    fn new(frame: &Frame, viewport: Viewport) -> Space {
+        let servers = frame.servers.len();
+        let zoom = viewport.zoom(servers);
+        Space {
+            viewport,
+            panels: viewport.panels_for(frame),
+            servers,
+            size: Point::new((viewport.width / zoom).floor(), (viewport.height / zoom).floor()),
+            list: viewport.list.scaled(1.0 / zoom),
         }
     }
 
-    pub(super) fn badge_x(&self) -> f64 {
-        self.rows.left + BADGE_WIDTH / 2.0
+    fn divide(&self) -> Areas {
+        let whole = Rect { left: 0.0, top: 0.0, width: self.size.x, height: self.size.y };
+        let above_list = Rect { height: whole.height - self.list.y, ..whole };
+
+        // If only one of the two is shown, it gets all the space.
+        if !self.panels.ring || !self.panels.has_rows() {
+            return Areas { ring: above_list, table: above_list };
+        }
+
+        if self.viewport.is_upright() {
+            let height = self.table_height_below_ring();
+            let top = whole.height - height;
+            return Areas { ring: Rect { height: top, ..whole }, table: Rect { top, height, ..whole } };
+        }
+
+        let left = self.table_left_beside_ring();
+        Areas {
+            ring: Rect { left: RING_MARGIN, width: left - RING_GAP - RING_MARGIN, ..whole },
+            table: Rect { left, width: whole.width - left, ..above_list },
+        }
     }
 
-    /// The space between the tiles of two rows.
-    pub(super) fn gap(&self) -> f64 {
-        self.pitch - self.tile_height
+    /// The table gets its minimum first, then the ring gets its own, and then the table grows to its share.
+    fn table_height_below_ring(&self) -> f64 {
+        const TABLE_SHARE: f64 = 0.43;
+        const GROWTH_PER_ROW_MAX: f64 = 26.0;
+
+        let height_min = Table::height_min(self.servers) + self.footer_height();
+        let height_max = height_min + GROWTH_PER_ROW_MAX * self.servers as f64;
+        let wanted = (TABLE_SHARE * self.size.y).min(height_max);
+        wanted.min(self.size.y - RING_HEIGHT_MIN).max(height_min)
     }
 
-    /// Low rows leave out some details.
-    pub(super) fn has_low_rows(&self) -> bool {
-        self.tile_height < 28.0
+    fn table_left_beside_ring(&self) -> f64 {
+        if self.viewport.has_list() {
+            return self.size.x - self.list.x;
+        }
+
+        // The customers come with the caches, and need a wide ring area.
+        if self.panels.caches {
+            const RING_SHARE: f64 = 0.47;
+            const TABLE_WIDTH_MIN: f64 = 340.0;
+            return (RING_SHARE * self.size.x).min(self.size.x - TABLE_WIDTH_MIN);
+        }
+
+        // Without them, the ring area is nearly square, and the logs get the rest.
+        const RING_ASPECT_RATIO: f64 = 1.08;
+        const RING_WIDTH_MIN: f64 = 320.0;
+        const RING_WIDTH_MAX: f64 = 460.0;
+        const LOGS_WIDTH_WANTED: f64 = 380.0;
+        let ring_width = (RING_ASPECT_RATIO * self.size.y).min(self.size.x - LOGS_WIDTH_WANTED);
+        ring_width.clamp(RING_WIDTH_MIN, RING_WIDTH_MAX) + RING_GAP
     }
 
-    pub(super) fn heading_y(&self) -> f64 {
-        self.rows.top - LINE / 2.0 - if self.has_low_rows() { 3.0 } else { 7.0 }
+    /// The table area without the footer, the arrows and the seats.
+    fn room_for_table(&self, area: Rect) -> Rect {
+        let above_footer = Rect { height: area.height - self.footer_height(), ..area };
+        if self.panels.ring || !self.panels.caches {
+            return above_footer;
+        }
+
+        let arrows_width = if self.viewport.is_upright() { UPRIGHT_ARROWS_WIDTH } else { ARROWS_WIDTH };
+        Rect { width: area.width - (arrows_width + seats::WIDTH), ..above_footer }
+    }
+
+    fn footer_height(&self) -> f64 {
+        // Without the ring's corners, the footer is the only place for a count.
+        if !self.panels.ring {
+            return FOOTER_HEIGHT;
+        }
+        if self.viewport.is_upright() && self.size.y < UPRIGHT_HEIGHT_FOR_FOOTER {
+            return 0.0;
+        }
+        if self.viewport.is_free_play { LOW_FOOTER_HEIGHT } else { FOOTER_HEIGHT }
+    }
+
+    fn footer_below(&self, table: &Table) -> Option<Rect> {
+        let height = self.footer_height() - 2.0 * FOOTER_MARGIN;
+        if height <= 0.0 || !self.panels.has_rows() {
+            return None;
+        }
+        Some(Rect { top: table.rows.bottom() + FOOTER_MARGIN, height, ..table.rows })
     }
 }
 
-pub(super) fn least_height_of_rows(servers: usize) -> f64 {
-    HEADING_HEIGHT + PITCHES.0 * servers as f64 + 4.0
+/// The places of the servers, the customers and the counts.
+struct Places {
+    stage: Layout,
+    seats: Vec<Seat>,
+    count_corners: Vec<Rect>,
 }
 
-/// The scale of the small server in front of a row.
-pub(super) fn badge_scale(tile_height: f64) -> f64 {
-    (50.0 * tile_height.clamp(20.0, 34.0) / SERVER_HALF_SIZE).floor() / 100.0
-}
+impl Places {
+    fn on_ring(frame: &Frame, space: &Space, area: Rect, customers: usize) -> Places {
+        let RingPlace { ring, left_corner, right_corner } =
+            ring_place::fit(space.servers, area, space.panels.caches);
+        let seats = seats::in_corner(left_corner, customers);
+        let count_corners =
+            if seats.is_empty() { vec![left_corner, right_corner] } else { vec![right_corner] };
 
-/// The area of the ring, and that of the rows with their headings and their footer.
-fn divide(size: Point, panels: Panels, viewport: Viewport, servers: usize, footer: f64) -> (Rect, Rect) {
-    let whole = Rect { left: 0.0, top: 0.0, width: size.x, height: size.y };
-    let list = Point::default().plus(viewport.list, 1.0 / viewport.zoom(servers));
-    let above_list = Rect { height: size.y - list.y, ..whole };
-    if !panels.ring || !panels.has_rows() {
-        return (above_list, above_list);
+        // Messages avoid the corners, but may cross the part that the seats leave free.
+        let used_left_corner = match seats.last() {
+            Some(last) => Rect { width: last.area.right() - left_corner.left, ..left_corner },
+            None => left_corner,
+        };
+        let hands: Vec<Point> = seats.iter().map(|seat| seat.hand).collect();
+        let servers = frame.servers.iter().enumerate().map(|(nth, server)| (server.id, ring.seat(nth)));
+        let stage = Layout::of_servers(space.size, ring.scale, servers.collect()).on_ring(
+            ring,
+            [used_left_corner, right_corner],
+            &hands,
+        );
+
+        Places { stage, seats, count_corners }
     }
-    if viewport.is_upright() {
-        let least = least_height_of_rows(servers) + footer;
-        let wanted = (0.43 * size.y).min(least + 26.0 * servers as f64);
-        let height = wanted.min(size.y - RING_HEIGHT_MIN).max(least);
-        return (Rect { height: size.y - height, ..whole }, Rect { top: size.y - height, height, ..whole });
-    }
-    let left = match list.x > 0.0 {
-        true => size.x - list.x,
-        false if panels.caches => (0.47 * size.x).min(size.x - 340.0),
-        false => (1.08 * size.y).min(size.x - 380.0).clamp(320.0, 460.0) + RING_GAP,
-    };
-    (
-        Rect { left: 2.0, width: left - RING_GAP - 2.0, ..whole },
-        Rect { left, width: size.x - left, ..above_list },
-    )
-}
 
-/// The rows below their headings, their distance, and the height of a tile.
-fn fit_rows(area: Rect, servers: usize, panels: Panels, viewport: Viewport) -> (Rect, f64, f64) {
-    let count = servers as f64;
-    let is_roomy = area.height >= least_height_of_rows(servers) + 30.0 * count;
-    // "reply cache" takes two lines above a narrow column.
-    let heading = HEADING_HEIGHT + if is_roomy && panels.ring && panels.caches { LINE } else { 2.0 };
-    let has_last_note =
-        !panels.ring && !is_roomy && area.height >= least_height_of_rows(servers) + 2.0 * LINE;
-    let spare = if has_last_note { LINE } else { 2.0 };
-    let room = area.height - heading - spare;
-    let pitch = (room / count).min(PITCHES.1);
-    let gap =
-        if pitch >= PITCH_WITH_NOTES && !viewport.is_free_play { LINE + 7.0 } else { 0.38 * pitch - 4.0 };
-    let top = area.top + heading + (room - pitch * count) / 2.0;
-    (Rect { top, height: pitch * count + spare, ..area }, pitch, (pitch - gap).floor())
-}
-
-fn cache_width(panels: Panels, is_upright: bool, clients: usize) -> f64 {
-    let head = if clients > 1 { 22.0 } else { 0.0 };
-    match panels {
-        Panels { caches: false, .. } => 0.0,
-        Panels { logs: true, ring, .. } if ring || is_upright => 50.0 + head,
-        _ => WIDE_CACHE + head,
+    /// Without a ring, each server stands in front of its row.
+    fn along_table(frame: &Frame, space: &Space, table: &Table, seats: Vec<Seat>) -> Places {
+        let rows = frame.servers.iter().enumerate();
+        let servers = rows.map(|(nth, server)| (server.id, Point::new(table.badge_x(), table.row_y(nth))));
+        let stage = Layout::of_servers(space.size, table.badge_scale(), servers.collect());
+        Places { stage, seats, count_corners: Vec::new() }
     }
 }

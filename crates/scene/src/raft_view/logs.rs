@@ -1,172 +1,227 @@
 //! Draws the logs, one row per server and aligned by index.
+//!
+//! ```text
+//!                        commit_bar
+//!                             ↓
+//!  (B)  [ snapshot to 2 ] [ 1 ]┃[ 2 ] [╌╌╌] [   ]   votedFor A
+//! badge     snapshot      tile  tile awaited free      note
+//!                         └─────── cells ───────┘
+//! ```
 
-use std::ops::RangeInclusive;
-
-use model::frame::{EventKind, MessageKind, Pin, Role, Server};
+use model::frame::{MessageKind, Packet, Pin, Role, Server};
 use model::ids::Endpoint;
 
-use super::canvas::Canvas;
-use super::columns::order;
-use super::{counts, marks, messages, notes, servers, tiles};
+use super::canvas::{Canvas, LogPosition};
+use super::folding::Column;
+use super::notes::Notes;
+use super::tiles::TileLayout;
+use super::{entries, headings, marks, removed, servers};
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::Label;
 use crate::graphics::shape::{Shape, group, path_shape, rectangle, units};
+use crate::graphics::tile;
+use crate::paint::CITED_MARGIN;
 use crate::selection::InspectTarget;
+
+/// The corner radius of a box that is wider than a tile, such as a snapshot, and that of its outline.
+pub const BOX_RADIUS: f64 = 8.0;
+pub const CITED_BOX_RADIUS: f64 = 10.0;
+/// Such a box keeps this distance from the boundary between two columns.
+pub const BOX_INSET: f64 = 3.0;
+/// How far the commit bar reaches above and below the tiles.
+const COMMIT_BAR_OVERHANG: f64 = 1.0;
+
+struct Row {
+    snapshot: Option<Snapshot>,
+    cells: Vec<Cell>,
+    /// It has no width.
+    commit_bar: Option<Rect>,
+    notes: Notes,
+}
+
+struct Snapshot {
+    area: Rect,
+    label: Option<Label>,
+    is_cited: bool,
+}
+
+struct Cell {
+    area: Rect,
+    content: Content,
+    is_outlined: bool,
+}
+
+enum Content {
+    Tile(TileLayout),
+    /// A dotted slot for an entry that is on its way.
+    Awaited,
+    /// A pale slot, so that nextIndex has something to point at.
+    Free,
+    Blank,
+}
 
 pub fn draw(canvas: &Canvas) -> Vec<Shape> {
     if !canvas.layout.panels.has_rows() {
         return Vec::new();
     }
-    let rows = canvas.frame.servers.iter().map(|server| row(canvas, server));
-    std::iter::once(group("headings", headings(canvas))).chain(rows).collect()
-}
 
-/// The band behind the row of the server that decides, and the outline of a selected row or column.
-pub fn highlights(canvas: &Canvas) -> Vec<Shape> {
-    let Canvas { layout, columns, .. } = canvas;
-    if !layout.panels.has_rows() {
-        return Vec::new();
-    }
-    let band = |class, id| {
-        let top = canvas.row_y(id) - layout.tile_height / 2.0 - (layout.gap() / 3.0).min(4.0);
-        rectangle(class, Rect { top, height: layout.pitch, ..layout.rows }, 10.0)
-    };
-    let acting = canvas.acting().map(|server| server.id);
-    let acting = acting.filter(|id| canvas.focus.is_explained || canvas.cache_hit(*id).is_some());
-    let mut shapes = Vec::from_iter(acting.map(|id| band("acting", id)));
-    shapes.extend(canvas.selected_server().filter(|id| canvas.has_row(*id)).map(|id| band("chosen", id)));
-    if let Some(InspectTarget::Entry(index)) = canvas.focus.selected
-        && columns.indexes.iter().any(|column| column.contains(&index))
-    {
-        let middle = Point::new(columns.x(index), layout.rows.center().y - 2.0);
-        shapes.push(rectangle("chosen", Rect::around(middle, columns.step + 1.0, layout.rows.height), 10.0));
+    let mut shapes = vec![headings::draw(canvas)];
+    for server in &canvas.frame.servers {
+        shapes.push(paint(canvas, server, lay_out(canvas, server)));
     }
     shapes
 }
 
-fn headings(canvas: &Canvas) -> Vec<Shape> {
-    let Canvas { layout, columns, focus, .. } = canvas;
-    let y = layout.heading_y();
-    let counted = counts::counted_index(canvas);
-    let name = canvas.text(if focus.is_story { "order" } else { "index" });
-    let name = layout.panels.logs.then(|| Label::new(name, layout.badge_x(), y).stress(false).shape());
-    let heading = |range: &RangeInclusive<u64>| {
-        let (first, last) = (*range.start(), *range.end());
-        let text = match (focus.is_story, first == last) {
-            (true, true) => format!("#{}", order_number(canvas, first)?),
-            (true, false) => "…".to_string(),
-            (false, true) => first.to_string(),
-            (false, false) => format!("{first}–{last}"),
-        };
-        let is_important = Some(first) == counted || canvas.cited_cells().any(|(_, index)| index == first);
-        let label =
-            Label::fitting([text, "…".to_string()], Point::new(columns.x(first), y), columns.step - 2.0)?;
-        Some(label.stress(is_important && first == last).shape())
-    };
-    name.into_iter().chain(columns.indexes.iter().filter_map(heading)).collect()
+fn lay_out(canvas: &Canvas, server: &Server) -> Row {
+    let notes = Notes::of_row(canvas, server);
+    Row {
+        snapshot: snapshot(canvas, server),
+        cells: cells(canvas, server, &notes),
+        commit_bar: commit_bar(canvas, server),
+        notes,
+    }
 }
 
-/// `None` unless all orders at this index have the same number.
-fn order_number(canvas: &Canvas, index: u64) -> Option<u64> {
-    let mut numbers =
-        canvas.frame.servers.iter().filter_map(|server| order(canvas.frame, server, index)?.number);
-    numbers.next().filter(|first| numbers.all(|number| number == *first))
-}
+fn cells(canvas: &Canvas, server: &Server, notes: &Notes) -> Vec<Cell> {
+    let note_areas = notes.areas();
+    let has_free_slots = canvas.layout.is_free_play || canvas.marks.next_index;
 
-fn row(canvas: &Canvas, server: &Server) -> Shape {
-    let (mut slots, mut entries, mut outlines) = (Vec::new(), Vec::new(), Vec::new());
-    let appends = canvas.frame.packets.iter().filter(|it| it.kind == MessageKind::Append && !it.cut);
-    let arriving =
-        appends.filter(|it| it.to == Endpoint::Server(server.id)).filter_map(messages::last_carried).max();
-    let note = notes::of_row(canvas, server);
-    let retried = no_new_entry(canvas, server).filter(|(_, label)| label.is_some());
-    let taken: Vec<Rect> =
-        note.iter().map(Label::rect).chain(retried.iter().map(|(slot, _)| *slot)).collect();
-    let has_slots = canvas.layout.is_free_play || canvas.marks.next_index;
-    for range in &canvas.columns.indexes {
-        let (first, cell) = (*range.start(), canvas.cell(server.id, *range.start()));
-        let radius = 0.24 * cell.height.min(cell.width);
-        if *range.end() <= server.snapshot || first <= server.snapshot && server.last_index == server.snapshot
-        {
+    let mut cells = Vec::new();
+    for &column in &canvas.columns.all {
+        if is_in_snapshot(server, column) {
             continue;
         }
-        let is_covered = taken.iter().any(|area| area.overlaps(&cell));
-        let is_shown = !canvas.focus.is_story || order_number(canvas, first).is_some();
-        match tiles::tile(canvas, server, range).filter(|_| first <= server.last_index) {
-            Some(tile) => entries.push(tile.at(cell.center())),
-            None if is_covered => continue,
-            None if Some(first) <= arriving && is_shown => slots.push(rectangle("empty-slot", cell, radius)),
-            None if has_slots => slots.push(rectangle("free-slot", cell, radius)),
-            None => {}
-        }
-        if first == *range.end() && is_outlined(canvas, server, first) {
-            outlines.push(rectangle("cited", cell.grown(2.5), radius + 2.5));
-        }
+
+        let area = canvas.cell(server.id, column.first);
+        let content = if let Some(tile) = TileLayout::new(canvas, server, column) {
+            Content::Tile(tile)
+        } else if note_areas.iter().any(|note| note.overlaps(&area)) {
+            continue;
+        } else if is_awaited(canvas, server, column.first) {
+            Content::Awaited
+        } else if has_free_slots {
+            Content::Free
+        } else {
+            Content::Blank
+        };
+
+        let is_outlined = column.is_single() && is_outlined(canvas, server, column.first);
+        cells.push(Cell { area, content, is_outlined });
     }
-    outlines.extend(snapshot(canvas, server));
-    outlines.extend(commit_index(canvas, server));
-    if let Some((slot, Some(label))) = retried {
-        outlines.extend([rectangle("empty-slot", slot, 8.0), label.shape()]);
+    cells
+}
+
+/// Whether the snapshot holds everything that the server has of this column.
+fn is_in_snapshot(server: &Server, column: Column) -> bool {
+    let has_only_snapshot = server.last_index == server.snapshot;
+    column.last <= server.snapshot || (has_only_snapshot && column.first <= server.snapshot)
+}
+
+/// Whether an append in flight would extend the server's log to this index.
+fn is_awaited(canvas: &Canvas, server: &Server, index: u64) -> bool {
+    if canvas.focus.is_story && entries::order_number(canvas.frame, index).is_none() {
+        return false;
     }
-    let parts = vec![
-        group("", Vec::from_iter(servers::badge(canvas, server))),
-        group("", slots),
-        group(if server.role == Role::Down { "entries on-disk-only" } else { "entries" }, entries),
-        group("", outlines),
-        group(
-            "notes",
-            note.map(Label::shape).into_iter().chain(notes::removed_terms(canvas, server)).collect(),
-        ),
-        group("marks", marks::of_row(canvas, server)),
-    ];
-    group("log", parts)
+    canvas.frame.packets.iter().any(|packet| {
+        let will_arrive = packet.to == Endpoint::Server(server.id) && !packet.cut;
+        will_arrive
+            && packet.kind == MessageKind::Append
+            && entries::last_carried(packet).is_some_and(|last| index <= last)
+    })
 }
 
 /// Whether the selected message names this entry as its prevLogIndex or, without one, the step cites it.
 fn is_outlined(canvas: &Canvas, server: &Server, index: u64) -> bool {
-    let selected =
-        canvas.frame.packets.iter().find(|it| canvas.focus.selected == Some(InspectTarget::Message(it.id)));
-    match selected {
-        Some(packet) => {
-            [packet.from, packet.to].contains(&Endpoint::Server(server.id))
-                && packet.rpc.prev.is_some_and(|prev| prev.index == index)
-                && !canvas.focus.is_story
-        }
-        None => canvas.cited_cells().any(|cited| cited == (server.id, index)),
-    }
+    let Some(packet) = selected_message(canvas) else {
+        return canvas.cited_positions.contains(&LogPosition { server: server.id, index });
+    };
+
+    let is_sender_or_receiver = [packet.from, packet.to].contains(&Endpoint::Server(server.id));
+    let is_previous_entry = packet.rpc.prev.is_some_and(|prev| prev.index == index);
+    is_sender_or_receiver && is_previous_entry && !canvas.focus.is_story
 }
 
-fn snapshot(canvas: &Canvas, server: &Server) -> Vec<Shape> {
-    let end = canvas.columns.x_after(server.snapshot) - 3.0;
-    if end <= canvas.layout.columns.0 || !canvas.layout.panels.logs {
-        return Vec::new();
+fn selected_message<'a>(canvas: &Canvas<'a>) -> Option<&'a Packet> {
+    let InspectTarget::Message(id) = canvas.focus.selected? else { return None };
+    canvas.frame.packets.iter().find(|packet| packet.id == id)
+}
+
+fn snapshot(canvas: &Canvas, server: &Server) -> Option<Snapshot> {
+    let right = canvas.columns.x_after(server.snapshot) - BOX_INSET;
+    let fills_a_column = right > canvas.layout.table.logs.left;
+    if !canvas.layout.panels.logs || !fills_a_column {
+        return None;
     }
-    let first = canvas.cell(server.id, 1);
-    let rect = Rect { width: end - first.left, ..first };
+
+    let first_cell = canvas.cell(server.id, 1);
+    let area = Rect { width: right - first_cell.left, ..first_cell };
     let texts = [canvas.fill("snapshot-to", server.snapshot), format!("≤{}", server.snapshot)];
-    let label = Label::fitting(texts, rect.center(), rect.width).map(Label::shape);
-    let outline =
-        canvas.is_cited(Pin::Snapshot(server.id)).then(|| rectangle("cited", rect.grown(2.5), 10.0));
-    [rectangle("snapshot", rect, 8.0)].into_iter().chain(label).chain(outline).collect()
+    let label = Label::fitting(texts, area.center(), area.width);
+    Some(Snapshot { area, label, is_cited: canvas.is_cited(Pin::Snapshot(server.id)) })
 }
 
-/// The bar after the last committed entry. A server that is down has none, because it is kept only in memory.
-fn commit_index(canvas: &Canvas, server: &Server) -> Option<Shape> {
-    let is_wanted = canvas.shows_commit_index(server.id) && canvas.columns.has_boundary(server.commit_index);
-    let half = canvas.layout.tile_height / 2.0 + 1.0;
-    let at = Point::new(canvas.columns.x_after(server.commit_index), canvas.row_y(server.id));
-    let is_shown = is_wanted && server.role != Role::Down && canvas.layout.panels.logs;
-    is_shown.then(|| path_shape("commit-index", &format!("M0 -{0} V{0}", units(half))).at(at))
+/// The bar after the last committed entry.
+fn commit_bar(canvas: &Canvas, server: &Server) -> Option<Rect> {
+    if !canvas.layout.panels.logs || !canvas.shows_commit_index(server.id) {
+        return None;
+    }
+    // A crash erases the commit index, and a fold has no place for it.
+    if server.role == Role::Down || !canvas.columns.has_boundary(server.commit_index) {
+        return None;
+    }
+
+    let center = Point::new(canvas.columns.x_after(server.commit_index), canvas.row_y(server.id));
+    Some(Rect::around(center, 0.0, canvas.layout.table.tile_height + 2.0 * COMMIT_BAR_OVERHANG))
 }
 
-/// The slot that a retry has left empty, and its label if there is room for it.
-pub fn no_new_entry(canvas: &Canvas, server: &Server) -> Option<(Rect, Option<Label>)> {
-    // A duplicate that is caught only when it is applied does have an entry.
-    let is_answered = canvas.frame.step.as_ref()?.line.kind == EventKind::AnswersFromCache;
-    canvas.cache_hit(server.id).filter(|_| is_answered && canvas.layout.panels.logs)?;
-    let (left, height) = (canvas.columns.x_after(server.last_index) + 3.0, canvas.layout.tile_height);
-    let width = (notes::row_end(canvas) - left).clamp(0.0, 136.0);
-    let slot = Rect { left, top: canvas.row_y(server.id) - height / 2.0, width, height };
-    let label = Label::fitting([canvas.text("no-new-entry")], slot.center(), width - 8.0).map(Label::bold);
-    Some((slot, label))
+fn paint(canvas: &Canvas, server: &Server, row: Row) -> Shape {
+    let mut slots = Vec::new();
+    let mut tiles = Vec::new();
+    let mut on_top = Vec::new();
+    for Cell { area, content, is_outlined } in row.cells {
+        let radius = tile::corner_radius(area);
+        match content {
+            Content::Tile(tile) => tiles.push(tile.paint().at(area.center())),
+            Content::Awaited => slots.push(rectangle("empty-slot", area, radius)),
+            Content::Free => slots.push(rectangle("free-slot", area, radius)),
+            Content::Blank => {}
+        }
+        if is_outlined {
+            on_top.push(rectangle("cited", area.grown(CITED_MARGIN), radius + CITED_MARGIN));
+        }
+    }
+
+    if let Some(snapshot) = row.snapshot {
+        on_top.extend(paint_snapshot(snapshot));
+    }
+    if let Some(bar) = row.commit_bar {
+        let half = units(bar.height / 2.0);
+        on_top.push(path_shape("commit-index", &format!("M0 -{half} V{half}")).at(bar.center()));
+    }
+    if let Some(slot) = row.notes.unused_slot {
+        on_top.push(rectangle("empty-slot", slot.area, BOX_RADIUS));
+        on_top.push(slot.label.shape());
+    }
+
+    let mut notes = Vec::from_iter(row.notes.variables.map(Label::shape));
+    notes.extend(removed::draw(canvas, server));
+
+    let layers = vec![
+        group("", Vec::from_iter(servers::badge(canvas, server))),
+        group("", slots),
+        group(if server.role == Role::Down { "entries on-disk-only" } else { "entries" }, tiles),
+        group("", on_top),
+        group("notes", notes),
+        group("marks", marks::draw(canvas, server)),
+    ];
+    group("log", layers)
+}
+
+fn paint_snapshot(snapshot: Snapshot) -> Vec<Shape> {
+    let mut shapes = vec![rectangle("snapshot", snapshot.area, BOX_RADIUS)];
+    shapes.extend(snapshot.label.map(Label::shape));
+    if snapshot.is_cited {
+        shapes.push(rectangle("cited", snapshot.area.grown(CITED_MARGIN), CITED_BOX_RADIUS));
+    }
+    shapes
 }

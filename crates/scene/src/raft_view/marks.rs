@@ -1,4 +1,10 @@
 //! Marks what a leader knows of each row: ● for matchIndex, ▲ for nextIndex, and a red bar if it is cut off.
+//!
+//! ```text
+//! ┃ (B)  [ 1 ] [ 1 ] [ 2 ] [   ]
+//! ↑      ────────●           ▲
+//! bar    line   dot       triangle
+//! ```
 
 use model::frame::{Progress, Server};
 
@@ -7,55 +13,82 @@ use crate::cluster::is_cut;
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::{Shape, circle, line, path_shape};
 
+/// The marks stand in the middle of the gap below their row, but at most this far from the tiles.
+const DROP_MAX: f64 = 7.0;
 /// Marks that share a folded column stand this far from its middle.
-const APART: f64 = 6.0;
+const SHARED_COLUMN_OFFSET: f64 = 6.0;
+/// The line begins this far inside the first column, and ends this far before the centre of the dot.
+const LINE_INSET: f64 = 3.0;
+const LINE_GAP: f64 = 5.0;
+/// The dot of matchIndex 0 stands this far before the first column.
+const ZERO_OFFSET: f64 = 4.0;
+/// The distance of the bar from the left edge of the row, and from the top and the bottom of its tiles.
+const BAR_INSET: Point = Point::new(4.0, 2.0);
 
-pub fn progress<'a>(canvas: &Canvas<'a>, server: &Server) -> Option<&'a Progress> {
-    canvas.marked_leader()?.progress.iter().find(|progress| progress.server == server.id)
+struct Symbols {
+    dot_radius: f64,
+    triangle_path: &'static str,
 }
 
-pub fn is_cut_off(canvas: &Canvas, server: &Server) -> bool {
-    canvas
-        .marked_leader()
-        .is_some_and(|it| is_cut(canvas.frame, it.id, server.id) || is_cut(canvas.frame, server.id, it.id))
+const LARGE: Symbols = Symbols { dot_radius: 4.5, triangle_path: "M0 -5 L6.5 5 H-6.5 Z" };
+const SMALL: Symbols = Symbols { dot_radius: 3.5, triangle_path: "M0 -4 L5 4 H-5 Z" };
+
+struct ProgressLayout {
+    dot: Point,
+    triangle: Point,
+    line: Option<[Point; 2]>,
+    symbols: Symbols,
 }
 
-pub fn of_row(canvas: &Canvas, server: &Server) -> Vec<Shape> {
-    let Canvas { layout, columns, marks, .. } = canvas;
-    let top = canvas.row_y(server.id) - layout.tile_height / 2.0;
-    let bottom = top + layout.tile_height;
+pub fn draw(canvas: &Canvas, server: &Server) -> Vec<Shape> {
     let mut shapes = Vec::new();
-    if let Some(Progress { matched, next, .. }) = progress(canvas, server) {
-        let y = bottom + (layout.gap() / 2.0).min(7.0);
-        let start = Point::new(layout.columns.0 + 3.0, y);
-        let apart = if *matched > 0 && columns.x(*matched) == columns.x(*next) { APART } else { 0.0 };
-        if marks.next_index {
-            let triangle = if layout.has_low_rows() { "M0 -4 L5 4 H-5 Z" } else { "M0 -5 L6.5 5 H-6.5 Z" };
-            shapes.push(path_shape("next-index", triangle).at(Point::new(columns.x(*next) + apart, y)));
-        }
-        if marks.match_index {
-            let at = Point::new(if *matched == 0 { start.x - 7.0 } else { columns.x(*matched) - apart }, y);
-            shapes.push(circle("match-index", if layout.has_low_rows() { 3.5 } else { 4.5 }).at(at));
-            if *matched > 0 && !layout.has_low_rows() {
-                shapes.push(path_shape("matched", &line(&[start, Point::new(at.x - 5.0, y)])));
-            }
-        }
+    if let Some(progress) = canvas.marked_progress(server.id) {
+        shapes.extend(paint_progress(canvas, lay_out_progress(canvas, progress)));
     }
     if is_cut_off(canvas, server) {
-        let ends = [top + 2.0, bottom - 2.0].map(|y| Point::new(layout.rows.left + 4.0, y));
-        shapes.push(path_shape("cut-off", &line(&ends)));
+        shapes.push(path_shape("cut-off", &line(&bar_ends(canvas, server))));
     }
     shapes
 }
 
-/// Such as "C's ● matchIndex ▲ nextIndex". `None` if no row has a mark.
-pub fn legend(canvas: &Canvas) -> Option<String> {
-    let leader = canvas.marked_leader().filter(|leader| !leader.progress.is_empty())?;
-    let names = match (canvas.marks.match_index, canvas.marks.next_index) {
-        (true, true) => "● matchIndex ▲ nextIndex",
-        (true, false) => "● matchIndex",
-        (false, true) => "▲ nextIndex",
-        (false, false) => return None,
-    };
-    Some(format!("{} {names}", canvas.fill("marks-of", leader.id)))
+pub fn is_cut_off(canvas: &Canvas, server: &Server) -> bool {
+    let Some(leader) = canvas.marked_leader() else { return false };
+    is_cut(canvas.frame, leader.id, server.id) || is_cut(canvas.frame, server.id, leader.id)
+}
+
+fn bar_ends(canvas: &Canvas, server: &Server) -> [Point; 2] {
+    let log = canvas.log_area(server.id);
+    let x = canvas.layout.table.rows.left + BAR_INSET.x;
+    [Point::new(x, log.top + BAR_INSET.y), Point::new(x, log.bottom() - BAR_INSET.y)]
+}
+
+fn lay_out_progress(canvas: &Canvas, progress: &Progress) -> ProgressLayout {
+    let table = &canvas.layout.table;
+    let log = canvas.log_area(progress.server);
+    let y = log.bottom() + (table.gap() / 2.0).min(DROP_MAX);
+
+    let has_match = progress.matched > 0;
+    let match_x = if has_match { canvas.columns.x(progress.matched) } else { log.left - ZERO_OFFSET };
+    let next_x = canvas.columns.x(progress.next);
+    let offset = if match_x == next_x { SHARED_COLUMN_OFFSET } else { 0.0 };
+    let dot = Point::new(match_x - offset, y);
+    let triangle = Point::new(next_x + offset, y);
+
+    if table.has_low_rows() {
+        return ProgressLayout { dot, triangle, line: None, symbols: SMALL };
+    }
+    let line_ends = [Point::new(log.left + LINE_INSET, y), Point::new(dot.x - LINE_GAP, y)];
+    ProgressLayout { dot, triangle, line: if has_match { Some(line_ends) } else { None }, symbols: LARGE }
+}
+
+fn paint_progress(canvas: &Canvas, layout: ProgressLayout) -> Vec<Shape> {
+    let mut shapes = Vec::new();
+    if canvas.marks.next_index {
+        shapes.push(path_shape("next-index", layout.symbols.triangle_path).at(layout.triangle));
+    }
+    if canvas.marks.match_index {
+        shapes.push(circle("match-index", layout.symbols.dot_radius).at(layout.dot));
+        shapes.extend(layout.line.map(|ends| path_shape("matched", &line(&ends))));
+    }
+    shapes
 }

@@ -1,96 +1,110 @@
-//! Gives the messages in flight their paths. Each travels once: across the ring or, if there is none, on an arc
-//! beside the logs.
+//! Chooses the messages in flight to draw. The ring shows all of them. A table alone has room only for those of the
+//! current step and a few of the customers'.
 
-use model::frame::{EventKind, MessageKind, Packet};
-use model::ids::{Endpoint, ServerId};
+use model::frame::{EventKind, Packet};
+use model::ids::Endpoint;
 
 use super::canvas::Canvas;
-use super::{arrival, clients, logs, notes};
-use crate::cluster::message::{Look, RADIUS, symbol};
-use crate::cluster::{PacketShape, packet_shape};
-use crate::graphics::geometry::{Point, Route};
-use crate::graphics::shape::{Shape, line, path_shape, term_class};
+use super::{named_message, paths, stops};
+use crate::cluster::message::{self, Look};
+use crate::cluster::{LinkShape, PacketShape, packet_path};
+use crate::graphics::label::Label;
+use crate::graphics::shape::{Shape, line, path_shape, term_class, units};
 
-/// With more messages of clients than this in flight, only the oldest are drawn.
+/// Beside the table, only this many messages of clients are drawn, the oldest first.
 const CLIENT_MESSAGES_MAX: usize = 6;
 
 /// More dotted paths than this would form a web.
 const TRAILS_MAX: usize = 10;
 
-pub fn packets(canvas: &Canvas) -> Vec<PacketShape> {
-    let Canvas { frame, layout, .. } = *canvas;
-    let look = if canvas.focus.is_story { Look::Items } else { Look::Numbers };
-    if layout.panels.ring {
-        return frame.packets.iter().filter_map(|packet| packet_shape(packet, &layout.stage, look)).collect();
+/// How far the label of a delay stands above the centre of its message.
+const DELAY_LABEL_RISE: f64 = message::RADIUS + 11.0;
+
+pub fn packets(canvas: &Canvas, links: &[LinkShape]) -> Vec<PacketShape> {
+    let in_flight = &canvas.frame.packets;
+    if canvas.layout.panels.ring {
+        return in_flight.iter().filter_map(|packet| on_ring(canvas, links, packet)).collect();
     }
-    let on = |packet: &Packet, path| PacketShape::new(packet, path, symbol(packet, None, look));
-    let of_servers = of_step(canvas).into_iter().filter_map(|packet| match (packet.from, packet.to) {
-        (Endpoint::Server(from), Endpoint::Server(to)) => Some(on(packet, arc(canvas, from, to)?)),
-        _ => None,
-    });
-    let of_clients = frame
-        .packets
-        .iter()
-        .filter_map(|packet| Some(on(packet, clients::path(canvas, packet.from, packet.to)?)));
-    of_servers.chain(of_clients.take(CLIENT_MESSAGES_MAX)).collect()
+
+    let of_step =
+        in_flight.iter().filter(|packet| is_between_servers(packet) && belongs_to_step(canvas, packet));
+    let mut shapes: Vec<PacketShape> = of_step.filter_map(|packet| beside_table(canvas, packet)).collect();
+
+    let of_clients = in_flight.iter().filter(|packet| !is_between_servers(packet));
+    shapes.extend(of_clients.filter_map(|packet| beside_table(canvas, packet)).take(CLIENT_MESSAGES_MAX));
+    shapes
 }
 
-/// The message that the step names if it is in flight, or else those that the step has sent.
-fn of_step<'a>(canvas: &Canvas<'a>) -> Vec<&'a Packet> {
-    let Some((step, acting)) = canvas.frame.step.as_ref().zip(canvas.acting()) else { return Vec::new() };
-    let is_sent = |packet: &&Packet| {
-        packet.from == Endpoint::Server(acting.id)
-            && packet.sent >= step.line.at
-            && !is_routine(canvas, packet)
-    };
-    let sent = canvas.frame.packets.iter().filter(is_sent);
-    let named = arrival::named_message(step).filter(|named| named.from == Endpoint::Server(acting.id));
-    sent.filter(|packet| named.is_none_or(|named| named.to == packet.to)).collect()
+fn look(canvas: &Canvas) -> Look {
+    if canvas.focus.is_story { Look::Items } else { Look::Numbers }
+}
+
+fn on_ring(canvas: &Canvas, links: &[LinkShape], packet: &Packet) -> Option<PacketShape> {
+    let path = packet_path(packet, &canvas.layout.stage, look(canvas))?;
+    let stop = stops::fraction(canvas.frame, links, packet, &path);
+    let heading = path.first()?.heading_to(*path.last()?);
+
+    let mut symbol = message::symbol(packet, Some(heading), look(canvas));
+    symbol.extend(delay_label(canvas, packet).map(Label::shape));
+    Some(PacketShape { stop, ..PacketShape::new(packet, path, symbol) })
+}
+
+fn beside_table(canvas: &Canvas, packet: &Packet) -> Option<PacketShape> {
+    let path = paths::between(canvas, packet.from, packet.to)?;
+    Some(PacketShape::new(packet, path, message::symbol(packet, None, look(canvas))))
+}
+
+/// Such as "+1.5 s", on a message that the user has delayed.
+fn delay_label(canvas: &Canvas, packet: &Packet) -> Option<Label> {
+    if packet.delays.is_empty() || !canvas.layout.is_free_play {
+        return None;
+    }
+
+    let delay_ms: u64 = packet.delays.iter().map(|(_, delay)| delay.ms()).sum();
+    let text = canvas.fill("delayed-by", units(delay_ms as f64 / 1_000.0));
+    Some(Label::new(text, 0.0, -DELAY_LABEL_RISE).bold().class("delay"))
+}
+
+fn is_between_servers(packet: &Packet) -> bool {
+    matches!(packet.from, Endpoint::Server(_)) && matches!(packet.to, Endpoint::Server(_))
+}
+
+/// Whether the current step has sent this message. If its sentence names one receiver, only that one counts.
+fn belongs_to_step(canvas: &Canvas, packet: &Packet) -> bool {
+    let Some(step) = &canvas.frame.step else { return false };
+    let Some(acting) = canvas.acting else { return false };
+    if packet.from != Endpoint::Server(acting.id) || packet.sent < step.line.at || is_routine(canvas, packet)
+    {
+        return false;
+    }
+
+    match named_message::of_step(step) {
+        Some(named) if named.from == packet.from => named.to == packet.to,
+        _ => true,
+    }
 }
 
 /// Heartbeats are routine, unless the step is that a read waits for them.
 fn is_routine(canvas: &Canvas, packet: &Packet) -> bool {
-    let confirming = canvas.frame.step.as_ref().filter(|step| step.line.kind == EventKind::ConfirmsLead);
+    if let Some(step) = &canvas.frame.step
+        && step.line.kind == EventKind::ConfirmsLead
+        && step.line.server.map(Endpoint::Server) == Some(packet.from)
+    {
+        return false;
+    }
     packet.kind.is_heartbeat()
-        && confirming.and_then(|step| step.line.server).map(Endpoint::Server) != Some(packet.from)
 }
 
-/// The index of the last entry that a message carries.
-pub fn last_carried(packet: &Packet) -> Option<u64> {
-    match packet.kind {
-        MessageKind::Append if packet.entries > 0 => Some(packet.rpc.prev?.index + u64::from(packet.entries)),
-        MessageKind::Snapshot => Some(packet.rpc.last?.index),
-        _ => None,
-    }
-}
-
-/// The path from one row to another. It begins after the longest log and the last note, so it crosses
-/// neither.
-pub fn arc(canvas: &Canvas, from: ServerId, to: ServerId) -> Option<Vec<Point>> {
-    let notes =
-        canvas.frame.servers.iter().filter_map(|server| Some(notes::of_row(canvas, server)?.rect().right()));
-    let slots = canvas.frame.servers.iter().filter_map(|server| logs::no_new_entry(canvas, server));
-    let slots = slots.filter(|(_, label)| label.is_some()).map(|(slot, _)| slot.right());
-    let x =
-        notes.chain(slots).fold(canvas.layout.columns.0.max(canvas.columns.right()), f64::max) + RADIUS + 2.0;
-    let [start, end] = [from, to].map(|server| Point::new(x, canvas.row_y(server)));
-    // Longer arcs swing wider, so that those of one broadcast stay apart.
-    let widest = (canvas.layout.gutter_end - RADIUS - 2.0 - x).min(44.0);
-    let width = widest * (start.distance(end) / canvas.layout.rows.height).sqrt();
-    let arc = Route { start, control: Point::new(x + 2.0 * width, start.middle(end).y), end };
-    (canvas.has_row(from) && canvas.has_row(to)).then(|| arc.points())
-}
-
-/// The dotted paths of the messages, which free play does without.
+/// The dotted paths of the messages. A live run needs none, because its messages move.
 pub fn trails(canvas: &Canvas, packets: &[PacketShape]) -> Vec<Shape> {
-    let trail = |shape: &PacketShape| {
-        let colour = shape.packet.term.map_or("gen-none".to_string(), term_class);
-        path_shape(&format!("trail {colour}"), &line(&shape.path))
-    };
-    let drawn = packets.iter().filter(|shape| !is_routine(canvas, &shape.packet));
-    if canvas.layout.is_free_play || drawn.clone().count() > TRAILS_MAX {
-        Vec::new()
-    } else {
-        drawn.map(trail).collect()
+    let notable = packets.iter().filter(|shape| !is_routine(canvas, &shape.packet));
+    if canvas.layout.is_free_play || notable.clone().count() > TRAILS_MAX {
+        return Vec::new();
     }
+    notable.map(trail).collect()
+}
+
+fn trail(shape: &PacketShape) -> Shape {
+    let colour = shape.packet.term.map_or("gen-none".to_string(), term_class);
+    path_shape(&format!("trail {colour}"), &line(&shape.path))
 }

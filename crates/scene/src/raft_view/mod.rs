@@ -2,27 +2,58 @@
 //! log and reply cache. The Raft view draws it in the terms of the paper, and the sandbox's Story view with faces and
 //! purchases.
 //!
-//! The view keeps no state, and yields a [`Scene`] as the Story view does.
+//! A picture is made in three steps:
+//!
+//! 1. [`RaftLayout`] divides the space. The page keeps it until the space, the servers or the customers change.
+//! 2. [`Canvas`] adds what all parts share in one frame, such as the columns of the logs.
+//! 3. Each part lays out its own rectangles, points and labels, and then paints them.
+//!
+//! Lengths are in units of the view box, in which ordinary type is 16 high. The view keeps no state, and yields a
+//! [`Scene`] as the Story view does.
 
-mod arrival;
-mod canvas;
-mod clients;
-mod columns;
-mod counts;
+// The division of the space.
 mod layout;
+mod ring_place;
+mod seats;
+mod table;
+mod viewport;
+
+// What the parts of one frame share.
+mod canvas;
+mod columns;
+mod entries;
+mod folding;
+
+// The ring and its corners.
+mod clients;
+mod counts;
+mod network;
+mod remote;
+mod scissors;
+mod servers;
+
+// The table.
+mod headings;
+mod highlights;
+mod legend;
 mod logs;
 mod marks;
-mod messages;
-mod network;
 mod notes;
+mod removed;
 pub(crate) mod reply_caches;
-mod ring_place;
-mod scissors;
-mod seats;
-mod servers;
-mod still;
 mod tiles;
-mod viewport;
+
+// The messages.
+mod arrows;
+mod messages;
+mod name_places;
+mod named_message;
+mod paths;
+mod stops;
+
+// Pictures that do not move.
+mod slide_text;
+mod still;
 
 use model::frame::Frame;
 use model::words::Words;
@@ -31,7 +62,9 @@ use crate::Scene;
 use crate::graphics::shape::group;
 use canvas::Canvas;
 pub use canvas::Focus;
+use counts::Counts;
 pub use layout::RaftLayout;
+use network::Network;
 pub use scissors::Scissors;
 pub use seats::{Seat, seated};
 pub use still::{description, heading_height, picture, still, thumbnail};
@@ -39,26 +72,42 @@ pub use viewport::Viewport;
 
 pub fn draw(frame: &Frame, layout: &RaftLayout, focus: Focus, words: &Words) -> Scene {
     let canvas = &Canvas::new(frame, layout, focus, words);
-    let mut scene = Scene { packets: messages::packets(canvas), ..Scene::empty(frame, &layout.stage) };
-    if layout.panels.ring {
-        scene.links = network::links(canvas);
-        scene.packets = network::stopped(canvas, &scene.links, scene.packets);
-        scene.links.extend(scissors::hidden_cuts(canvas, &scene.links));
-        scene.floors = network::floors(canvas, &scene.links);
-        scene.bands = network::wires(canvas, &scene.links);
-        scene.scissors = scissors::all(canvas, &scene.links);
-    }
-    let (arrows, names) = arrival::draw(canvas, &scene.packets);
     let servers = servers::shapes(canvas);
+    let network = Network::new(canvas);
+    let packets = messages::packets(canvas, &network.links);
+
+    let arrows = arrows::of_step(canvas);
+    let names = name_places::draw(canvas, &arrows, &packets);
+    let mut paths = messages::trails(canvas, &packets);
+    paths.extend(arrows.iter().map(|named| named.arrow.shape()));
+
+    let counts = Counts::new(canvas);
+    let mut counts_and_legend = counts.paint();
+    counts_and_legend.extend(legend::draw(canvas, counts.left_in_footer()));
+
+    // Later groups cover earlier ones.
     let overlay = vec![
-        group("", logs::highlights(canvas)),
-        group("paths", [messages::trails(canvas, &scene.packets), arrows].concat()),
+        group("", highlights::draw(canvas)),
+        group("paths", paths),
         group("logs", logs::draw(canvas)),
         group("notes", Vec::from_iter(notes::beside_ring(canvas))),
         group("caches", reply_caches::draw(canvas)),
         group("requesters", clients::draw(canvas)),
         group("", servers::cited_timers(canvas, &servers)),
-        group("counts", counts::draw(canvas)),
+        group("counts", counts_and_legend),
     ];
-    Scene { servers, names, overlay, ..scene }
+
+    let Network { floors, bands, mut links, hidden_cuts, scissors } = network;
+    links.extend(hidden_cuts);
+    Scene {
+        floors,
+        bands,
+        links,
+        scissors,
+        servers,
+        packets,
+        names,
+        overlay,
+        ..Scene::empty(frame, &layout.stage)
+    }
 }

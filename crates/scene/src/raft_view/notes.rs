@@ -1,115 +1,188 @@
-//! What a step adds to a row: the variables that it cites, where they fit, and the terms that it has removed.
+//! Lays out the words that a step adds to a row: the variables that it cites, and the slot that a retry has left empty.
+//!
+//! ```text
+//!                  unused_slot       variables, after the log
+//! (A) [ 1 ] [ 1 ] ╎ no new entry ╎   commitIndex 2
+//!
+//! (B) [ 1 ] [ 1 ] [ 2 ] [ 2 ] [ 2 ] [ 2 ] [ 2 ] [ 2 ]
+//!                   ▲ nextIndex 3    variables, below a log that fills its row
+//! ```
 
-use model::frame::{ChangeKind, Entry, Pin, Server};
+use model::frame::{EventKind, Pin, Server};
 
 use super::canvas::Canvas;
-use super::{logs, marks};
+use super::logs::BOX_INSET;
+use super::removed;
 use crate::graphics::geometry::{Point, Rect};
-use crate::graphics::label::{Anchor, FONT, LINE, Label, text_width};
-use crate::graphics::shape::{Shape, group, path_shape, rectangle};
+use crate::graphics::label::{Anchor, FONT, LINE, Label, bold_width};
+use crate::graphics::shape::Shape;
 
-/// The cited variables of a server. They stand after its last entry, or else below it.
-pub fn of_row(canvas: &Canvas, server: &Server) -> Option<Label> {
-    let Canvas { layout, columns, .. } = canvas;
-    let texts = variables(canvas, server);
-    let starting_at = |x: f64, y: f64| {
-        let shortened = (1..=texts.len()).rev().map(|count| texts[..count].join(", "));
-        Some(Label::fitting(shortened, Point::new(x, y), row_end(canvas) - x)?.anchor(Anchor::Start).bold())
-    };
-    let y = canvas.row_y(server.id);
-    let cited = canvas.cited_cells().filter(|(id, _)| *id == server.id).map(|(_, index)| index);
-    let last =
-        removed(canvas, server).map(|entry| entry.index).chain(cited).fold(server.last_index, u64::max);
-    let end_of_log = match logs::no_new_entry(canvas, server) {
-        Some((slot, Some(_))) => slot.right(),
-        _ if last == 0 || !layout.panels.logs => layout.columns.0,
-        _ => columns.x(last) + columns.step / 2.0,
-    };
-    starting_at(end_of_log + 6.0, y).or_else(|| {
-        let bottom = y + layout.tile_height / 2.0;
-        let is_last = canvas.frame.servers.last().is_some_and(|last| last.id == server.id);
-        let room = if is_last { layout.rows.bottom() - bottom } else { layout.gap() };
-        let x = match marks::progress(canvas, server) {
-            Some(progress) if canvas.marks.next_index => columns.x(progress.next) + 12.0,
-            Some(progress) if canvas.marks.match_index => columns.x(progress.matched) + 12.0,
-            // Below the first entry, "not on disk" would seem to describe that one.
-            _ => (end_of_log.min(row_end(canvas)) - 4.0 - text_width(&texts.join(", "), FONT, true))
-                .max(layout.columns.0 + 4.0),
+/// The distance of the variables from the end of the log, from the tiles above them, and from the centre of a mark.
+const GAP_AFTER_LOG: f64 = 6.0;
+const GAP_BELOW_LOG: f64 = 2.5;
+const GAP_AFTER_MARK: f64 = 12.0;
+/// The height that they need below a log.
+const HEIGHT_BELOW_LOG: f64 = LINE + 4.0;
+/// The distance of a text from the ends of the log above it, or of the slot around it.
+const PADDING: f64 = 4.0;
+const SLOT_WIDTH_MAX: f64 = 136.0;
+
+/// A note beside the ring ends at most this far from the ring's middle, and at least this far from the picture's edge.
+const RING_DISTANCE_MAX: f64 = 320.0;
+const EDGE_MARGIN: f64 = 2.0;
+
+const SEPARATOR: &str = ", ";
+
+pub struct Notes {
+    pub unused_slot: Option<UnusedSlot>,
+    pub variables: Option<Label>,
+}
+
+/// Where a retry would have been appended, had the reply cache not answered it.
+pub struct UnusedSlot {
+    pub area: Rect,
+    pub label: Label,
+}
+
+impl Notes {
+    pub fn of_row(canvas: &Canvas, server: &Server) -> Notes {
+        let mut texts: Vec<String> =
+            canvas.pins.iter().filter_map(|pin| variable(canvas, server, *pin)).collect();
+        texts.dedup();
+
+        // If the slot has no room, its words join the variables.
+        let appends_nothing = canvas.layout.panels.logs && answers_from_cache(canvas, server);
+        let unused_slot = if appends_nothing { unused_slot(canvas, server) } else { None };
+        if appends_nothing && unused_slot.is_none() {
+            texts.push(canvas.text("no-new-entry"));
+        }
+
+        let log_end = match &unused_slot {
+            Some(slot) => slot.area.right(),
+            None => end_of_cells(canvas, server),
         };
-        starting_at(x, bottom + LINE / 2.0 + 2.5).filter(|_| room >= LINE + 4.0)
-    })
+        let after_log = Point::new(log_end + GAP_AFTER_LOG, canvas.row_y(server.id));
+        let variables = fit(canvas, &texts, after_log).or_else(|| below_log(canvas, server, &texts, log_end));
+        Notes { unused_slot, variables }
+    }
+
+    /// The parts of the row that the notes cover.
+    pub fn areas(&self) -> Vec<Rect> {
+        let slot = self.unused_slot.as_ref().map(|slot| slot.area);
+        self.variables.iter().map(Label::rect).chain(slot).collect()
+    }
 }
 
-/// Without a ring, messages pass after this.
-pub fn row_end(canvas: &Canvas) -> f64 {
-    canvas.layout.columns.0 + canvas.layout.columns.1
+/// False for a duplicate that is caught only when it is applied, because that one does have an entry.
+fn answers_from_cache(canvas: &Canvas, server: &Server) -> bool {
+    let Some(step) = &canvas.frame.step else { return false };
+    step.line.kind == EventKind::AnswersFromCache && canvas.cache_hit(server.id).is_some()
 }
 
-fn variables(canvas: &Canvas, server: &Server) -> Vec<String> {
+/// `None` if its label does not fit.
+fn unused_slot(canvas: &Canvas, server: &Server) -> Option<UnusedSlot> {
+    let log = canvas.log_area(server.id);
+    let left = canvas.columns.x_after(server.last_index) + BOX_INSET;
+    let area = Rect { left, width: (log.right() - left).min(SLOT_WIDTH_MAX), ..log };
+    let label = Label::fitting([canvas.text("no-new-entry")], area.center(), area.width - 2.0 * PADDING)?;
+    Some(UnusedSlot { area, label: label.bold() })
+}
+
+/// The right edge of the last column in which the row has an entry, a tag or an outline.
+fn end_of_cells(canvas: &Canvas, server: &Server) -> f64 {
+    let tagged = removed::tagged(canvas, server).map(|entry| entry.index);
+    let cited =
+        canvas.cited_positions.iter().filter(|cited| cited.server == server.id).map(|cited| cited.index);
+    let last_index = tagged.chain(cited).fold(server.last_index, u64::max);
+
+    if last_index == 0 || !canvas.layout.panels.logs {
+        return canvas.layout.table.logs.left;
+    }
+    canvas.columns.x(last_index) + canvas.columns.step / 2.0
+}
+
+fn below_log(canvas: &Canvas, server: &Server, texts: &[String], log_end: f64) -> Option<Label> {
+    let table = &canvas.layout.table;
+    let log = canvas.log_area(server.id);
+    let is_last_row = canvas.frame.servers.last().is_some_and(|last| last.id == server.id);
+    let free_height = if is_last_row { table.rows.bottom() - log.bottom() } else { table.gap() };
+    if free_height < HEIGHT_BELOW_LOG {
+        return None;
+    }
+
+    let x = match canvas.marked_progress(server.id) {
+        Some(progress) if canvas.marks.next_index => canvas.columns.x(progress.next) + GAP_AFTER_MARK,
+        Some(progress) if canvas.marks.match_index => canvas.columns.x(progress.matched) + GAP_AFTER_MARK,
+        _ => {
+            // End with the log. Below the first entry, "not on disk" would seem to describe that one.
+            let right = log_end.min(log.right()) - PADDING;
+            let width = bold_width(&texts.join(SEPARATOR), FONT);
+            (right - width).max(log.left + PADDING)
+        }
+    };
+    fit(canvas, texts, Point::new(x, log.bottom() + LINE / 2.0 + GAP_BELOW_LOG))
+}
+
+/// As many of the texts as fit between `start` and the right edge of the logs.
+fn fit(canvas: &Canvas, texts: &[String], start: Point) -> Option<Label> {
+    let longest_first = (1..=texts.len()).rev().map(|count| texts[..count].join(SEPARATOR));
+    let label = Label::fitting(longest_first, start, canvas.layout.table.logs.right() - start.x)?;
+    Some(label.anchor(Anchor::Start).bold())
+}
+
+/// The text of a cited value, if it belongs into this server's row.
+fn variable(canvas: &Canvas, server: &Server, pin: Pin) -> Option<String> {
+    let Canvas { layout, .. } = canvas;
     let id = server.id;
-    // In free play, the marks say it.
-    let progress = marks::progress(canvas, server).filter(|_| !canvas.layout.is_free_play);
-    let note = |pin: &Pin| match *pin {
-        Pin::VotedFor(of) if of == id => Some(voted_for(canvas, server)),
-        Pin::Term(of) if of == id && !canvas.layout.panels.ring => Some(canvas.fill("term", server.term)),
-        _ if !canvas.layout.panels.logs => None,
+    if pin == Pin::VotedFor(id) {
+        return Some(voted_for(canvas, server));
+    }
+    // On the ring, a server shows its term itself.
+    if pin == Pin::Term(id) && !layout.panels.ring {
+        return Some(canvas.fill("term", server.term));
+    }
+
+    // The other variables point into the log.
+    if !layout.panels.logs {
+        return None;
+    }
+    // In a live run, the marks alone show a follower's progress.
+    let progress = if layout.is_free_play { None } else { canvas.marked_progress(id) };
+    let has_unsynced = server.durable_index < server.last_index;
+    match pin {
         Pin::MatchIndex { follower } if follower == id => Some(format!("matchIndex {}", progress?.matched)),
         Pin::NextIndex { follower } if follower == id => Some(next_index(canvas, progress?.next)),
-        Pin::CommitIndex(of) if of == id => Some(format!("commitIndex {}", server.commit_index)),
-        Pin::LastApplied(of) if of == id => Some(format!("lastApplied {}", server.applied)),
-        Pin::Durable(of) if of == id && server.durable_index < server.last_index => {
-            Some(canvas.text("not-on-disk"))
-        }
+        Pin::CommitIndex(owner) if owner == id => Some(format!("commitIndex {}", server.commit_index)),
+        Pin::LastApplied(owner) if owner == id => Some(format!("lastApplied {}", server.applied)),
+        Pin::Durable(owner) if owner == id && has_unsynced => Some(canvas.text("not-on-disk")),
         _ => None,
-    };
-    let mut notes: Vec<String> = canvas.pins.iter().filter_map(note).collect();
-    if matches!(logs::no_new_entry(canvas, server), Some((_, None))) {
-        notes.push(canvas.text("no-new-entry"));
     }
-    notes.dedup();
-    notes
 }
 
+/// Such as "nextIndex 4", or "nextIndex 5 → 4" in the step that moves it.
 fn next_index(canvas: &Canvas, next: u64) -> String {
-    match canvas.frame.explanation().filter(|explanation| explanation.args.contains_key("old-next")) {
-        Some(explanation) => canvas.words.fill("raft.next-index-moves", &explanation.args),
-        None => format!("nextIndex {next}"),
+    if let Some(explanation) = canvas.frame.explanation()
+        && explanation.args.contains_key("old-next")
+    {
+        return canvas.words.fill("raft.next-index-moves", &explanation.args);
     }
+    format!("nextIndex {next}")
 }
 
 fn voted_for(canvas: &Canvas, server: &Server) -> String {
-    format!("votedFor {}", server.voted_for.map_or_else(|| canvas.text("none"), |id| id.to_string()))
+    let candidate = server.voted_for.map_or_else(|| canvas.text("none"), |id| id.to_string());
+    format!("votedFor {candidate}")
 }
 
-/// The ring alone has no rows, so a cited vote stands in its lower corner.
+/// The ring alone has no rows, so a cited vote stands in its lower right corner.
 pub fn beside_ring(canvas: &Canvas) -> Option<Shape> {
+    let voter = canvas.acting?;
+    if canvas.layout.panels.has_rows() || !canvas.is_cited(Pin::VotedFor(voter.id)) {
+        return None;
+    }
+
     let stage = &canvas.layout.stage;
-    let voter = canvas
-        .acting()
-        .filter(|it| !canvas.layout.panels.has_rows() && canvas.is_cited(Pin::VotedFor(it.id)))?;
+    let right = (stage.middle.x + RING_DISTANCE_MAX).min(stage.width - EDGE_MARGIN);
     let text = format!("{}: {}", voter.id, voted_for(canvas, voter));
-    let x = (stage.middle.x + 320.0).min(stage.width - 2.0);
-    Some(Label::new(text, x, stage.height - LINE / 2.0).anchor(Anchor::End).bold().shape())
-}
-
-/// The entries that a server has removed in this step and that have a column of their own.
-pub fn removed<'a>(canvas: &'a Canvas, server: &Server) -> impl Iterator<Item = &'a Entry> + use<'a> {
-    let removed = canvas.frame.changes(server.id).flat_map(|change| match change {
-        ChangeKind::Truncated { removed } => removed.as_slice(),
-        _ => &[],
-    });
-    removed.filter(|entry| canvas.columns.has_own(entry.index) && !canvas.focus.is_story)
-}
-
-/// Their terms as red tags: in the empty cell, or at the corner of the entry that has taken it.
-pub fn removed_terms(canvas: &Canvas, server: &Server) -> Vec<Shape> {
-    let tag = |entry: &Entry| {
-        let cell = canvas.cell(server.id, entry.index);
-        let term = Label::new(entry.term, 0.0, 0.0).bold();
-        let paper = Rect::around(Point::default(), term.width() + 7.0, 17.0);
-        let is_replaced = entry.index <= server.last_index;
-        let at = if is_replaced { Point::new(cell.right() - 3.0, cell.top + 2.0) } else { cell.center() };
-        group("removed", vec![rectangle("", paper, 5.0), term.shape(), path_shape("", "M-9 4 L9 -4")]).at(at)
-    };
-    removed(canvas, server).map(tag).collect()
+    Some(Label::new(text, right, stage.height - LINE / 2.0).anchor(Anchor::End).bold().shape())
 }

@@ -2,13 +2,12 @@
 
 use model::command::Command;
 use model::frame::Frame;
-use model::ids::Endpoint;
+use model::ids::{Endpoint, ServerId};
 use model::words::Words;
 
 use super::canvas::Canvas;
-use super::network::has_scissors;
-use crate::cluster::partition::{self, Wall};
-use crate::cluster::{LinkKind, LinkShape, is_cut};
+use crate::cluster::partition::Wall;
+use crate::cluster::{LinkKind, LinkShape};
 use crate::graphics::geometry::Point;
 use crate::graphics::icons;
 use crate::graphics::shape::{Shape, circle, group, path_shape};
@@ -16,10 +15,20 @@ use crate::graphics::shape::{Shape, circle, group, path_shape};
 /// A larger ring has no room for scissors on working links.
 const SERVERS_MAX: usize = 5;
 
+/// The scissors stand at this fraction of a link.
+pub const ON_LINK: f64 = 0.5;
+/// On a straight wall, they stand at one of these fractions, whichever is farther right.
+const NEAR_WALL_START: f64 = 0.07;
+const NEAR_WALL_END: f64 = 0.93;
+
+/// The size of the icon relative to that on a button.
+const ICON_SCALE: f64 = 0.8;
+
 #[derive(Clone, Debug, PartialEq)]
 pub struct Scissors {
     pub at: Point,
     pub repairs: bool,
+    /// What a press does.
     pub commands: Vec<Command>,
 }
 
@@ -27,74 +36,83 @@ impl Scissors {
     pub const RADIUS: f64 = 15.0;
 
     pub(crate) fn paint(&self, words: &Words) -> Shape {
-        let (class, key) =
-            if self.repairs { ("scissors repairs", "button.heal") } else { ("scissors", "button.cut") };
-        let icon =
-            path_shape("", icons::button("scissors")).with("transform", "scale(0.8) translate(-12 -12)");
-        group(class, vec![Shape::new("title").with_text(words.text(key)), circle("", Scissors::RADIUS), icon])
-            .at(self.at)
+        let class = if self.repairs { "scissors repairs" } else { "scissors" };
+        let tooltip = words.text(if self.repairs { "button.heal" } else { "button.cut" });
+
+        let half = icons::BUTTON_SIZE / 2.0;
+        let centered = format!("scale({ICON_SCALE}) translate(-{half} -{half})");
+        let icon = path_shape("", icons::button("scissors")).with("transform", centered);
+
+        let parts = vec![Shape::new("title").with_text(tooltip), circle("", Scissors::RADIUS), icon];
+        group(class, parts).at(self.at)
     }
 }
 
-pub fn all(canvas: &Canvas, links: &[LinkShape]) -> Vec<Scissors> {
-    let Canvas { frame, layout, .. } = *canvas;
-    if !has_scissors(canvas) {
+/// A slide has scissors only while a server is selected.
+pub fn are_offered(canvas: &Canvas) -> bool {
+    canvas.focus.can_act && (canvas.layout.is_free_play || canvas.selected_server().is_some())
+}
+
+pub fn all<'a>(
+    canvas: &Canvas,
+    links: impl Iterator<Item = &'a LinkShape>,
+    wall: Option<&Wall>,
+) -> Vec<Scissors> {
+    if !are_offered(canvas) {
         return Vec::new();
     }
-    let cuts_from =
-        canvas.selected_server().filter(|_| !layout.is_upright && frame.servers.len() <= SERVERS_MAX);
-    let on_link = |link: &LinkShape| {
-        let (from, to) = link.between?;
-        let (repairs, command) = match link.kind {
-            LinkKind::Severed => (true, Command::Heal { from, to, both: true }),
-            LinkKind::Working if [from, to].contains(&cuts_from?) => {
-                (false, Command::Cut { from, to, both: true })
-            }
-            _ => return None,
-        };
-        Some(Scissors { at: link.route.at(0.5), repairs, commands: vec![command] })
-    };
-    let on_wall = partition::wall(frame, &layout.stage).and_then(|wall| {
-        let at = match wall.routes[..] {
-            [route] => route.at(if route.start.x > route.end.x { 0.07 } else { 0.93 }),
-            _ => wall.routes.first()?.start,
-        };
-        Some(Scissors { at, repairs: true, commands: repair(frame, &wall) })
-    });
-    links.iter().filter_map(on_link).chain(on_wall).collect()
+
+    let mut scissors: Vec<Scissors> = links.filter_map(|link| on_link(canvas, link)).collect();
+    if let Some(wall) = wall {
+        scissors.extend(on_wall(canvas.frame, wall));
+    }
+    scissors
 }
 
-/// The cut links of the selected server that the picture otherwise leaves out, because one end is isolated or down.
-pub fn hidden_cuts(canvas: &Canvas, links: &[LinkShape]) -> Vec<LinkShape> {
-    let Canvas { frame, layout, .. } = *canvas;
-    let Some(id) = canvas.selected_server().filter(|_| has_scissors(canvas)) else { return Vec::new() };
-    let wall = partition::wall(frame, &layout.stage);
-    let link = |other| {
-        let (one, other) = (id.min(other), id.max(other));
-        let between = Some((one, other));
-        let is_shown = links.iter().any(|link| link.between == between)
-            || wall.as_ref().is_some_and(|wall| wall.is_between(one, other));
-        let route = layout.stage.line(Endpoint::Server(one), Endpoint::Server(other))?;
-        (is_cut(frame, one, other) && !is_shown).then_some(LinkShape {
-            kind: LinkKind::Severed,
-            route,
-            between,
-        })
+fn on_link(canvas: &Canvas, link: &LinkShape) -> Option<Scissors> {
+    let (from, to) = link.between?;
+    let at = link.route.at(ON_LINK);
+    match link.kind {
+        LinkKind::Severed => {
+            Some(Scissors { at, repairs: true, commands: vec![Command::Heal { from, to, both: true }] })
+        }
+        LinkKind::Working if offers_cut(canvas, from, to) => {
+            Some(Scissors { at, repairs: false, commands: vec![Command::Cut { from, to, both: true }] })
+        }
+        _ => None,
+    }
+}
+
+fn offers_cut(canvas: &Canvas, one: ServerId, other: ServerId) -> bool {
+    let has_room = !canvas.layout.is_upright && canvas.frame.servers.len() <= SERVERS_MAX;
+    has_room && canvas.selected_server().is_some_and(|selected| selected == one || selected == other)
+}
+
+fn on_wall(frame: &Frame, wall: &Wall) -> Option<Scissors> {
+    let at = match wall.routes[..] {
+        [] => return None,
+        [straight] if straight.start.x > straight.end.x => straight.at(NEAR_WALL_START),
+        [straight] => straight.at(NEAR_WALL_END),
+        // Several walls all start in the middle of the ring.
+        [first, ..] => first.start,
     };
-    frame.servers.iter().filter_map(|server| link(server.id)).collect()
+    Some(Scissors { at, repairs: true, commands: repair(frame, wall) })
 }
 
 /// Removes a wall, and leaves every other fault as it is.
 fn repair(frame: &Frame, wall: &Wall) -> Vec<Command> {
     let mut heals = Vec::new();
     for link in &frame.links {
-        if let (Endpoint::Server(from), Endpoint::Server(to)) = (link.from, link.to)
+        if let Endpoint::Server(from) = link.from
+            && let Endpoint::Server(to) = link.to
             && from < to
             && wall.is_between(from, to)
         {
             heals.push(Command::Heal { from, to, both: true });
         }
     }
+
+    // A frame lists each direction of a faulty link, and one command heals both.
     let is_only_fault = 2 * heals.len() == frame.links.len() && frame.links.iter().all(|link| !link.held);
     if is_only_fault { vec![Command::HealAll] } else { heals }
 }

@@ -1,79 +1,97 @@
-//! The servers of the Raft view. On the ring, each shows its term in its body. In front of a row, it shows
-//! only its letter.
+//! Chooses what each server shows. On the ring, it has its term in its body or, in the Story view, eyes. In front of a
+//! row, it has only its letter. `paint.rs` draws both.
 
 use model::frame::{Pin, Role, Server};
+use model::ids::Endpoint;
 
 use super::canvas::Canvas;
-use super::layout::badge_scale;
-use super::ring_place::SCALE_FOR_NUMBER;
-use crate::cluster::{Face, ServerShape, server_shape};
+use crate::cluster::queries::is_isolated;
+use crate::cluster::{Face, ServerShape};
 use crate::graphics::geometry::Point;
-use crate::graphics::label::{FONT, text_width};
-use crate::graphics::shape::{Shape, group, rounded_square};
+use crate::graphics::label::{FONT, regular_width};
+use crate::graphics::shape::{Shape, group};
 use crate::paint::{self, SERVER_HALF_SIZE};
+
+/// From these scales on, a server's body has room for "2", for "term 2", and for "term 12".
+pub const SCALE_FOR_NUMBER: f64 = 0.62;
+pub const SCALE_FOR_TERM: f64 = 0.82;
+pub const SCALE_FOR_LONG_TERM: f64 = 0.96;
+
+/// The space on each side of that caption.
+const CAPTION_PADDING: f64 = 2.5;
 
 /// The servers that can be pressed. Without the ring, they stand in front of their rows.
 pub fn shapes(canvas: &Canvas) -> Vec<ServerShape> {
-    let shape =
-        |server| if canvas.layout.panels.ring { on_ring(canvas, server) } else { in_row(canvas, server) };
-    canvas.frame.servers.iter().filter_map(shape).collect()
+    let Canvas { frame, layout, .. } = canvas;
+    let mut shapes = Vec::new();
+    for server in &frame.servers {
+        if !layout.panels.ring {
+            shapes.push(ServerShape { is_isolated: is_isolated(frame, server.id), ..in_row(canvas, server) });
+        } else if canvas.focus.is_story {
+            shapes.extend(ServerShape::with_eyes(frame, server, &layout.stage));
+        } else {
+            shapes.extend(with_term(canvas, server));
+        }
+    }
+    shapes
 }
 
-/// The outlines around the election timers that the step cites.
+/// The outlines around the election timers that the step cites. Only the servers on the ring show their timers.
 pub fn cited_timers(canvas: &Canvas, servers: &[ServerShape]) -> Vec<Shape> {
-    let cited =
-        servers.iter().filter(|server| canvas.layout.panels.ring && canvas.is_cited(Pin::Timer(server.id)));
-    cited.map(|server| rounded_square("cited", server.at, 51.0 * server.scale, 38.0 * server.scale)).collect()
+    if !canvas.layout.panels.ring {
+        return Vec::new();
+    }
+    servers.iter().filter(|server| canvas.is_cited(Pin::Timer(server.id))).map(paint::cited_timer).collect()
 }
 
-/// A copy of a server on the ring, for its row.
+/// The small copy, in front of its row, of a server that stands on the ring.
 pub fn badge(canvas: &Canvas, server: &Server) -> Option<Shape> {
-    let shape = in_row(canvas, server).filter(|_| canvas.layout.panels.ring)?;
-    let shape = ServerShape { is_isolated: false, ..shape };
-    // It must not be taken for a sixth server by the page or by a lecturer's script.
-    let class = paint::server_class(&shape).replacen("server", "log-owner", 1);
+    if !canvas.layout.panels.ring {
+        return None;
+    }
+
+    // It lacks the class `server`, so that neither the page nor a lecturer's script counts it as one.
+    let shape = in_row(canvas, server);
+    let class = paint::class_with_state("log-owner", &shape);
     Some(group(&class, paint::server(&shape, canvas.words)).at(shape.at).with("data-server", server.id))
 }
 
-fn on_ring(canvas: &Canvas, server: &Server) -> Option<ServerShape> {
-    let shape = server_shape(canvas.frame, server, &canvas.layout.stage)?;
-    if canvas.focus.is_story {
-        return Some(ServerShape { pile: Vec::new(), ..shape });
-    }
-    let is_cited = canvas.is_cited(Pin::Term(server.id));
-    let state = match server.role {
-        Role::Down => Some("role.down"),
-        _ if server.paused && !is_cited => Some("role.paused"),
-        _ => None,
-    };
-    let state = state.map(|key| canvas.words.text(key).to_string());
-    let captions = state.into_iter().chain([canvas.fill("term", server.term), server.term.to_string()]);
-    let fits = |text: &String| text_width(text, FONT, false) <= 2.0 * SERVER_HALF_SIZE * shape.scale - 5.0;
-    let caption = captions
-        .into_iter()
-        .find(fits)
-        .filter(|_| server.role != Role::Unknown && shape.scale >= SCALE_FOR_NUMBER);
-    // Where no body has room for a term, those who lead or campaign wear theirs as a badge.
-    let shown_term =
-        (caption.is_none() && matches!(server.role, Role::Leader | Role::Candidate)).then_some(server.term);
-    let face = caption.map_or(Face::Plain, |text| Face::Caption { text, is_cited });
-    Some(ServerShape { face, speech: None, shown_term, pile: Vec::new(), has_room_below: false, ..shape })
+fn in_row(canvas: &Canvas, server: &Server) -> ServerShape {
+    let table = &canvas.layout.table;
+    let at = Point::new(table.badge_x(), canvas.row_y(server.id));
+    ServerShape::plain(canvas.frame, server, at, table.badge_scale())
 }
 
-fn in_row(canvas: &Canvas, server: &Server) -> Option<ServerShape> {
-    let at = Point::new(canvas.layout.badge_x(), canvas.row_y(server.id));
-    let scale = badge_scale(canvas.layout.tile_height);
-    let shape = on_ring(canvas, server)?;
-    Some(ServerShape {
-        at,
-        scale,
-        face: Face::Plain,
-        timer: None,
-        speech: None,
-        shown_term: None,
-        lease_left: None,
-        disk_hangs: false,
-        clock_rate: Default::default(),
-        ..shape
-    })
+fn with_term(canvas: &Canvas, server: &Server) -> Option<ServerShape> {
+    let stage = &canvas.layout.stage;
+    let at = stage.at(Endpoint::Server(server.id))?;
+    let face = face(canvas, server, stage.scale);
+
+    // If the body has no room for the term, a leader or a candidate wears it at its corner.
+    let wears_term = face == Face::Plain && matches!(server.role, Role::Leader | Role::Candidate);
+    let shown_term = if wears_term { Some(server.term) } else { None };
+    Some(ServerShape { face, shown_term, ..ServerShape::with_status(canvas.frame, server, at, stage.scale) })
+}
+
+/// The letter with the most useful caption that fits below it.
+fn face(canvas: &Canvas, server: &Server, scale: f64) -> Face {
+    if server.role == Role::Unknown || scale < SCALE_FOR_NUMBER {
+        return Face::Plain;
+    }
+
+    let is_cited = canvas.is_cited(Pin::Term(server.id));
+    let mut captions = Vec::new();
+    if server.role == Role::Down {
+        captions.push(canvas.words.text("role.down").to_string());
+    } else if server.paused && !is_cited {
+        captions.push(canvas.words.text("role.paused").to_string());
+    }
+    captions.push(canvas.fill("term", server.term));
+    captions.push(server.term.to_string());
+
+    let width = 2.0 * (SERVER_HALF_SIZE * scale - CAPTION_PADDING);
+    match captions.into_iter().find(|text| regular_width(text, FONT) <= width) {
+        Some(text) => Face::Caption { text, is_cited },
+        None => Face::Plain,
+    }
 }

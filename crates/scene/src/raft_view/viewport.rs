@@ -1,32 +1,51 @@
 //! Chooses the size of the type and the panels that fit into the space on the screen. If an iframe has no room for
 //! both the ring and the logs, the current step decides which it shows. The type shrinks below its usual minimum only
 //! if not even one panel fits.
+//!
+//! ```text
+//!     side by side       upright
+//! ┌────────┬────────┐   ┌───────┐
+//! │        │ table  │   │ ring  │
+//! │  ring  ├────────┤   ├───────┤
+//! │        │  list  │   │ table │
+//! └────────┴────────┘   └───────┘
+//! ```
+//!
+//! A viewport is measured in pixels, and the picture in units. [`Viewport::zoom`] converts between them.
 
 use model::frame::{ChangeKind, Frame, Role};
 
-use super::layout::{FOOTER_HEIGHT, least_height_of_rows};
+use super::layout::{FOOTER_HEIGHT, RING_HEIGHT_MIN};
+use super::table::Table;
 use crate::graphics::geometry::Point;
 use crate::graphics::label::FONT;
 use crate::slide::panels::Panels;
 
-/// The pixels per unit at which the type has 14 px.
-const ZOOM_MIN: f64 = 14.0 / FONT;
+/// The smallest type that is comfortable to read.
+const TYPE_PX_MIN: f64 = 14.0;
 
-/// A space that is no wider and no lower than this has the layout of a phone, even if it is wider than high.
-const PHONE_PX: (f64, f64) = (440.0, 220.0);
-/// From this width on, a page stacks the ring and the logs only if it is higher than wide.
-const LAPTOP_PX: f64 = 810.0;
+/// A space that is no wider and no lower than this is upright, even if it is wider than high.
+const PHONE_WIDTH_PX_MAX: f64 = 440.0;
+const PHONE_HEIGHT_PX_MIN: f64 = 220.0;
+/// From this width on, a page is upright only if it is higher than wide.
+const LAPTOP_WIDTH_PX_MIN: f64 = 810.0;
+/// Any other space is upright below this ratio of width to height.
+const UPRIGHT_RATIO_MAX: f64 = 1.35;
 
-/// The width that the ring and the logs need side by side, and the height that the ring needs above the logs.
+/// The width of the narrowest picture, in units.
+const UPRIGHT_WIDTH_MIN: f64 = 340.0;
+const SIDE_BY_SIDE_WIDTH_MIN: f64 = 600.0;
+/// The width that the ring and the table need side by side, in units.
 const WIDTH_FOR_BOTH: f64 = 660.0;
-pub(super) const RING_HEIGHT_MIN: f64 = 170.0;
+/// Every picture is high enough for this many rows, because the ring of a smaller cluster needs that height too.
+const ROWS_MIN: usize = 5;
 
 /// The space for the picture, in pixels, and what it should show.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Viewport {
     pub width: f64,
     pub height: f64,
-    /// As on a slide or in a frame.
+    /// As on a slide or in an iframe.
     pub has_large_type: bool,
     /// Whether the run plays freely. A picture that illustrates one step has wider tiles, trails and named arrows.
     pub is_free_play: bool,
@@ -35,72 +54,117 @@ pub struct Viewport {
     pub list: Point,
 }
 
+/// A size in multiples of the type size.
+struct Ems {
+    width: f64,
+    height: f64,
+}
+
 impl Viewport {
     pub fn of_slide(width: f64, height: f64, panels: Panels) -> Viewport {
         Viewport { width, height, has_large_type: true, is_free_play: false, panels, list: Point::default() }
     }
 
+    pub(super) fn has_list(&self) -> bool {
+        self.list.x > 0.0
+    }
+
+    /// Whether the ring stands above the table, and not beside it.
     pub(super) fn is_upright(&self) -> bool {
-        let ratio = if !self.has_large_type && self.width >= LAPTOP_PX { 1.0 } else { 1.35 };
-        let is_phone = self.width <= PHONE_PX.0 && self.height >= PHONE_PX.1;
-        self.list.x == 0.0 && (self.width < ratio * self.height || is_phone)
+        if self.has_list() {
+            return false;
+        }
+        if self.width <= PHONE_WIDTH_PX_MAX && self.height >= PHONE_HEIGHT_PX_MIN {
+            return true;
+        }
+        if self.width >= LAPTOP_WIDTH_PX_MIN && !self.has_large_type {
+            return self.width < self.height;
+        }
+        self.width < UPRIGHT_RATIO_MAX * self.height
     }
 
     /// The pixels per unit of the picture.
     pub(super) fn zoom(&self, servers: usize) -> f64 {
-        let (columns, lines) = match (self.is_upright(), self.has_large_type) {
-            (true, true) => (27.0, 28.5),
-            (true, false) => (27.0, 44.0),
-            (false, true) if self.panels == Panels::ALL => (60.0, 20.0),
-            (false, true) => (55.0, 20.0),
-            (false, false) => (66.0, 24.0),
-        };
-        let legible = ((self.width / columns).min(self.height / lines) / FONT).max(ZOOM_MIN);
-        // In a tiny frame, not even one panel fits at that size.
-        let least_width = if self.is_upright() { 340.0 } else { 600.0 };
-        let least_height = least_height_of_rows(servers.max(5)) + FOOTER_HEIGHT;
-        legible.min(self.width / least_width).min((self.height - self.list.y).max(1.0) / least_height)
+        let preferred = self.preferred_size();
+        let type_px = f64::min(self.width / preferred.width, self.height / preferred.height);
+        let legible_zoom = type_px.max(TYPE_PX_MIN) / FONT;
+
+        // In a tiny iframe, not even one panel fits at that size.
+        let width_min = if self.is_upright() { UPRIGHT_WIDTH_MIN } else { SIDE_BY_SIDE_WIDTH_MIN };
+        let height_min = Table::height_min(servers.max(ROWS_MIN)) + FOOTER_HEIGHT;
+        let height_above_list = (self.height - self.list.y).max(1.0);
+        let fitting_zoom = f64::min(self.width / width_min, height_above_list / height_min);
+
+        legible_zoom.min(fitting_zoom)
     }
 
-    /// The panels to draw. A frame that is too small for both shows the ring during an election, and otherwise the
+    /// The type grows until the space has this size. Smaller numbers therefore give larger type.
+    fn preferred_size(&self) -> Ems {
+        if self.is_upright() {
+            Ems { width: 27.0, height: if self.has_large_type { 28.5 } else { 44.0 } }
+        } else if self.has_large_type {
+            Ems { width: if self.panels == Panels::ALL { 60.0 } else { 55.0 }, height: 20.0 }
+        } else {
+            Ems { width: 66.0, height: 24.0 }
+        }
+    }
+
+    /// The panels to draw. A space that is too small for both shows the ring during an election, and otherwise the
     /// logs.
     pub fn panels_for(&self, frame: &Frame) -> Panels {
-        let caches = self.panels.caches && !frame.clients.is_empty();
-        let wanted =
-            Panels { caches, logs: self.panels.logs || self.panels.caches && !caches, ..self.panels };
-        let zoom = self.zoom(frame.servers.len());
-        let fits_both = match self.is_upright() {
-            true => self.height / zoom >= RING_HEIGHT_MIN + least_height_of_rows(frame.servers.len()),
-            false => self.width / zoom >= WIDTH_FOR_BOTH || self.list.x > 0.0,
+        // Without clients there are no replies, so the logs take the place of the caches.
+        let wanted = if self.panels.caches && frame.clients.is_empty() {
+            Panels { logs: true, caches: false, ..self.panels }
+        } else {
+            self.panels
         };
-        match wanted {
-            _ if fits_both || !wanted.ring || !wanted.has_rows() => wanted,
-            // A slide that was made for the logs keeps them.
-            _ if shows_election(frame) && self.panels.caches => {
-                Panels { ring: true, logs: false, caches: false }
-            }
-            _ => Panels { ring: false, ..wanted },
+
+        let wants_both = wanted.ring && wanted.has_rows();
+        if !wants_both || self.fits_ring_and_table(frame.servers.len()) {
+            return wanted;
+        }
+
+        // A slide without the caches was made for its logs, so it keeps them during an election.
+        if self.panels.caches && shows_election(frame) {
+            return Panels { ring: true, logs: false, caches: false };
+        }
+        Panels { ring: false, ..wanted }
+    }
+
+    fn fits_ring_and_table(&self, servers: usize) -> bool {
+        let zoom = self.zoom(servers);
+        if self.is_upright() {
+            self.height / zoom >= RING_HEIGHT_MIN + Table::height_min(servers)
+        } else {
+            self.width / zoom >= WIDTH_FOR_BOTH || self.has_list()
         }
     }
 }
 
+/// An election lasts from the loss of the leader to the step in which the next one wins.
 fn shows_election(frame: &Frame) -> bool {
-    let acting = frame.step.as_ref().and_then(|step| step.line.server);
-    let mut changes = acting.into_iter().flat_map(|server| frame.changes(server));
-    !frame.servers.iter().any(|server| server.role == Role::Leader)
-        || frame.servers.iter().any(|server| server.role == Role::Candidate)
-        || changes.any(|change| matches!(change, ChangeKind::Elected { .. }))
+    let has_leader = frame.servers.iter().any(|server| server.role == Role::Leader);
+    let has_candidate = frame.servers.iter().any(|server| server.role == Role::Candidate);
+    if !has_leader || has_candidate {
+        return true;
+    }
+
+    let Some(acting) = frame.step.as_ref().and_then(|step| step.line.server) else { return false };
+    frame.changes(acting).any(|change| matches!(change, ChangeKind::Elected { .. }))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
+    fn page(width: f64, height: f64) -> Viewport {
+        Viewport { has_large_type: false, ..Viewport::of_slide(width, height, Panels::ALL) }
+    }
+
     #[test]
     fn a_tall_laptop_screen_keeps_the_panels_side_by_side() {
-        let is_upright = |(width, height)| {
-            Viewport { has_large_type: false, ..Viewport::of_slide(width, height, Panels::ALL) }.is_upright()
-        };
-        assert_eq!([(825.0, 620.0), (825.0, 900.0), (600.0, 500.0)].map(is_upright), [false, true, true]);
+        assert!(!page(825.0, 620.0).is_upright());
+        assert!(page(825.0, 900.0).is_upright());
+        assert!(page(600.0, 500.0).is_upright());
     }
 }

@@ -314,7 +314,7 @@ impl Note {
                 let x = spot.center().x;
                 let caption =
                     Label::new(majority.caption_beside(spot.width + 12.0, words), x, spot.top + LINE / 2.0);
-                let sockets = majority.sockets(spot.width).0;
+                let sockets = majority.sockets(spot.width);
                 let sockets = sockets.at(Point::new(x, spot.bottom() - majority::HEIGHT / 2.0));
                 vec![pointer(points), caption.bold().shape(), sockets]
             }
