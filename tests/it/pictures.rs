@@ -19,7 +19,7 @@ use scene::cluster::{self, PacketShape, message};
 use scene::graphics::geometry::{Point, Rect, along};
 use scene::graphics::label::{FONT, text_width};
 use scene::graphics::shape::{Content, Shape};
-use scene::raft_view::{self, Focus, RaftLayout, Viewport};
+use scene::raft_view::{self, Focus, Playback, RaftLayout, Viewport};
 use scene::slide::panels::Panels;
 use scene::story_view::{self, episode_notes::Note, goods::is_about_last_sword, lesson_pictures::Subject};
 use scene::text::explanation::{pins, rule_line};
@@ -183,7 +183,7 @@ fn look(frame: &Frame, screen: Screen, words: &Words) -> (Scene, Vec<Text>) {
             let list = if width == 878.0 { Point::new(421.0, 170.0) } else { Point::default() };
             let viewport = Viewport {
                 has_large_type: smallest == 20.0,
-                is_free_play: smallest < 20.0,
+                playback: if smallest < 20.0 { Playback::Live } else { Playback::Stepped },
                 list,
                 ..Viewport::of_slide(width, height, panels)
             };

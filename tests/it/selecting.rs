@@ -10,7 +10,7 @@ use scene::cluster::message::Look;
 use scene::cluster::{is_cut, leader};
 use scene::graphics::geometry::Point;
 use scene::graphics::shape::{Content, Shape};
-use scene::raft_view::{Focus, RaftLayout, Viewport, draw};
+use scene::raft_view::{Focus, Playback, RaftLayout, Viewport, draw};
 use scene::sandbox::past_actions::listed;
 use scene::sandbox::queue::{Fate, Queue, Row, Subject};
 use scene::selection::InspectTarget;
@@ -26,7 +26,7 @@ const LAPTOP: Viewport = Viewport {
     width: 878.0,
     height: 532.0,
     has_large_type: false,
-    is_free_play: true,
+    playback: Playback::Live,
     panels: Panels::ALL,
     list: Point::new(421.0, 170.0),
 };

@@ -14,7 +14,7 @@ use scene::cluster::layout::{Form, Layout};
 use scene::export::svg;
 use scene::graphics::geometry::Point;
 use scene::graphics::icons;
-use scene::raft_view::{self, Focus, Viewport};
+use scene::raft_view::{self, Focus, Playback, Viewport};
 use scene::rulebook::note::{RuleNote, unnamed_note};
 use scene::slide::panels::Panels;
 use scene::story_view::{draw, draw_at_rest};
@@ -81,8 +81,14 @@ pub fn still(kind: PageKind, words: &Words) -> Result<Markup> {
 fn sandbox(words: &Words) -> Result<Markup> {
     let frame = Frame { packets: Vec::new(), ..first_frame(start(PageKind::Sandbox))? };
     let with_logs = |width, height, list| {
-        let viewport =
-            Viewport { width, height, has_large_type: false, is_free_play: true, panels: Panels::ALL, list };
+        let viewport = Viewport {
+            width,
+            height,
+            has_large_type: false,
+            playback: Playback::Live,
+            panels: Panels::ALL,
+            list,
+        };
         PreEscaped(raft_view::picture(&frame, viewport, Focus { is_story: true, ..Focus::default() }, words))
     };
     Ok(html! {

@@ -37,7 +37,7 @@ fn is_clear_without_name(message: Arrival) -> bool {
 
 /// On a live ring, the list of messages names them, and a solid arrow marks the selected one.
 fn has_message_list(canvas: &Canvas) -> bool {
-    canvas.layout.is_free_play && canvas.layout.panels.ring
+    canvas.layout.playback.is_live() && canvas.layout.panels.ring
 }
 
 fn has_names(canvas: &Canvas) -> bool {

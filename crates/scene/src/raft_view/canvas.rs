@@ -109,7 +109,7 @@ impl<'a> Canvas<'a> {
         {
             return Some(selected);
         }
-        if self.layout.is_free_play { leader(self.frame) } else { self.deciding_leader }
+        if self.layout.playback.is_live() { leader(self.frame) } else { self.deciding_leader }
     }
 
     /// What that leader knows of a follower.
@@ -165,7 +165,7 @@ fn progress_marks(frame: &Frame, layout: &RaftLayout, focus: Focus, pins: &[Pin]
     if focus.is_story || !layout.panels.logs {
         return ProgressMarks::default();
     }
-    if layout.is_free_play {
+    if layout.playback.is_live() {
         return ProgressMarks::BOTH;
     }
     pins.iter().fold(frame.cited_progress, ProgressMarks::with)

@@ -51,7 +51,7 @@ impl Columns {
         let step_min = STEP_MIN.max(bold_width(&largest_number.to_string(), FONT) + 2.0 * GAP);
         let capacity = capacity(area, step_min);
 
-        if layout.is_free_play {
+        if layout.playback.is_live() {
             let count_max = if layout.panels.ring { capacity.min(LIVE_COUNT_MAX) } else { capacity };
             return Columns::filling(area, folding::fold(newest, &important, count_max), count_max);
         }

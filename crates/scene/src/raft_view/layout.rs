@@ -21,7 +21,7 @@ use model::ids::ClientId;
 use super::ring_place::{self, RingPlace};
 use super::seats::{self, Seat};
 use super::table::Table;
-use super::viewport::Viewport;
+use super::viewport::{Playback, Viewport};
 use crate::cluster::layout::Layout;
 use crate::cluster::majority;
 use crate::graphics::geometry::{Point, Rect};
@@ -51,7 +51,7 @@ pub struct RaftLayout {
     /// The size of the view box, the positions of the servers and the routes between them.
     pub stage: Layout,
     pub panels: Panels,
-    pub(super) is_free_play: bool,
+    pub(super) playback: Playback,
     pub(super) is_upright: bool,
     /// The corners above the ring that are free for counts, from left to right.
     pub(super) count_corners: Vec<Rect>,
@@ -83,7 +83,7 @@ impl RaftLayout {
         RaftLayout {
             stage: places.stage,
             panels,
-            is_free_play: viewport.is_free_play,
+            playback: viewport.playback,
             is_upright: viewport.is_upright(),
             count_corners: places.count_corners,
             footer: space.footer_below(&table),
@@ -201,7 +201,7 @@ impl Space {
         if self.viewport.is_upright() && self.size.y < UPRIGHT_HEIGHT_FOR_FOOTER {
             return 0.0;
         }
-        if self.viewport.is_free_play { LOW_FOOTER_HEIGHT } else { FOOTER_HEIGHT }
+        if self.viewport.playback.is_live() { LOW_FOOTER_HEIGHT } else { FOOTER_HEIGHT }
     }
 
     fn footer_below(&self, table: &Table) -> Option<Rect> {

@@ -84,7 +84,7 @@ fn lay_out(canvas: &Canvas, server: &Server) -> Row {
 
 fn cells(canvas: &Canvas, server: &Server, notes: &Notes) -> Vec<Cell> {
     let note_areas = notes.areas();
-    let has_free_slots = canvas.layout.is_free_play || canvas.marks.next_index;
+    let has_free_slots = canvas.layout.playback.is_live() || canvas.marks.next_index;
 
     let mut cells = Vec::new();
     for &column in &canvas.columns.all {

@@ -56,7 +56,7 @@ fn beside_table(canvas: &Canvas, packet: &Packet) -> Option<PacketShape> {
 
 /// Such as "+1.5 s", on a message that the user has delayed.
 fn delay_label(canvas: &Canvas, packet: &Packet) -> Option<Label> {
-    if packet.delays.is_empty() || !canvas.layout.is_free_play {
+    if packet.delays.is_empty() || canvas.layout.playback.is_stepped() {
         return None;
     }
 
@@ -98,7 +98,7 @@ fn is_routine(canvas: &Canvas, packet: &Packet) -> bool {
 /// The dotted paths of the messages. A live run needs none, because its messages move.
 pub fn trails(canvas: &Canvas, packets: &[PacketShape]) -> Vec<Shape> {
     let notable = packets.iter().filter(|shape| !is_routine(canvas, &shape.packet));
-    if canvas.layout.is_free_play || notable.clone().count() > TRAILS_MAX {
+    if canvas.layout.playback.is_live() || notable.clone().count() > TRAILS_MAX {
         return Vec::new();
     }
     notable.map(trail).collect()

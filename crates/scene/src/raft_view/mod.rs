@@ -68,7 +68,7 @@ use network::Network;
 pub use scissors::Scissors;
 pub use seats::{Seat, seated};
 pub use still::{description, heading_height, picture, still, thumbnail};
-pub use viewport::Viewport;
+pub use viewport::{Playback, Viewport};
 
 pub fn draw(frame: &Frame, layout: &RaftLayout, focus: Focus, words: &Words) -> Scene {
     let canvas = &Canvas::new(frame, layout, focus, words);

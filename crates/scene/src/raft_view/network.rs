@@ -89,7 +89,7 @@ fn wire(canvas: &Canvas, link: &LinkShape) -> Option<Shape> {
     let has_broadcasts = broadcasts(canvas, one) || broadcasts(canvas, other);
     let class = match canvas.selected_server() {
         Some(selected) if selected == one || selected == other => "wire shown",
-        None if canvas.layout.is_free_play && has_broadcasts => "wire",
+        None if canvas.layout.playback.is_live() && has_broadcasts => "wire",
         _ => return None,
     };
     Some(path_shape(class, &path(&link.route)))

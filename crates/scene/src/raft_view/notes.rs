@@ -147,7 +147,7 @@ fn variable(canvas: &Canvas, server: &Server, pin: Pin) -> Option<String> {
         return None;
     }
     // In a live run, the marks alone show a follower's progress.
-    let progress = if layout.is_free_play { None } else { canvas.marked_progress(id) };
+    let progress = if layout.playback.is_live() { None } else { canvas.marked_progress(id) };
     let has_unsynced = server.durable_index < server.last_index;
     match pin {
         Pin::MatchIndex { follower } if follower == id => Some(format!("matchIndex {}", progress?.matched)),

@@ -50,7 +50,7 @@ impl Scissors {
 
 /// A slide has scissors only while a server is selected.
 pub fn are_offered(canvas: &Canvas) -> bool {
-    canvas.focus.can_act && (canvas.layout.is_free_play || canvas.selected_server().is_some())
+    canvas.focus.can_act && (canvas.layout.playback.is_live() || canvas.selected_server().is_some())
 }
 
 pub fn all<'a>(

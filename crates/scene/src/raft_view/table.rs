@@ -129,7 +129,7 @@ impl Table {
 }
 
 fn tile_height(pitch: f64, viewport: Viewport) -> f64 {
-    let has_notes = pitch >= PITCH_FOR_NOTES && !viewport.is_free_play;
+    let has_notes = pitch >= PITCH_FOR_NOTES && viewport.playback.is_stepped();
     let gap = if has_notes { GAP_FOR_NOTES } else { GAP_SHARE * pitch - GAP_REDUCTION };
     (pitch - gap).floor()
 }

@@ -124,7 +124,7 @@ fn common_term(server: &Server, first: u64, last: u64) -> Option<u64> {
 
 /// A slide or a recording shows what is not yet on disk only if the step cites it.
 fn shows_disk(canvas: &Canvas, server: &Server) -> bool {
-    let is_live_simulation = canvas.layout.is_free_play && canvas.frame.recorded.is_none();
+    let is_live_simulation = canvas.layout.playback.is_live() && canvas.frame.recorded.is_none();
     is_live_simulation || canvas.is_cited(Pin::Durable(server.id))
 }
 
@@ -205,7 +205,7 @@ fn icon_for_word(canvas: &Canvas, entry: &Entry, room: CommandRoom) -> Option<Pa
     }
     match entry.kind {
         // In a live run, a column of faces would draw the eye away from the orders.
-        EntryKind::Open if canvas.layout.is_free_play => None,
+        EntryKind::Open if canvas.layout.playback.is_live() => None,
         EntryKind::Open => Some(Part::Head { client: entry.client?, at: room.center, size: room.icon_size }),
         EntryKind::Members => Some(Part::Text(Label::at("±", room.center).class("content"))),
         _ => None,

@@ -47,11 +47,29 @@ pub struct Viewport {
     pub height: f64,
     /// As on a slide or in an iframe.
     pub has_large_type: bool,
-    /// Whether the run plays freely. A picture that illustrates one step has wider tiles, trails and named arrows.
-    pub is_free_play: bool,
+    pub playback: Playback,
     pub panels: Panels,
     /// The size of the lower right corner that the list of messages takes. The logs stand above it, and are as wide.
     pub list: Point,
+}
+
+/// How the page moves through its run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Playback {
+    /// The run plays by itself.
+    Live,
+    /// Each picture illustrates one step, as on a slide. It has wider tiles, trails and named arrows.
+    Stepped,
+}
+
+impl Playback {
+    pub(super) fn is_live(self) -> bool {
+        self == Playback::Live
+    }
+
+    pub(super) fn is_stepped(self) -> bool {
+        self == Playback::Stepped
+    }
 }
 
 /// A size in multiples of the type size.
@@ -62,7 +80,14 @@ struct Ems {
 
 impl Viewport {
     pub fn of_slide(width: f64, height: f64, panels: Panels) -> Viewport {
-        Viewport { width, height, has_large_type: true, is_free_play: false, panels, list: Point::default() }
+        Viewport {
+            width,
+            height,
+            has_large_type: true,
+            playback: Playback::Stepped,
+            panels,
+            list: Point::default(),
+        }
     }
 
     pub(super) fn has_list(&self) -> bool {
