@@ -6,7 +6,7 @@ use model::ids::ServerId;
 use model::wire::Start;
 use model::words::{Words, plain};
 
-use crate::graphics::label::text_width;
+use crate::graphics::label::regular_width;
 use crate::text::labels::{self, args};
 
 /// Each action after the sandbox's opening, with the number of its event. Equal ones in a row are counted.
@@ -30,7 +30,7 @@ pub fn latest(listed: &[(u64, String)]) -> &[(u64, String)] {
     const SEPARATOR_EMS: f64 = 1.0;
     let (mut lines, mut used) = (1, 0.0);
     let fitting = listed.iter().rev().take_while(|(_, text)| {
-        let width = text_width(text, 1.0, false) + SEPARATOR_EMS;
+        let width = regular_width(text, 1.0) + SEPARATOR_EMS;
         if used + width > LINE_EMS {
             (lines, used) = (lines + 1, SEPARATOR_EMS);
         }

@@ -18,7 +18,7 @@ use model::words::Words;
 use super::contents::ListedStep;
 use super::{Diagram, TEXT_SIZE};
 use crate::graphics::geometry::{Point, Rect};
-use crate::graphics::label::text_width;
+use crate::graphics::label::bold_width;
 use crate::graphics::shape::{Shape, text};
 
 /// The horizontal space between a caption and its step. Two captions keep half of this apart.
@@ -57,7 +57,7 @@ impl Diagram {
         let mut captions = Vec::new();
         for ListedStep { index, step, line } in self.steps_in(span) {
             let Some(text) = self.caption_text(line, words) else { continue };
-            let width = text_width(&text, TEXT_SIZE, true);
+            let width = bold_width(&text, TEXT_SIZE);
 
             let sent_before = messages.partition_point(|message| message.from < index);
             let arrows = nearby(&messages, sent_before);

@@ -19,7 +19,7 @@ use super::axis::Fold;
 use super::captions::text_with_halo;
 use super::{Diagram, TEXT_SIZE};
 use crate::graphics::geometry::Point;
-use crate::graphics::label::{Anchor, FONT, Label, text_width};
+use crate::graphics::label::{Anchor, FONT, Label, bold_width};
 use crate::graphics::shape::{Shape, group, line, path_shape};
 use crate::text::labels;
 use crate::text::promises::worst;
@@ -91,7 +91,7 @@ impl Diagram {
             let later = words.text("history.later");
             vec![
                 Label::new(text, position, FIRST_LINE_Y).size(TEXT_SIZE).bold(),
-                Label::new(later, position, SECOND_LINE_Y).size(TEXT_SIZE).class("faint"),
+                Label::new(later, position, SECOND_LINE_Y).size(TEXT_SIZE).faint(),
             ]
         };
         RulerMark { lines, stroke: Vec::new() }
@@ -101,7 +101,7 @@ impl Diagram {
         let x = self.axis.at(time);
         let text = format_time(time, self.axis.tick_ms(), words);
         RulerMark {
-            lines: vec![Label::new(text, x, FIRST_LINE_Y).size(TEXT_SIZE).class("faint")],
+            lines: vec![Label::new(text, x, FIRST_LINE_Y).size(TEXT_SIZE).faint()],
             stroke: vec![Point::new(x, TICK_TOP), Point::new(x, TICK_BOTTOM)],
         }
     }
@@ -114,7 +114,7 @@ impl Diagram {
         let along = if self.view.is_vertical {
             position + VIOLATION_DROP
         } else {
-            self.x_within_lanes(position, text_width(&text, FONT, true))
+            self.x_within_lanes(position, bold_width(&text, FONT))
         };
         Some(ViolationName { text, at: self.point(along, self.cross_axis.breadth - EDGE_MARGIN) })
     }

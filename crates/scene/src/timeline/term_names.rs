@@ -23,7 +23,7 @@ use super::numbers::Number;
 use super::steps::CORNER_FACTOR;
 use super::{Diagram, TEXT_SIZE};
 use crate::graphics::geometry::Rect;
-use crate::graphics::label::text_width;
+use crate::graphics::label::regular_width;
 use crate::text::labels::args;
 
 /// The search for a place goes this far along the axis, in steps of this length.
@@ -51,7 +51,7 @@ impl Diagram {
         let mut names = Vec::new();
         for (term, bands) in self.bands_by_term(visible) {
             let text = words.fill("history.term", &args([("term", plain(term))]));
-            let width = text_width(&text, TEXT_SIZE, false);
+            let width = regular_width(&text, TEXT_SIZE);
             if let Some(area) = self.best_term_place(&bands, width, &taken) {
                 taken.push(area);
                 names.push(Caption { text, area, is_dim: true, is_hidden: false });

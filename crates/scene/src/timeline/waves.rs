@@ -21,7 +21,7 @@ use super::messages::message_name;
 use super::rulers::RulerMark;
 use super::{Diagram, TEXT_SIZE};
 use crate::graphics::geometry::Point;
-use crate::graphics::label::{Anchor, FONT, Label, text_width, wrap};
+use crate::graphics::label::{Anchor, FONT, Label, bold_width, wrap};
 
 /// In a horizontal timeline: the height of the names' row, the space above a name, and the space between two.
 pub(super) const NAMES_ROW: f64 = 42.0;
@@ -183,7 +183,7 @@ fn overhang(waves: &[Wave], index: usize) -> f64 {
 /// Breaks a name into lines of at most this width. `None` if a single word is wider.
 fn wrap_within(name: &str, width: f64) -> Option<Vec<String>> {
     let lines = wrap(name, width / TEXT_SIZE);
-    let fits = lines.iter().all(|line| text_width(line, TEXT_SIZE, true) <= width);
+    let fits = lines.iter().all(|line| bold_width(line, TEXT_SIZE) <= width);
     fits.then_some(lines)
 }
 

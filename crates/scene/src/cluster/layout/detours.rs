@@ -167,7 +167,8 @@ impl Layout {
         for nth in 0..self.servers.len() {
             // A gap that faces away from the customer would mean a trip across the ring and back.
             let gap = ring.seat(nth).middle(ring.seat(nth + 1));
-            if !is_acute(ring.middle.direction_to(gap), gap.direction_to(hand)) {
+            let outwards = ring.middle.direction_to(gap);
+            if outwards.dot(gap.direction_to(hand)) <= 0.0 {
                 continue;
             }
 
@@ -249,9 +250,4 @@ impl Obstacles {
 /// 0, -1, 1, -2, 2 and so on.
 fn bend_steps() -> impl Iterator<Item = i32> {
     std::iter::once(0).chain((1..=BEND_STEPS_MAX).flat_map(|steps| [-steps, steps]))
-}
-
-/// Whether two directions differ by less than a right angle.
-fn is_acute(one: Point, other: Point) -> bool {
-    one.x * other.x + one.y * other.y > 0.0
 }

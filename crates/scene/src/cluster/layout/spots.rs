@@ -67,7 +67,7 @@ impl Layout {
     /// The best comes first.
     fn candidate_spots(&self, server: Point) -> Vec<Rect> {
         let reach = REACH * self.scale;
-        let from_middle = Point::new(server.x - self.middle.x, server.y - self.middle.y);
+        let from_middle = self.middle.vector_to(server);
         let outwards = if from_middle.x < -TOLERANCE { -1.0 } else { 1.0 };
 
         let diagonal_x = server.x + outwards * DIAGONAL_DISTANCE;

@@ -84,7 +84,7 @@ pub fn names(grid: &Grid, text: &Sentences, future: &Future, room: f64) -> Names
     }
 
     if !future.provisional.is_empty() {
-        let label = label_at(text.fill("solver.picture.provided", &[]), NAME_X).class("faint");
+        let label = label_at(text.fill("solver.picture.provided", &[]), NAME_X).faint();
         names.in_legend.push(Piece::with_symbol(paint::star(SAMPLE_CENTER), label));
     }
     names
@@ -103,7 +103,7 @@ fn fates_by_server(text: &Sentences, future: &Future) -> Vec<Vec<Fate>> {
 fn name(text: &Sentences, fate: Fate, x: f64) -> Label {
     match fate {
         Fate::Safe => label_at(text.fill("solver.picture.safe", &[]), x).bold().class("on-fence"),
-        Fate::MayBeLost => label_at(text.fill("solver.picture.may-be-lost", &[]), x).class("faint"),
+        Fate::MayBeLost => label_at(text.fill("solver.picture.may-be-lost", &[]), x).faint(),
         Fate::Lost => label_at(text.fill("solver.picture.lost", &[]), x).class("alarm"),
     }
 }

@@ -15,7 +15,7 @@ use solver::sentences::Sentences;
 use solver::{Picture, Term};
 
 use crate::graphics::geometry::{Point, Rect};
-use crate::graphics::label::{Anchor, FONT, Label, text_width};
+use crate::graphics::label::{Anchor, FONT, Label, bold_width, regular_width};
 
 /// `exercises.css` repeats these two, to align the checkboxes with the rows.
 pub const HEADING_HEIGHT: f64 = 26.0;
@@ -79,7 +79,7 @@ pub struct PlacedEntry {
 
 /// Where the first column begins: after the badges, and after the heading above them.
 pub fn left(text: &Sentences) -> f64 {
-    let heading_width = text_width(&text.fill("solver.picture.index", &[]), FONT, false);
+    let heading_width = regular_width(&text.fill("solver.picture.index", &[]), FONT);
     badge_room(text.picture).max(heading_width) + BADGE_GAP
 }
 
@@ -98,7 +98,7 @@ pub fn row_top(row: usize) -> f64 {
 }
 
 fn badge_room(picture: &Picture) -> f64 {
-    let widths = picture.servers.iter().map(|server| text_width(&server.name, FONT, true) + BADGE_PADDING);
+    let widths = picture.servers.iter().map(|server| bold_width(&server.name, FONT) + BADGE_PADDING);
     widths.fold(BADGE_ROOM_MIN, f64::max)
 }
 

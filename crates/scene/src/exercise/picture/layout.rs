@@ -152,7 +152,7 @@ fn after_round(picture: &Picture, round: &Round) -> Picture {
 
 /// Says that the numbers on the tiles are terms.
 fn hint(text: &Sentences) -> Piece {
-    Piece::of_labels(vec![label_at(text.fill("solver.picture.numbers", &[]), HINT_INDENT).class("faint")])
+    Piece::of_labels(vec![label_at(text.fill("solver.picture.numbers", &[]), HINT_INDENT).faint()])
 }
 
 /// Explains the tiles: it names their fates if those are shown, and otherwise may give the hint.

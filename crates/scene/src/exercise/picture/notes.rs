@@ -96,7 +96,7 @@ fn votes_for(text: &Sentences, candidate: usize, mut voters: Vec<usize>) -> Piec
         let yes = label_at(text.fill("solver.picture.yes", &[]), verdict_x).bold();
         Piece::with_symbol(group("wins", vec![sockets.shape]), yes)
     } else {
-        let no = label_at(text.fill("solver.picture.no", &[]), verdict_x).class("faint");
+        let no = label_at(text.fill("solver.picture.no", &[]), verdict_x).faint();
         Piece::with_symbol(group("loses", vec![sockets.shape]), no)
     }
 }

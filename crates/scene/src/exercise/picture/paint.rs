@@ -9,7 +9,7 @@ use super::piece::Piece;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{FONT, Label};
 use crate::graphics::shape::{Shape, group, line, path_shape, rectangle};
-use crate::graphics::tile::Tile;
+use crate::graphics::tile::{Tile, corner_radius};
 use crate::paint::CROWN;
 
 const BADGE_CORNER_RADIUS: f64 = 9.0;
@@ -23,8 +23,6 @@ const STAR: &str = "M0 -8 L2.4 -3.2 7.6 -2.5 3.8 1.2 4.7 6.5 0 4 -4.7 6.5 -3.8 1
 /// The type size of a term with one digit. Longer ones have the usual size.
 const ONE_DIGIT_SIZE: f64 = 19.0;
 
-/// The corner radius of a lost tile, as a share of its shorter side.
-const LOST_CORNER_SHARE: f64 = 0.24;
 /// The distance from the corners of a lost tile to the ends of the slash through it.
 const SLASH_INSET: Point = Point::new(4.0, 6.0);
 /// This share of the slash is left out in the middle, to keep the term legible.
@@ -49,7 +47,7 @@ pub fn picture(layout: &Layout) -> Vec<Shape> {
 }
 
 fn faint(label: &Label) -> Shape {
-    label.clone().class("faint").shape()
+    label.clone().faint().shape()
 }
 
 fn row(row: &Row) -> Vec<Shape> {
@@ -118,11 +116,12 @@ pub fn tile(term: Option<Term>, size: Point) -> Shape {
 
 /// Like [`tile`], but hollow and struck out.
 pub fn lost_tile(term: Option<Term>, size: Point) -> Shape {
-    let frame = rectangle("doomed", around_origin(size), LOST_CORNER_SHARE * size.x.min(size.y));
+    let area = around_origin(size);
+    let frame = rectangle("doomed", area, corner_radius(area));
 
     let gap_share = if term.is_some() { SLASH_GAP_SHARE } else { 0.0 };
     let top_right = Point::new(size.x / 2.0 - SLASH_INSET.x, SLASH_INSET.y - size.y / 2.0);
-    let bottom_left = Point::new(-top_right.x, -top_right.y);
+    let bottom_left = top_right.scaled(-1.0);
     let slash = format!("{} {}", half_slash(bottom_left, gap_share), half_slash(top_right, gap_share));
 
     let mut shapes = vec![frame, path_shape("doomed", &slash)];

@@ -28,7 +28,7 @@ impl Piece {
 
     /// Nothing but a grey text.
     pub fn faint(text: String) -> Piece {
-        Piece::of_labels(vec![label_at(text, 0.0).class("faint")])
+        Piece::of_labels(vec![label_at(text, 0.0).faint()])
     }
 }
 
