@@ -10,6 +10,7 @@ use player::host::incoming::{Request, SlideSignal};
 use player::host::url_params::{HOME_PARAMETERS, Page};
 use player::{Action, Early, EarlyButton, Hold, Input, Mode, NoticeKind, QuestionStep, Session, Visit};
 use scene::rulebook::home_rule::WRONG_CHOICES;
+use tests::World;
 
 use crate::support::opening::{ELECTION, OLD_LINK, SCRIPT, drop_file, host, load, reloaded};
 use crate::support::screen::{ONE_OF_FIVE, Screen, majority, visit, visit_with_warnings};
