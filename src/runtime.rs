@@ -176,10 +176,15 @@ fn forget_run(store: Store) {
 }
 
 fn show_frame(store: Store, mut frame: Frame) {
-    let other = frame.comparison.take().map(|other| *other);
-    if other.is_some() || store.comparison.with_untracked(Option::is_some) {
-        store.comparison.set(other);
+    let was_compared = store.is_compared.get_untracked();
+    set(store.is_compared, frame.comparison.is_some());
+    if let Some(other) = frame.comparison.take() {
+        store.comparison.set(*other);
+    } else if was_compared {
+        // The second picture may be drawn once more before it is removed, with the new run's customers.
+        store.comparison.set(frame.clone());
     }
+
     if frame.lines_reset || !frame.lines.is_empty() {
         let mut lines = store.lines.write();
         if frame.lines_reset {
@@ -192,14 +197,17 @@ fn show_frame(store: Store, mut frame: Frame) {
     if frame.lines_reset && !frame.clients.iter().any(|client| client.id == store.client.get_untracked()) {
         store.client.set(ClientId::of_customer(1));
     }
-    store.frame.set(Some(frame));
+    store.frame.set(frame);
     draw_if_paused(store);
 }
 
 fn show_time(store: Store, at: Time) {
-    if let Some(frame) = store.frame.write_untracked().as_mut().filter(|frame| frame.at < at) {
-        (frame.at, frame.end) = (at, frame.end.max(at));
-    }
+    store.frame.update_untracked(|frame| {
+        if frame.at < at {
+            frame.at = at;
+            frame.end = frame.end.max(at);
+        }
+    });
     if store.player.read_value().is_animating() {
         store.tick.notify()
     } else {
@@ -220,7 +228,7 @@ fn draw_if_paused(store: Store) {
 
 /// Moves the messages and timers of both pictures to their positions at this time.
 pub fn draw(store: Store, at: Time) {
-    let is_compared = store.comparison.with_untracked(Option::is_some);
+    let is_compared = store.is_compared.get_untracked();
     let other = store.comparison_animator.get_value().filter(|_| is_compared);
     for stage in [store.animator.get_value(), other].into_iter().flatten() {
         // The callback of a picture that has just been replaced is gone.

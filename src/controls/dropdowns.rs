@@ -42,10 +42,9 @@ pub fn Choice(
 pub fn Customer(store: Store) -> impl IntoView {
     // Yeonghui appears as soon as she acts.
     let count = frame_memo(store, |frame| frame.clients.len() as u8);
-    let option = move |id: ClientId| (id.to_string(), store.words.read_value().name(&id.owner().name()));
-    let options = Signal::derive(move || {
-        (1..=count.get().unwrap_or(0).max(2)).map(ClientId::of_customer).map(option).collect()
-    });
+    let option = move |id: ClientId| (id.to_string(), store.words().name(&id.owner().name()));
+    let options =
+        Signal::derive(move || (1..=count.get().max(2)).map(ClientId::of_customer).map(option).collect());
     let value = Signal::derive(move || store.client.get().to_string());
     let choose = Callback::new(move |name: String| {
         if let Ok(id) = name.parse() {
@@ -73,11 +72,8 @@ const AUTO_SPEED: &str = "story";
 
 #[component]
 pub fn Speed(store: Store) -> impl IntoView {
-    let name = |speed: f64| {
-        store.words.with_value(|words| {
-            words.fill("choice.times", &labels::args([("speed", model::words::plain(speed))]))
-        })
-    };
+    let name =
+        |speed: f64| store.fill("choice.times", &labels::args([("speed", model::words::plain(speed))]));
     let auto_option = (AUTO_SPEED.to_string(), store.text("choice.story-speed"));
     let fixed = SPEEDS.map(|speed| (speed.to_string(), name(speed)));
     let options: Vec<(String, String)> = std::iter::once(auto_option).chain(fixed).collect();

@@ -19,7 +19,7 @@ pub fn LoadControls(store: Store) -> impl IntoView {
     view! {
         <div class="load-controls">
             <Users store/>
-            <Show when=move || has_web_servers.get() == Some(true)>
+            <Show when=move || has_web_servers.get()>
                 <WebServers store/>
             </Show>
             <QueueLimit store/>
@@ -37,7 +37,7 @@ pub fn LoadControls(store: Store) -> impl IntoView {
 #[component]
 fn Users(store: Store) -> impl IntoView {
     let users = frame_memo(store, |frame| frame.load.as_ref().map_or(0, |load| load.users));
-    let users = move || users.get().unwrap_or(0);
+    let users = move || users.get();
     let value_text = move || {
         let count = labels::args([("count", plain(labels::grouped(users().into())))]);
         store.fill("load.users", &count)
@@ -67,7 +67,7 @@ fn Users(store: Store) -> impl IntoView {
 fn WebServers(store: Store) -> impl IntoView {
     let count = frame_memo(store, |frame| frame.load.as_ref().map_or(0, |load| load.web_servers));
     let options: Vec<_> = (1..=8_u8).map(|number| (number.to_string(), number.to_string())).collect();
-    let value = Signal::derive(move || count.get().unwrap_or(0).to_string());
+    let value = Signal::derive(move || count.get().to_string());
     let choose = Callback::new(move |number: String| {
         if let Ok(count) = number.parse() {
             store.dispatch(Action::Command(Command::WebServers { count }));
@@ -86,7 +86,7 @@ fn QueueLimit(store: Store) -> impl IntoView {
         _ => labels::grouped(number.into()),
     };
     let options = LIMITS.map(|number| (number.to_string(), name(number))).to_vec();
-    let value = Signal::derive(move || limit.get().unwrap_or(0).to_string());
+    let value = Signal::derive(move || limit.get().to_string());
     let choose = Callback::new(move |number: String| {
         if let Ok(value) = number.parse() {
             store.dispatch(Action::Command(Command::Option { name: "queue-limit".to_string(), value }));

@@ -15,12 +15,12 @@ use scene::selection::InspectTarget;
 pub fn PaperSwitch(store: Store) -> impl IntoView {
     let is_paper = frame_memo(store, |frame| PAPER.iter().all(|rule| frame.rules.has(*rule)));
     let switch = move |is_paper| {
-        let servers = store.frame.read_untracked().as_ref().map_or(1, |frame| frame.servers.len() as u8);
+        let servers = store.frame.read_untracked().servers.len() as u8;
         store.dispatch(Action::SetUp { servers, is_paper: Some(is_paper) });
     };
     view! {
         <label class="switch paper-switch">
-            <input type="checkbox" prop:checked=move || is_paper.get() == Some(true) on:change:target=move |event| switch(event.target().checked())/>
+            <input type="checkbox" prop:checked=move || is_paper.get() on:change:target=move |event| switch(event.target().checked())/>
             <span>{store.text("variant.paper")}</span>
         </label>
     }

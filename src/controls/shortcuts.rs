@@ -156,9 +156,8 @@ fn takes_page_keys(store: Store) -> bool {
 
 /// Seeks to the furthest time that has been simulated.
 pub fn go_to_end(store: Store) {
-    if let Some(end) = store.frame.with_untracked(|frame| frame.as_ref().map(|frame| frame.end)) {
-        store.dispatch(Action::Seek(end));
-    }
+    let end = store.frame.read_untracked().end;
+    store.dispatch(Action::Seek(end));
 }
 
 fn letter_shortcut(store: Store, letter: &str) -> Shortcut {
@@ -173,7 +172,7 @@ fn letter_shortcut(store: Store, letter: &str) -> Shortcut {
 
 /// Whether the run has a cluster, and therefore a leader that can be crashed.
 fn has_cluster(store: Store) -> bool {
-    store.frame.with_untracked(|frame| frame.as_ref().is_none_or(Frame::has_cluster))
+    store.frame.with_untracked(Frame::has_cluster)
 }
 
 pub fn play_pause_action(store: Store) -> Action {
@@ -193,6 +192,6 @@ fn next_speed(speed: Option<f64>, faster: bool) -> f64 {
 
 /// Focuses the server or machine with this zero-based index, if there is one.
 fn focus_nth(store: Store, index: usize) {
-    let ids = store.frame.with_untracked(|frame| frame.as_ref().map(focus_target::ids).unwrap_or_default());
+    let ids = store.frame.with_untracked(focus_target::ids);
     ids.get(index).copied().into_iter().for_each(focus_server);
 }

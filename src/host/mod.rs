@@ -125,7 +125,7 @@ async fn post_pictures(store: Store, reference: Option<String>) {
 }
 
 fn report(store: Store, effect: player::Effect) {
-    let words = store.words.read_value();
+    let words = store.words();
     match effect {
         player::Effect::Events(lines) => lines.iter().for_each(|line| post(&Event::new(line, &words))),
         player::Effect::Answer(Answer { reference, result }) => match result {
@@ -142,7 +142,7 @@ fn refuse(reference: Option<String>, rejection: Rejection) {
 
 /// Reports the completed challenge once per run.
 fn report_goal(store: Store) {
-    let done = Memo::new(move |_| store.frame.with(|frame| frame.as_ref().and_then(|frame| frame.goal)));
+    let done = Memo::new(move |_| store.frame.read().goal);
     Effect::new(move |reported: Option<Option<GoalDone>>| {
         let lesson = store.lesson.get_untracked();
         let now = done.get();

@@ -45,12 +45,10 @@ pub fn EditableRule(store: Store) -> impl IntoView {
     // set wrong rules, in which case the sentence would be false.
     let is_last = store.settings.with_value(|settings| settings.loses_receipt);
     let is_due = Memo::new(move |was_due: Option<&bool>| {
-        store.frame.read().as_ref().is_some_and(|frame| {
-            let has_tried_both = frame.score.leaders_crashed > 0 && frame.score.requests_repeated > 0;
-            let is_calm =
-                frame.episode.as_ref().is_some_and(|it| it.takeaway.is_some()) || !store.playing.get();
-            frame.rules.are_correct() && (!is_last || was_due == Some(&true) || has_tried_both && is_calm)
-        })
+        let frame = store.frame.read();
+        let has_tried_both = frame.score.leaders_crashed > 0 && frame.score.requests_repeated > 0;
+        let is_calm = frame.episode.as_ref().is_some_and(|it| it.takeaway.is_some()) || !store.playing.get();
+        frame.rules.are_correct() && (!is_last || was_due == Some(&true) || has_tried_both && is_calm)
     });
     let is_shown = Memo::new(move |_| store.shows_episode() && is_due.get());
     move || is_shown.get().then(|| view! { <Sentence store/> })
@@ -58,7 +56,7 @@ pub fn EditableRule(store: Store) -> impl IntoView {
 
 #[component]
 fn Sentence(store: Store) -> impl IntoView {
-    let [before, after] = home_rule::around_word(&store.words.read_value());
+    let [before, after] = home_rule::around_word(&store.words());
     // Keep a Korean particle on the same line as the word that it follows.
     let (ending, after) = after.split_at(after.find(' ').unwrap_or(after.len()));
     let [before, ending, after] = [&before, ending, after].map(str::to_string);
@@ -83,7 +81,7 @@ fn Sentence(store: Store) -> impl IntoView {
 }
 
 fn word_text(store: Store, word: Option<ChangedWord>) -> String {
-    store.words.with_value(|words| home_rule::text(word.map(|changed| changed.word), words))
+    home_rule::text(word.map(|changed| changed.word), &store.words())
 }
 
 /// The rule with the word of one side of the comparison. Pressing the correct word leaves the comparison;
@@ -95,7 +93,7 @@ pub fn RuleOfWorld(store: Store, is_wrong: bool) -> impl IntoView {
         Some(next_word) => store.dispatch(Action::ChangeWord(Some(next_word))),
         None => go_back(|| store.dispatch(Action::ChangeWord(None))),
     };
-    let [before, after] = home_rule::around_word(&store.words.read_value());
+    let [before, after] = home_rule::around_word(&store.words());
     view! {
         <span>{before}</span>
         <button

@@ -40,7 +40,7 @@ pub fn mount_page(store: Store) {
     let focused = focused_selector();
     document().get_element_by_id("early-presses").inspect(|bar| bar.remove());
     if let Some(presses) = store.presses() {
-        presses.name(&store.words.read_value()).inspect(|name| document().set_title(name));
+        presses.name(&store.words()).inspect(|name| document().set_title(name));
     }
     match store.page() {
         Page::Write => {

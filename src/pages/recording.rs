@@ -67,8 +67,7 @@ fn Ring(store: Store) -> impl IntoView {
 
 /// The recording's metadata, memoized because it rarely changes during playback.
 fn facts(store: Store) -> Memo<Option<Facts>> {
-    let facts = frame_memo(store, |frame| frame.recorded.clone());
-    Memo::new(move |_| facts.get().flatten())
+    frame_memo(store, |frame| frame.recorded.clone())
 }
 
 fn localize(store: Store, text: &LocalizedText) -> String {
@@ -206,7 +205,7 @@ fn Verdicts(store: Store) -> impl IntoView {
     };
     let promises = frame_memo(store, |frame| frame.promises.clone());
     let promises = move |is_visible: bool| {
-        let all = promises.get().unwrap_or_default().into_iter();
+        let all = promises.get().into_iter();
         all.filter(|promise| (promise.verdict != Verdict::NotVisible) == is_visible).collect::<Vec<_>>()
     };
     let name = move |promise: &Promise| store.text(&format!("recording.promise.{}", promise.name));

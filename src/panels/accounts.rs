@@ -75,21 +75,21 @@ pub fn Accounts(store: Store) -> impl IntoView {
     let rows = frame_memo(store, rows);
     let has_cluster = frame_memo(store, Frame::has_cluster);
     let heading = move |owner: String| {
-        view! { <th scope="col">{store.words.with_value(|words| words.name(&owner))}</th> }
+        view! { <th scope="col">{store.words().name(&owner)}</th> }
     };
     view! {
-        <section class="panel accounts" class:of-machines=move || has_cluster.get() == Some(false)>
+        <section class="panel accounts" class:of-machines=move || !has_cluster.get()>
             <table>
                 <caption>{store.text("table.accounts")}</caption>
                 <thead>
                     <tr>
                         <th scope="col"><span class="unseen">{store.text("table.server")}</span></th>
-                        <For each=move || columns.get().unwrap_or_default() key=Clone::clone children=heading/>
+                        <For each=move || columns.get() key=Clone::clone children=heading/>
                     </tr>
                 </thead>
                 <tbody>
                     <For
-                        each=move || rows.get().unwrap_or_default()
+                        each=move || rows.get()
                         key=|row| (row.server, row.cells.len())
                         children=move |row| view! { <AccountRow store server=row.server columns=row.cells.len() rows/> }
                     />
@@ -105,10 +105,9 @@ fn AccountRow(
     server: ServerId,
     columns: usize,
     /// The rows of all servers.
-    rows: Memo<Option<Vec<Row>>>,
+    rows: Memo<Vec<Row>>,
 ) -> impl IntoView {
-    let row =
-        Memo::new(move |_| rows.with(|rows| rows.as_ref()?.iter().find(|row| row.server == server).cloned()));
+    let row = Memo::new(move |_| rows.read().iter().find(|row| row.server == server).cloned());
     let down = move || row.with(|row| row.as_ref().is_some_and(|row| row.down));
     let cells = (0..columns).map(|nth| {
         let cell = Memo::new(move |_| row.with(|row| row.as_ref()?.cells.get(nth)?.clone()));
@@ -116,7 +115,7 @@ fn AccountRow(
     });
     view! {
         <tr class:is-down=down>
-            <th scope="row">{store.words.with_value(|words| labels::title(server, words))}</th>
+            <th scope="row">{labels::title(server, &store.words())}</th>
             {cells.collect_view()}
         </tr>
     }
@@ -131,8 +130,7 @@ fn AccountCell(
 ) -> impl IntoView {
     let money = Memo::new(move |_| cell.with(|cell| cell.as_ref().map(|(account, _)| account.money)));
     let amount = move || money.get().map_or_else(|| store.text("table.is-down"), labels::grouped);
-    let in_full =
-        move || money.get().map(|won| store.words.with_value(|words| labels::money(won, words) + " "));
+    let in_full = move || money.get().map(|won| labels::money(won, &store.words()) + " ");
     let item_counts = Item::ALL.map(|item| {
         let count = Memo::new(move |_| {
             cell.with(|cell| cell.as_ref().map(|(account, _)| account.items.get(&item).copied().unwrap_or(0)))

@@ -14,11 +14,10 @@ use scene::text::labels;
 pub fn CommitRule(store: Store) -> impl IntoView {
     let known = move |frame: &Frame| {
         let commit = frame.quorum.as_ref()?.commit.clone()?;
-        let sentence = store.words.with_value(|words| commit_rule::sentence(frame, words))?;
+        let sentence = commit_rule::sentence(frame, &store.words())?;
         Some((commit, frame.quorum.as_ref()?.copies, sentence))
     };
     let known = frame_memo(store, known);
-    let known = Memo::new(move |_| known.get().flatten());
     let name = move |known: &CommitQuorum| {
         store.fill("commit-rule.name", &labels::args([("leader", plain(known.leader))]))
     };

@@ -41,7 +41,7 @@ pub fn Events(store: Store) -> impl IntoView {
     let newest = move || store.lines.with(|lines| lines[lines.len().saturating_sub(LINES_SHOWN)..].to_vec());
     let has_cluster = frame_memo(store, Frame::has_cluster);
     let empty = move || {
-        let key = if has_cluster.get() == Some(false) { "table.no-events-yet" } else { "table.no-events" };
+        let key = if !has_cluster.get() { "table.no-events-yet" } else { "table.no-events" };
         let text = store.lines.with(Vec::is_empty).then(|| store.text(key));
         text.map(|text| view! { <p class="nothing" prop:textContent=text></p> })
     };
@@ -69,10 +69,7 @@ pub fn Events(store: Store) -> impl IntoView {
 
 #[component]
 fn Event(store: Store, line: Line) -> impl IntoView {
-    let (time, class) = (
-        store.words.with_value(|words| labels::time(line.at, words)),
-        if line.key { "event key" } else { "event" },
-    );
+    let (time, class) = (labels::time(line.at, &store.words()), if line.key { "event key" } else { "event" });
     let text = store.fill(&line.text, &line.args);
     view! {
         <li class=class>

@@ -38,7 +38,7 @@ const COLUMNS: u64 = LOG_COLUMNS as u64;
 #[component]
 pub fn Logs(store: Store) -> impl IntoView {
     let first = frame_memo(store, |frame| frame.first_column.unwrap_or(newest_window_start(frame)));
-    let first = Signal::derive(move || first.get().unwrap_or(1));
+    let first = Signal::from(first);
     let ids = frame_memo(store, |frame| frame.servers.iter().map(|server| server.id).collect::<Vec<_>>());
     let headings =
         (0..COLUMNS).map(|nth| view! { <Heading store index=Signal::derive(move || first.get() + nth)/> });
@@ -66,7 +66,7 @@ pub fn Logs(store: Store) -> impl IntoView {
                     </thead>
                     <tbody>
                         <For
-                            each=move || ids.get().unwrap_or_default()
+                            each=move || ids.get()
                             key=|id| *id
                             children=move |id| view! { <LogRow store id first/> }
                         />
@@ -86,7 +86,6 @@ fn Pager(
     first: Signal<u64>,
 ) -> impl IntoView {
     let newest = frame_memo(store, newest_window_start);
-    let newest = Memo::new(move |_| newest.get().unwrap_or(1));
     let earlier = Memo::new(move |_| (first.get() > 1).then(|| first.get().saturating_sub(COLUMNS).max(1)));
     let later = Memo::new(move |_| (first.get() < newest.get()).then(|| first.get() + COLUMNS));
     let is_needed = move || newest.get() > 1;
@@ -119,10 +118,10 @@ fn Pager(
 /// If the table is wider than its panel, scrolls to the newest column when a log grows.
 fn scroll_to_newest(store: Store, first: Signal<u64>, scroll: NodeRef<leptos::html::Div>) {
     let newest = frame_memo(store, max_last_index);
-    Effect::new(move |before: Option<Option<u64>>| {
+    Effect::new(move |before: Option<u64>| {
         let now = newest.get();
-        if before.flatten() < now
-            && let (Some(scroll), Some(now)) = (scroll.get(), now)
+        if before < Some(now)
+            && let Some(scroll) = scroll.get()
         {
             // The first column holds the names of the servers, and `nth-child` counts from 1.
             let column = now.saturating_sub(first.get_untracked()) + 2;
@@ -142,7 +141,7 @@ fn follow_selection(store: Store, first: Signal<u64>) {
     Effect::new(move |_| {
         let Some(InspectTarget::Entry(index)) = store.selected.get() else { return };
         let first = first.get_untracked();
-        let newest = store.frame.with_untracked(|frame| frame.as_ref().map_or(1, newest_window_start));
+        let newest = store.frame.with_untracked(newest_window_start);
         let to = match index {
             _ if (first..first + COLUMNS).contains(&index) => return,
             _ if index >= newest => None,
@@ -175,7 +174,7 @@ fn Heading(
 
 /// Left and Right inspect the next index in that direction, beginning with the newest.
 fn on_key(store: Store, event: &KeyboardEvent) {
-    let last = store.frame.with_untracked(|frame| frame.as_ref().map_or(0, max_last_index));
+    let last = store.frame.with_untracked(max_last_index);
     let current = match store.selected.get_untracked() {
         Some(InspectTarget::Entry(index)) => Some(index),
         _ => None,
@@ -206,7 +205,7 @@ fn cell(store: Store, server: &Server, found: &Entry) -> Cell {
         class: paint::entry_class(server, found),
         term: found.term,
         icon: labels::entry_icon(found),
-        text: store.words.with_value(|words| labels::cell(server, found, words)),
+        text: labels::cell(server, found, &store.words()),
     }
 }
 
@@ -225,7 +224,7 @@ fn LogRow(
     let server = frame_memo(store, move |frame| frame.servers.iter().find(|server| server.id == id).cloned());
     let known = frame_memo(store, move |frame| leader_progress(frame, id));
     let with = move |nth: u64, select: fn(Store, &Server, u64) -> Option<Cell>| {
-        server.with(|server| select(store, server.as_ref()?.as_ref()?, first.get() + nth))
+        server.with(|server| select(store, server.as_ref()?, first.get() + nth))
     };
     let cells = (0..COLUMNS).map(|nth| {
         let shown = Memo::new(move |_| {
@@ -237,12 +236,11 @@ fn LogRow(
             server.with(|server| {
                 server
                     .as_ref()
-                    .and_then(Option::as_ref)
                     .is_some_and(|server| server.commit_index == first.get() + nth)
             })
         });
         let known = move |select: fn(&Progress) -> u64| {
-            Memo::new(move |_| known.with(|known| known.as_ref()?.as_ref().map(select)) == Some(first.get() + nth))
+            Memo::new(move |_| known.with(|known| known.as_ref().map(select)) == Some(first.get() + nth))
         };
         view! { <LogCell shown at_mark matched=known(|progress| progress.matched) next=known(|progress| progress.next)/> }
     });

@@ -20,7 +20,7 @@ use scene::text::machines;
 type Column = (&'static str, fn(Store, &Host) -> String);
 
 fn percent(store: Store, percent: u8) -> String {
-    store.words.with_value(|words| labels::percent(percent, words))
+    labels::percent(percent, &store.words())
 }
 
 const COLUMNS: [Column; 7] = [
@@ -30,9 +30,7 @@ const COLUMNS: [Column; 7] = [
     ("gauge.network", |store, host| percent(store, host.network)),
     ("table.queue", |_, host| grouped(host.queue.into())),
     ("table.answered", |_, host| grouped(host.answered.into())),
-    ("table.latency", |store, host| {
-        store.words.with_value(|words| machines::latency(host.p50_us, host.p99_us, words))
-    }),
+    ("table.latency", |store, host| machines::latency(host.p50_us, host.p99_us, &store.words())),
 ];
 
 #[component]
@@ -61,7 +59,7 @@ fn MachinesTable(store: Store) -> impl IntoView {
                     </thead>
                     <tbody>
                         <For
-                            each=move || ids.get().unwrap_or_default()
+                            each=move || ids.get()
                             key=|id| *id
                             children=move |id| view! { <MachineRow store id/> }
                         />
@@ -80,11 +78,9 @@ fn MachineRow(
 ) -> impl IntoView {
     let host = frame_memo(store, move |frame| frame.hosts.iter().find(|host| host.id == id).cloned());
     let of = move |select: fn(Store, &Host) -> String| {
-        host.with(|host| host.as_ref()?.as_ref().map(|host| select(store, host)))
+        host.with(|host| host.as_ref().map(|host| select(store, host)))
     };
-    let up = Memo::new(move |_| {
-        host.with(|host| host.as_ref().is_some_and(|host| host.as_ref().is_some_and(|host| host.up)))
-    });
+    let up = Memo::new(move |_| host.read().as_ref().is_some_and(|host| host.up));
     let press = move |_| {
         let command =
             if up.get_untracked() { Command::Crash { server: id } } else { Command::Restart { server: id } };
@@ -94,7 +90,7 @@ fn MachineRow(
         COLUMNS.map(|(_, select)| view! { <td prop:textContent=Memo::new(move |_| of(select))></td> });
     view! {
         <tr class:down=move || !up.get()>
-            <th scope="row">{store.words.with_value(|words| labels::title(id, words))}</th>
+            <th scope="row">{labels::title(id, &store.words())}</th>
             <td>
                 <button
                     type="button"
@@ -110,15 +106,15 @@ fn MachineRow(
 #[component]
 fn Chart(store: Store) -> impl IntoView {
     let measured = frame_memo(store, |frame| frame.load.clone());
-    let now = move || measured.get().flatten();
+    let now = move || measured.get();
     let title = Memo::new(move |_| now().map(|now| store.text(load_chart::title(&now))));
     let hint = Memo::new(move |_| now().map(|now| store.text(load_chart::hint(&now))));
     let picture = Signal::derive(move || {
-        let shapes = now().map(|now| store.words.with_value(|words| load_chart::chart(&now, words).shapes()));
+        let shapes = now().map(|now| load_chart::chart(&now, &store.words()).shapes());
         shapes.unwrap_or_default()
     });
     let table = Memo::new(move |_| {
-        let table = now().map(|now| store.words.with_value(|words| load_chart::table(&now, words)));
+        let table = now().map(|now| load_chart::table(&now, &store.words()));
         table.unwrap_or_default()
     });
     let headings = move || {

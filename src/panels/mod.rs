@@ -83,8 +83,7 @@ fn calm_store(store: Store, is_near: RwSignal<bool>) -> Store {
 pub fn Panels(store: Store) -> impl IntoView {
     let lesson = store.settings.with_value(|settings| settings.lesson);
     let has_cluster = frame_memo(store, Frame::has_cluster);
-    let all =
-        Memo::new(move |_| Panel::all(lesson, has_cluster.get() != Some(false), store.abilities().customers));
+    let all = Memo::new(move |_| Panel::all(lesson, has_cluster.get(), store.abilities().customers));
     let open = Memo::new(move |_| {
         let chosen = store.panel.get();
         all.with(|all| chosen.filter(|panel| all.contains(panel)).unwrap_or(all[0]))
@@ -121,7 +120,7 @@ pub fn Panels(store: Store) -> impl IntoView {
             </div>
             {content}
             // Screen readers need these tables in every view, because they cannot read the picture.
-            <Show when=move || has_cluster.get() != Some(false)>
+            <Show when=move || has_cluster.get()>
                 <div class="tables" class:closed=move || open.get() != Panel::Tables>
                     <Servers store=for_tables/>
                     <Logs store=for_tables/>

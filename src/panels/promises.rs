@@ -28,7 +28,7 @@ pub fn Promises(store: Store) -> impl IntoView {
         .into_any()
     };
     let groups = move || {
-        let names = names.get().unwrap_or_default();
+        let names = names.get();
         names.chunk_by(|one, next| group_key(*one) == group_key(*next)).map(group).collect::<Vec<_>>()
     };
     view! {
@@ -52,7 +52,7 @@ fn PromiseRow(store: Store, name: PromiseId) -> impl IntoView {
     let text = store.text(&format!("promise.{name}"));
     let promise =
         frame_memo(store, move |frame| frame.promises.iter().find(|promise| promise.name == name).cloned());
-    let promise = move || promise.get().flatten();
+    let promise = move || promise.get();
     // A promise that is not being checked gets no tick.
     let shown =
         move || promise().map(|it| if it.not_checked.is_some() { Verdict::NotVisible } else { it.verdict });
@@ -91,11 +91,11 @@ fn icon_path(verdict: Verdict) -> &'static str {
 
 fn verdict(store: Store, promise: &Promise) -> String {
     if let Some(why) = promise.not_checked {
-        return store.words.with_value(|words| not_checked_text(why, words));
+        return not_checked_text(why, &store.words());
     }
     match promise.broken_at.filter(|_| promise.verdict == Verdict::Broken) {
         Some(at) => {
-            let time = store.words.with_value(|words| labels::time(at, words));
+            let time = labels::time(at, &store.words());
             store.fill("verdict.broken-at", &labels::args([("time", plain(time))]))
         }
         None => store.text(&format!("verdict.{}", verdict_name(promise.verdict))),

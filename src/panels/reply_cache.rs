@@ -39,31 +39,28 @@ pub fn ReplyCache(store: Store) -> impl IntoView {
     let has_cluster = frame_memo(store, Frame::has_cluster);
     let rows = frame_memo(store, requests);
     let heading = move |id: ServerId| {
-        view! { <th scope="col">{store.words.with_value(|words| labels::title(id, words))}</th> }
+        view! { <th scope="col">{labels::title(id, &store.words())}</th> }
     };
     let row = move |(key, servers): (Key, Vec<ServerId>)| view! { <AnswerRow store row_key=key servers/> };
     let keyed = move || {
-        let servers = servers.get().unwrap_or_default();
-        rows.get().unwrap_or_default().into_iter().map(|key| (key, servers.clone())).collect::<Vec<_>>()
+        let servers = servers.get();
+        rows.get().into_iter().map(|key| (key, servers.clone())).collect::<Vec<_>>()
     };
     let has_asked = frame_memo(store, |frame| frame.clients.iter().any(|client| !client.requests.is_empty()));
-    let nothing = move || match has_asked.get() {
-        Some(true) => "table.no-answers-now",
-        _ => "table.no-answers",
-    };
+    let nothing = move || if has_asked.get() { "table.no-answers-now" } else { "table.no-answers" };
     let empty = move || {
         rows.get()
-            .is_none_or(|rows| rows.is_empty())
+            .is_empty()
             .then(|| view! { <p class="nothing" prop:textContent=move || store.text(nothing())></p> })
     };
     view! {
-        <section class="panel answers" class:of-machines=move || has_cluster.get() == Some(false)>
+        <section class="panel answers" class:of-machines=move || !has_cluster.get()>
             <table>
                 <caption>{store.text("table.answers")}</caption>
                 <thead>
                     <tr>
                         <th scope="col">{store.text("table.request")}</th>
-                        <For each=move || servers.get().unwrap_or_default() key=|id| *id children=heading/>
+                        <For each=move || servers.get() key=|id| *id children=heading/>
                     </tr>
                 </thead>
                 <tbody>
@@ -83,7 +80,7 @@ fn AnswerRow(
     servers: Vec<ServerId>,
 ) -> impl IntoView {
     let (client, number) = row_key;
-    let who = store.words.with_value(|words| words.name(&client.owner().name()));
+    let who = store.words().name(&client.owner().name());
     let name =
         store.fill("table.kept-answer", &labels::args([("who", plain(who)), ("number", plain(number))]));
     let cell = move |server: ServerId| {
@@ -103,19 +100,19 @@ fn AnswerRow(
 fn AnswerCell(
     store: Store,
     /// The response that the server has stored, if any.
-    answer: Memo<Option<Option<Answer>>>,
+    answer: Memo<Option<Answer>>,
 ) -> impl IntoView {
-    let text = move || match answer.get().flatten() {
+    let text = move || match answer.get() {
         Some(answer) => store.text(&format!("answer.{}", answer.name())),
         None => store.text("table.not-kept"),
     };
-    let icon = move || match answer.get().flatten() {
+    let icon = move || match answer.get() {
         Some(Answer::Done) => "M-5 0 L-1.5 4 L5.5 -4.5",
         Some(_) => "M-4 -4 L4 4 M4 -4 L-4 4",
         None => "M-3 0 H3",
     };
     view! {
-        <td class:kept=move || answer.get().flatten().is_some()>
+        <td class:kept=move || answer.get().is_some()>
             <svg class="entry-sign" viewBox="-8 -8 16 16" aria-hidden="true"><path class="edge" d=icon></path></svg>
             <span class="unseen" prop:textContent=text></span>
         </td>

@@ -13,7 +13,7 @@ use scene::text::labels;
 /// While two rules are compared, each run has its own table.
 #[component]
 pub fn RequestTimeline(store: Store) -> impl IntoView {
-    let is_compared = Memo::new(move |_| store.comparison.with(Option::is_some));
+    let is_compared = store.is_compared;
     let other = move || view! { <Table store=store.comparison_store() caption="request-timeline.other"/> };
     view! {
         <section class="panel request-timeline" class:two=is_compared>
@@ -31,13 +31,11 @@ fn Table(
 ) -> impl IntoView {
     let rows = clock_memo(store, rows);
     let keys = Memo::new(move |_| {
-        let rows = rows.get().unwrap_or_default();
+        let rows = rows.get();
         rows.iter().map(|row| (row.client, row.number)).collect::<Vec<_>>()
     });
     let row = move |key: (ClientId, u64)| {
-        let row = Memo::new(move |_| {
-            rows.with(|rows| rows.as_ref()?.iter().find(|row| (row.client, row.number) == key).cloned())
-        });
+        let row = Memo::new(move |_| rows.read().iter().find(|row| (row.client, row.number) == key).cloned());
         view! { <RequestRow store row_key=key row/> }
     };
     let empty = move || {
@@ -74,7 +72,7 @@ fn RequestRow(
     row: Memo<Option<Row>>,
 ) -> impl IntoView {
     let (client, number) = row_key;
-    let who = store.words.with_value(|words| words.name(&client.owner().name()));
+    let who = store.words().name(&client.owner().name());
     let name =
         store.fill("table.kept-answer", &labels::args([("who", plain(who)), ("number", plain(number))]));
     let of = move |select: fn(&Row, Store) -> String| {
@@ -100,7 +98,7 @@ fn RequestRow(
 }
 
 fn format_time(at: model::time::Time, store: Store) -> String {
-    store.words.with_value(|words| labels::time(at, words))
+    labels::time(at, &store.words())
 }
 
 /// The time from acceptance to commit, or to now.

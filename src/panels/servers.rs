@@ -14,9 +14,7 @@ use scene::text::labels;
 type Column = (&'static str, fn(Store, &Server) -> String);
 
 const COLUMNS: [Column; 7] = [
-    ("table.role", |store, server| {
-        store.words.with_value(|words| labels::role(server.role, server.paused, words))
-    }),
+    ("table.role", |store, server| labels::role(server.role, server.paused, &store.words())),
     ("table.generation", |_, server| server.term.to_string()),
     ("table.voted-for", |store, server| {
         server.voted_for.map_or_else(|| store.text("table.nothing"), |id| id.to_string())
@@ -44,7 +42,7 @@ pub fn Servers(store: Store) -> impl IntoView {
                     </thead>
                     <tbody>
                         <For
-                            each=move || ids.get().unwrap_or_default()
+                            each=move || ids.get()
                             key=|id| *id
                             children=move |id| view! { <ServerRow store id/> }
                         />
@@ -63,7 +61,7 @@ fn ServerRow(
 ) -> impl IntoView {
     let server = frame_memo(store, move |frame| frame.servers.iter().find(|server| server.id == id).cloned());
     let of = move |select: fn(Store, &Server) -> String| {
-        server.with(|server| server.as_ref()?.as_ref().map(|server| select(store, server)))
+        server.with(|server| server.as_ref().map(|server| select(store, server)))
     };
     let class = move || of(|_, server| format!("{} {}", server.role.name(), shape::term_class(server.term)));
     let cells =

@@ -16,7 +16,7 @@ use scene::text::labels;
 #[component]
 pub fn Actions(store: Store, target: InspectTarget, shown: Memo<Inspection>) -> impl IntoView {
     let menu = match target {
-        InspectTarget::Server(id) => Some(labels::menu(id, &store.words.read_value())),
+        InspectTarget::Server(id) => Some(labels::menu(id, &store.words())),
         _ => None,
     };
     let is_menu = menu.is_some();

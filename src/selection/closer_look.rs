@@ -37,7 +37,7 @@ pub fn DiskAndEvents(store: Store, id: ServerId) -> impl IntoView {
 /// A button that seeks to a recent event.
 #[component]
 fn RecentEvent(store: Store, line: Line) -> impl IntoView {
-    let time = store.words.with_value(|words| labels::time(line.at, words));
+    let time = labels::time(line.at, &store.words());
     let text = store.fill(&line.text, &line.args);
     view! {
         <li>

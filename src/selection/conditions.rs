@@ -12,9 +12,7 @@ use scene::sandbox::conditions::{Choice, Conditions, Segment, Word};
 /// Calls `select` with the current conditions, if the frame has any.
 fn conditions<T>(store: Store, select: impl Fn(Conditions) -> T) -> Option<T> {
     let named = store.condition_targets.get();
-    store.frame.with(|frame| {
-        store.words.with_value(|words| Conditions::new(frame.as_ref()?, &named, words).map(&select))
-    })
+    Conditions::new(&store.frame.read(), &named, &store.words()).map(select)
 }
 
 /// The sentences that describe the conditions. Pressing a highlighted word shows its alternatives.

@@ -18,7 +18,7 @@ fn request_disk(store: Store, id: ServerId) {
     let is_missing =
         frame_memo(store, move |frame| frame.servers.iter().any(|it| it.id == id && it.disk.is_none()));
     Effect::new(move |_| {
-        if is_missing.get() == Some(true) {
+        if is_missing.get() {
             store.dispatch(Action::ShowDisk(Some(id)));
         }
     });
@@ -32,8 +32,7 @@ pub fn DiskTable(
     id: ServerId,
 ) -> impl IntoView {
     request_disk(store, id);
-    let found = frame_memo(store, move |frame| store.words.with_value(|words| disk_view(frame, id, words)));
-    let found = Memo::new(move |_| found.get().flatten());
+    let found = frame_memo(store, move |frame| disk_view(frame, id, &store.words()));
     let of = move |select: fn(&DiskView) -> Vec<Row>| {
         Memo::new(move |_| found.with(|found| found.as_ref().map(select).unwrap_or_default()))
     };

@@ -14,9 +14,7 @@ fn localized_memo<T: Clone + PartialEq + Send + Sync + 'static>(
     store: Store,
     localize: fn(&Frame, &Words) -> Option<T>,
 ) -> Memo<Option<T>> {
-    let localized_memo =
-        clock_memo(store, move |frame| store.words.with_value(|words| localize(frame, words)));
-    Memo::new(move |_| localized_memo.get().flatten())
+    clock_memo(store, move |frame| localize(frame, &store.words()))
 }
 
 /// The latency of the latest purchase, with a breakdown by server.
@@ -27,7 +25,7 @@ pub fn LatencyChart(store: Store) -> impl IntoView {
         move |select: fn(&Latency) -> String| move || latency.with(|latency| latency.as_ref().map(select));
     let name = move || {
         let client = latency.with(|latency| Some(latency.as_ref()?.client))?;
-        let name = store.words.with_value(|words| words.name(&client.owner().name()));
+        let name = store.words().name(&client.owner().name());
         Some(store.fill("what-if.wait-time", &args([("name", plain(name))])))
     };
     let verdict = localized_memo(store, latency::verdict);

@@ -39,15 +39,13 @@ pub fn Panel(store: Store) -> impl IntoView {
 
 #[component]
 fn Opened(store: Store, target: InspectTarget) -> impl IntoView {
-    let found = clock_memo(store, move |frame| {
-        inspect(frame, target, viewer(store, target), &store.words.read_value())
-    });
+    let found = clock_memo(store, move |frame| inspect(frame, target, viewer(store, target), &store.words()));
     Effect::new(move |_| {
-        if matches!(*found.read(), Some(None)) && store.selected.get_untracked() == Some(target) {
+        if found.read().is_none() && store.selected.get_untracked() == Some(target) {
             close(store);
         }
     });
-    let shown = Memo::new(move |_| found.get().flatten().unwrap_or_default());
+    let shown = Memo::new(move |_| found.get().unwrap_or_default());
     let panel = NodeRef::new();
     move_focus(store, target, panel);
     let on_key = move |event: KeyboardEvent| {
@@ -105,7 +103,7 @@ fn identity(store: Store, target: InspectTarget, shown: &Inspection) -> (&'stati
         InspectTarget::Server(id) if id.is_in_a_cluster() => {
             ("server", "region", store.fill("inspect.server", &args([("server", plain(id))])))
         }
-        InspectTarget::Server(id) => ("server", "region", labels::title(id, &store.words.read_value())),
+        InspectTarget::Server(id) => ("server", "region", labels::title(id, &store.words())),
         InspectTarget::CloserLook(_) => ("closer-look", "region", store.text("inspect.heading")),
         InspectTarget::Entry(_) => ("entry", "region", store.text("inspect.heading")),
         InspectTarget::Link(..) => ("link", "region", store.text("inspect.heading")),

@@ -12,21 +12,19 @@ use scene::sandbox::past_actions::{latest, listed};
 #[component]
 pub fn PastActions(store: Store) -> impl IntoView {
     let servers = frame_memo(store, focus_target::ids);
-    let all = Memo::new(move |_| {
-        listed(&store.marks.read().actions, &servers.get().unwrap_or_default(), &store.words.read_value())
-    });
+    let all = Memo::new(move |_| listed(&store.marks.read().actions, &servers.get(), &store.words()));
     let shown = Memo::new(move |_| latest(&all.read()).to_vec());
     let action = move |(event_number, text): (u64, String)| {
         let is_ahead = frame_memo(store, move |frame| frame.event_count < event_number);
         view! {
-            <li class:ahead=move || is_ahead.get() == Some(true)>
+            <li class:ahead=move || is_ahead.get()>
                 <button type="button" on:click=move |_| store.dispatch(Action::GoToEvent(event_number))>{text}</button>
             </li>
         }
     };
     // Undo stays after the last action is undone, or a further press would start a new run.
     let can_redo = frame_memo(store, |frame| frame.can_redo);
-    let has_begun = move || store.can_undo.get() || can_redo.get() == Some(true) || !all.read().is_empty();
+    let has_begun = move || store.can_undo.get() || can_redo.get() || !all.read().is_empty();
     view! {
         <div class="past-actions">
             <Show when=has_begun fallback=move || view! { <StartEmpty store/> }>

@@ -59,7 +59,7 @@ pub fn LatencyBesideRing(store: Store) -> impl IntoView {
 #[component]
 fn ClusterSize(store: Store) -> impl IntoView {
     let servers = frame_memo(store, |frame| frame.servers.len());
-    let value = Signal::derive(move || servers.get().unwrap_or(1).to_string());
+    let value = Signal::derive(move || servers.get().to_string());
     let option =
         |count: u8| (count.to_string(), store.fill("setup.servers", &args([("count", plain(count))])));
     let options: Vec<_> = (1..=SERVERS_MAX).map(option).collect();

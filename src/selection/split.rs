@@ -19,8 +19,7 @@ pub fn Split(store: Store) -> impl IntoView {
     // The groups begin anew if a server joins or leaves.
     Effect::new(move |_| {
         let _ = servers.get();
-        let groups = store.frame.with_untracked(|frame| frame.as_ref().map(partition::suggested_groups));
-        let groups = groups.into_iter().flatten().enumerate();
+        let groups = store.frame.with_untracked(partition::suggested_groups).into_iter().enumerate();
         let mut suggested: Vec<_> =
             groups.flat_map(|(nth, group)| group.into_iter().map(move |id| (id, nth))).collect();
         suggested.sort_unstable();

@@ -187,19 +187,18 @@ fn export(store: Store, shared: &SharedRun, form: Form, export: Export) -> Work 
 /// For example `heartbeat-3000ms`.
 fn file_name(store: Store) -> String {
     let page = store.settings.read_value().lesson.map_or("playground", |lesson| lesson.name());
-    let at = store.frame.with_untracked(|frame| frame.as_ref().map(|frame| frame.at).unwrap_or_default());
+    let at = store.frame.read_untracked().at;
     format!("{page}-{}ms", at.ms())
 }
 
 /// The caption of the exported image: the page title and the simulated time, after the Raft view's rule line.
 fn poster_caption(store: Store) -> Vec<String> {
-    let at = store.frame.with_untracked(|frame| frame.as_ref().map(|frame| frame.at).unwrap_or_default());
-    let note = |frame| store.words.with_value(|words| unnamed_note(frame, words)).map(|note| note.text);
-    let note = store.frame.get_untracked().as_ref().and_then(note);
-    let time = store.words.with_value(|words| labels::time_short(at, words));
+    let frame = store.frame.read_untracked();
+    let words = store.words();
+    let note = unnamed_note(&frame, &words).map(|note| note.text);
+    let time = labels::time_short(frame.at, &words);
     // The outlines in a picture of the Raft view refer to the rule line.
-    let explain = |frame: &Option<_>| store.words.with_value(|words| rule_line(frame.as_ref()?, words));
-    let explanation = store.frame.with_untracked(explain).filter(|_| untrack(|| store.shows_raft()));
+    let explanation = if store.shows_raft.get_untracked() { rule_line(&frame, &words) } else { None };
     let explanation = explanation.iter().flat_map(RuleLine::plain_lines);
     explanation.chain([document().title(), time]).chain(note).collect()
 }

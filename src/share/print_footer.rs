@@ -48,8 +48,8 @@ pub fn footer_content(store: Store, shared: Option<SharedRun>) -> impl IntoView 
     // While the run plays there is no prepared link, so link to the page instead.
     let link = shared.and_then(|shared| shared.link()).or_else(|| site::link(None));
     let note = local_link_note(store).filter(|_| link.is_some());
-    let at = store.frame.with_untracked(|frame| frame.as_ref().map(|frame| frame.at).unwrap_or_default());
-    let moment = store.words.with_value(|words| labels::time_short(at, words));
+    let at = store.frame.read_untracked().at;
+    let moment = labels::time_short(at, &store.words());
     let code = link.as_deref().and_then(qr::code);
     view! {
         <p>{format!("{} · {moment}", document().title())} <br/> <a tabindex="-1" href=link.clone()>{link.clone()}</a> <br/> {note}</p>

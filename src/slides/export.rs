@@ -159,7 +159,7 @@ async fn draw_shown(store: Store) -> Result<Vec<Picture>, JsValue> {
     let frames = frames(&send, &run, &presses);
     store.dispatch(Action::ShowPress(store.player.with_value(Player::coming_press).unwrap_or(0)));
     let panels = store.settings.with_value(|settings| settings.panels);
-    draw(&frames.await, &presses, panels, attribute("data-theme").as_deref(), &store.words.read_value())
+    draw(&frames.await, &presses, panels, attribute("data-theme").as_deref(), &store.words())
 }
 
 fn reply(send: &dyn Fn(ToWorker, OnReply), request: ToWorker) -> oneshot::Receiver<FromWorker> {

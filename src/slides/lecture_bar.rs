@@ -89,7 +89,7 @@ fn SlideList(
 
 /// A question is listed by its words, because the lesson's name could give the answer away.
 fn title(store: Store, slide: &DeckSlide) -> String {
-    let words = store.words.read_value();
+    let words = store.words();
     let title = match slide {
         DeckSlide::Question(lesson) => words.get(&format!("{lesson}.aloud")),
         DeckSlide::Run(slide) => slide.presses.name(&words),

@@ -50,8 +50,7 @@ pub fn install_listeners(store: Store) {
     let is_waiting =
         |frame: &Frame| !is_replay_over(frame) && frame.game.as_ref().is_some_and(|game| game.pauses);
     let waits = move || {
-        store.frame.with(|frame| frame.as_ref().is_some_and(is_waiting))
-            && store.slide_step.get_untracked().is_some_and(QuestionStep::is_replay)
+        store.frame.with(is_waiting) && store.slide_step.get_untracked().is_some_and(QuestionStep::is_replay)
     };
     Effect::new(move |_| {
         if waits() {
@@ -81,7 +80,7 @@ pub fn CorrectAnswer(store: Store) -> impl IntoView {
     let has_ended =
         frame_memo(store, move |frame| frame.game.is_none() || answer.is_none() || is_replay_over(frame));
     let right = StoredValue::new(right);
-    let revealed = move || right.get_value().filter(|_| has_ended.get() == Some(true));
+    let revealed = move || right.get_value().filter(|_| has_ended.get());
     view! {
         {move || revealed().map(|(number, text)| view! { <p class="right"><b>{number}</b> {text}</p> })}
         {match fix {

@@ -39,17 +39,15 @@ impl Drawn {
 }
 
 /// Keeps `layer` in step with the scene and with the player.
-pub fn animate(store: Store, scene: Memo<Option<Scene>>, layer: NodeRef<svg::G>) -> StoredValue<Drawn> {
-    let now = store.frame.with_untracked(|frame| frame.as_ref().map_or(Time::ZERO, |frame| frame.at));
+pub fn animate(store: Store, scene: Memo<Scene>, layer: NodeRef<svg::G>) -> StoredValue<Drawn> {
+    let now = store.frame.read_untracked().at;
     let reduced_motion = store.settings.with_value(|settings| settings.reduced_motion);
     let drawn = StoredValue::new(Drawn { moment: Moment { now, reduced_motion }, recent: VecDeque::new() });
     let poses = StoredValue::new(Vec::<Pose>::new());
     let draw = move |now: Time| {
         drawn.write_value().show(now);
         let Some(children) = layer.get_untracked().map(|layer| layer.children()) else { return };
-        let new: Vec<Pose> = scene.with_untracked(|scene| {
-            scene.iter().flat_map(|scene| motion::poses(scene, Moment { now, reduced_motion })).collect()
-        });
+        let new: Vec<Pose> = motion::poses(&scene.read_untracked(), Moment { now, reduced_motion }).collect();
         poses.update_value(|old| {
             for (nth, pose) in new.iter().enumerate().filter(|(nth, pose)| old.get(*nth) != Some(pose)) {
                 let Some(element) = children.item(nth as u32) else { continue };
@@ -66,8 +64,8 @@ pub fn animate(store: Store, scene: Memo<Option<Scene>>, layer: NodeRef<svg::G>)
     store.set_animator(Callback::new(draw));
     Effect::new(move |shown: Option<Vec<Shape>>| {
         let mut shown = shown.unwrap_or_default();
-        let shapes = scene.with(|scene| Some(motion::shapes(scene.as_ref()?, &store.words.read_value())));
-        if let (Some(layer), Some(shapes)) = (layer.get(), shapes) {
+        let shapes = motion::shapes(&scene.read(), &store.words());
+        if let Some(layer) = layer.get() {
             // An element that changes its kind is replaced, and has lost its pose.
             let kept = shown.iter().zip(&shapes).take_while(|(old, new)| old.tag == new.tag).count();
             poses.update_value(|poses| poses.truncate(kept));

@@ -41,7 +41,7 @@ pub fn Announcer(store: Store) -> impl IntoView {
     let newest = RwSignal::new((0_u32, String::new()));
     // A recording may have spoken the words of the first frame.
     let said_early = store.player.read_value().visit().early.said.clone();
-    let event_count = move || store.frame.read_untracked().as_ref().map(|frame| frame.event_count);
+    let event_count = move || store.frame.read_untracked().event_count;
     let first_event_count = event_count();
     Effect::new(move |before: Option<Vec<Sentence>>| {
         let now: Vec<Sentence> = store.spoken.read().values().flatten().cloned().collect();

@@ -35,9 +35,9 @@ fn ExtensionNote(store: Store) -> impl IntoView {
         if store.shows_episode() || store.player.read_value().press().is_some() {
             return None;
         }
-        extension_note(frame, &store.words.read_value())
+        extension_note(frame, &store.words())
     });
-    move || note.get().flatten().map(|text| view! { <p class="extension" prop:textContent=text></p> })
+    move || note.get().map(|text| view! { <p class="extension" prop:textContent=text></p> })
 }
 
 /// Shown while a rule differs from its default.
@@ -45,12 +45,11 @@ fn ExtensionNote(store: Store) -> impl IntoView {
 pub fn WrongRules(store: Store) -> impl IntoView {
     let topic = store.presses().and_then(|presses| presses.topic);
     let note = frame_memo(store, move |frame| match names_rule(store, frame) {
-        true => slide_note(frame, topic.as_deref(), &store.words.read_value()),
-        false => unnamed_note(frame, &store.words.read_value()),
+        true => slide_note(frame, topic.as_deref(), &store.words()),
+        false => unnamed_note(frame, &store.words()),
     });
     move || {
         note.get()
-            .flatten()
             .map(|note| view! { <p class=note.class() class:paper={note.text == store.text("variant.paper")} role="note" prop:textContent=note.text.clone()></p> })
     }
 }
@@ -77,8 +76,8 @@ fn BrokenPromise(store: Store) -> impl IntoView {
         broken.min_by_key(|(at, _)| *at)
     });
     let sentence = move || {
-        let (at, name) = first.get().flatten()?;
-        let time = store.words.with_value(|words| labels::time(at, words));
+        let (at, name) = first.get()?;
+        let time = labels::time(at, &store.words());
         let args = labels::args([
             ("time", plain(time)),
             ("promise", word(format!("promise.{name}"))),

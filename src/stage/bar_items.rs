@@ -15,7 +15,7 @@ pub fn Clock(store: Store) -> impl IntoView {
     let now = clock_memo(store, |frame| frame.at);
     let clock = move || {
         let format_time = if store.playing.get() { labels::time_short } else { labels::time };
-        store.words.with_value(|words| format_time(now.get().unwrap_or_default(), words))
+        format_time(now.get(), &store.words())
     };
     view! { <output class="clock" aria-hidden="true" translate="no">{clock}</output> }
 }
@@ -34,7 +34,7 @@ pub fn IconButton(
 ) -> impl IntoView {
     let name = move || store.text(key);
     let possible = possible.map(|select| clock_memo(store, move |frame| select(store, frame)));
-    let is_possible = move || possible.is_none_or(|possible| possible.get() == Some(true));
+    let is_possible = move || possible.is_none_or(|possible| possible.get());
     view! {
         <button
             type="button"

@@ -35,7 +35,7 @@ fn Stops(store: Store, chain: Arc<Chain>) -> impl IntoView {
     let (promise, last) = (chain.promise, chain.stops.len() - 1);
     let nth = Memo::new(move |_| store.stop().map_or(0, |(_, nth)| last.min(nth)));
     let chain = StoredValue::new(chain);
-    let heading = move || chain::heading(&chain.read_value(), nth.get(), &store.words.read_value());
+    let heading = move || chain::heading(&chain.read_value(), nth.get(), &store.words());
     // A phone has room for only one of the pictures.
     let shows_correct = RwSignal::new(false);
     let is_last = move || nth.get() == last;
@@ -88,10 +88,10 @@ fn Side(
     let picture = move || {
         let chain = chain.read_value();
         let size = size.get().filter(|(_, height)| *height > 0.0)?;
-        Some(chain::picture(&chain, nth.get(), &frame(&chain), size, &store.words.read_value()))
+        Some(chain::picture(&chain, nth.get(), &frame(&chain), size, &store.words()))
     };
     let caption = move || {
-        let (chain, words) = (chain.read_value(), store.words.read_value());
+        let (chain, words) = (chain.read_value(), store.words());
         let (frame, is_last) = (frame(&chain), nth.get() + 1 == chain.stops.len());
         let receipt = chain::receipt(&chain, &frame, &words).filter(|_| is_last);
         let mut caption = chain::caption(&chain, nth.get(), &frame, &words);
@@ -119,8 +119,7 @@ fn side_name(store: Store, frame: &Frame, is_wrong: bool) -> (String, String) {
         _ => "rule",
     };
     let differing = if mistakes.is_empty() { frame.rules.non_default() } else { mistakes };
-    let changed =
-        changed_words(&differing, frame.servers.len(), &frame.function_names, &store.words.read_value());
+    let changed = changed_words(&differing, frame.servers.len(), &frame.function_names, &store.words());
     let names: Vec<&str> = changed.iter().map(|sides| sides[usize::from(is_wrong)].as_str()).collect();
     // A bug has no correct word of its own.
     let unnamed = ["comparison.right", "comparison.default"].map(|key| store.text(key));
@@ -149,7 +148,7 @@ fn receipt_view(
 #[component]
 pub fn StopButtons(store: Store, chain: Arc<Chain>) -> impl IntoView {
     let button = |nth: usize| {
-        let (label, chain) = (chain::label(&chain, nth, &store.words.read_value()), Arc::clone(&chain));
+        let (label, chain) = (chain::label(&chain, nth, &store.words()), Arc::clone(&chain));
         let is_current = move || store.stop().is_some_and(|(_, at)| at == nth);
         view! {
             <li>

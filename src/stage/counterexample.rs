@@ -14,15 +14,15 @@ use scene::playback::counterexample::is_violation_shown;
 use scene::text::announcement::Sentence;
 
 /// Pauses playback once the violation has been shown. The user can resume it.
-fn pause_after_violation(store: Store, now: Memo<Option<Time>>) {
+fn pause_after_violation(store: Store, now: Memo<Time>) {
     let is_over = Memo::new(move |_| {
-        let Some(now) = now.get() else { return false };
-        store.counterexample.with(|counterexample| {
-            let counterexample = counterexample.as_ref();
-            store
-                .comparison
-                .with(|right| counterexample.is_some_and(|it| is_violation_shown(it, now, right.as_ref())))
-        })
+        let now = now.get();
+        let right = store.is_compared.get().then(|| store.comparison.read());
+        store
+            .counterexample
+            .read()
+            .as_ref()
+            .is_some_and(|found| is_violation_shown(found, now, right.as_deref()))
     });
     Effect::new(move |before: Option<bool>| {
         let is_over = is_over.get();
@@ -39,9 +39,7 @@ pub fn Outcome(store: Store) -> impl IntoView {
     pause_after_violation(store, clock_memo(store, |frame| frame.at));
     let broken = broken(store);
     let headline = move || match store.changed_word.get() {
-        Some(changed) => {
-            store.text(&changed.key(broken.get().is_some() && store.comparison.with(Option::is_some)))
-        }
+        Some(changed) => store.text(&changed.key(broken.get().is_some() && store.is_compared.get())),
         None => store.text("comparison.before"),
     };
     // The takeaway below the picture shows the violation.

@@ -8,19 +8,20 @@ use scene::Scene;
 use scene::text::description::{Detail, describe, describe_story};
 
 #[component]
-pub fn Description(store: Store, scene: Memo<Option<Scene>>) -> impl IntoView {
+pub fn Description(store: Store, scene: Memo<Scene>) -> impl IntoView {
     let moment = reading_moment(store);
     let sentences = Memo::new(move |_| {
         // A memo that was never read follows nothing, so tracking it is not enough.
         moment.get();
         let scene = scene.read_untracked();
         let frame = store.frame.read_untracked();
-        let words = store.words.read_value();
-        match frame.as_ref().zip(scene.as_ref()) {
-            Some((frame, _)) if store.shows_raft() => describe(frame, Detail::Entries, &words),
-            Some((frame, _)) if store.shows_logs.get() => describe(frame, Detail::Orders, &words),
-            Some((frame, scene)) => describe_story(frame, scene, &words),
-            None => Vec::new(),
+        let words = store.words();
+        if store.shows_raft() {
+            describe(&frame, Detail::Entries, &words)
+        } else if store.shows_logs.get() {
+            describe(&frame, Detail::Orders, &words)
+        } else {
+            describe_story(&frame, &scene, &words)
         }
     });
     // An item keeps its element, so that a reader keeps its place.

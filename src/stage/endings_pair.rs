@@ -20,12 +20,12 @@ pub fn EndingsPair(store: Store) -> impl IntoView {
     });
     let (failure, pair) = (StoredValue::new(None), RwSignal::new(None));
     Effect::new(move |_| {
-        let (ending, frame) = (ending.get().flatten(), store.frame.get_untracked());
+        let (ending, frame) = (ending.get(), store.frame.get_untracked());
         if let Some((part, true, _)) = ending {
-            failure.set_value(Some(part).zip(frame.clone()));
+            failure.set_value(Some((part, frame.clone())));
         }
         let before = failure.get_value().filter(|(part, _)| ending == Some((*part, false, true)));
-        pair.set(before.map(|(_, before)| before).zip(frame));
+        pair.set(before.map(|(_, before)| (before, frame)));
     });
     let (dialog, is_open) = (NodeRef::<leptos::html::Dialog>::new(), RwSignal::new(false));
     let open = move |_| is_open.set(dialog.get().is_some_and(|it| it.show_modal().is_ok()));
@@ -46,7 +46,7 @@ pub fn EndingsPair(store: Store) -> impl IntoView {
 }
 
 fn figure(store: Store, frame: &Frame) -> AnyView {
-    let words = store.words.read_value();
+    let words = store.words();
     let layout = Layout::of(frame, if matches_media(super::WIDE) { Form::Wide } else { Form::Narrow });
     let shapes = paint::picture(&scene::story_view::draw(frame, &layout), &words);
     let Wording { sentence: title, explanation } =

@@ -19,7 +19,7 @@ use scene::text::headline::headline;
 /// While a line is chosen, the run is back at its moment, but the whole episode stays.
 pub fn shown(store: Store) -> Memo<EpisodeView> {
     let current = frame_memo(store, move |frame| {
-        let words = store.words.read_value();
+        let words = store.words();
         if let Some(ChosenLine { episode, .. }) = store.chosen_line() {
             return Some(if store.shows_raft() {
                 episode.with_reasons(frame, &words)
@@ -35,7 +35,7 @@ pub fn shown(store: Store) -> Memo<EpisodeView> {
             false => episode.with_step(frame, Stride::Story, &words),
         })
     });
-    Memo::new(move |_| current.get().flatten().unwrap_or_default())
+    Memo::new(move |_| current.get().unwrap_or_default())
 }
 
 /// The page's own heading makes room for a question.
@@ -145,8 +145,8 @@ pub fn Episode(store: Store) -> impl IntoView {
     // In a lesson, the heading is the status.
     let role = move || store.lesson.get().is_none().then_some("status");
     // The contract promises the current step or state in the status.
-    let now = frame_memo(store, move |frame| role().and_then(|_| headline(frame, &store.words.read_value())));
-    let now = move || now.get().flatten().map(|headline| headline.into_texts().join(" "));
+    let now = frame_memo(store, move |frame| role().and_then(|_| headline(frame, &store.words())));
+    let now = move || now.get().map(|headline| headline.into_texts().join(" "));
     view! {
         <div class="episode" role=role aria-live="off" data-suggests=move || episode.with(|it| it.suggests)>
             <p class="question" prop:textContent=question></p>

@@ -23,12 +23,12 @@ pub fn LessonInput(store: Store, layout: Memo<Layout>) -> impl IntoView {
     let has_queue = frame_memo(store, bet::has_bets);
     let slider = frame_memo(store, |frame| frame.game.as_ref()?.slider.clone());
     let line_slider = move || {
-        let slider = slider.get().flatten()?;
+        let slider = slider.get()?;
         let has_rows = layout.read().lesson_picture == Some(Subject::Rows);
         has_rows.then(|| view! { <LineSlider store layout slider/> })
     };
     view! {
-        <Show when=move || has_queue.get() == Some(true)><Bet store layout/></Show>
+        <Show when=move || has_queue.get()><Bet store layout/></Show>
         {line_slider}
     }
 }
@@ -40,14 +40,7 @@ fn Bet(store: Store, layout: Memo<Layout>) -> impl IntoView {
     on_cleanup(move || store.bet.set(None));
     let is_open = frame_memo(store, bet::takes_bets);
     let shapes = Signal::derive(move || {
-        let bet = store.bet.get();
-        let draw = |layout: &Layout| {
-            store.frame.with(|frame| {
-                let frame = frame.as_ref()?;
-                Some(store.words.with_value(|words| bet::bet_shapes(frame, layout, bet, words)))
-            })
-        };
-        layout.with(draw).unwrap_or_default()
+        bet::bet_shapes(&store.frame.read(), &layout.read(), store.bet.get(), &store.words())
     });
     let touch = move |event: MouseEvent| {
         let Some(fraction) = pointer_position(&event) else { return };
@@ -74,7 +67,7 @@ fn Bet(store: Store, layout: Memo<Layout>) -> impl IntoView {
     };
     view! {
         <ShapeGroup class="bets" shapes=shapes/>
-        <Show when=move || is_open.get() == Some(true)>
+        <Show when=move || is_open.get()>
             <rect
                 class="hand canvas"
                 x=move || layout.with(|layout| units(bet::bet_area(layout).left))
@@ -103,12 +96,8 @@ fn LineSlider(store: Store, layout: Memo<Layout>, slider: Slider) -> impl IntoVi
     let chooser = frame_memo(store, move |frame| layout.with(|layout| Chooser::of(frame, layout)));
     let shapes = Signal::derive(move || {
         let purchases = store.slider_value.get();
-        let copies =
-            store.frame.with(|frame| Some(servers_with_purchases(frame.as_ref()?, purchases as usize)));
-        let draw = |(chooser, copies): (Chooser, usize)| {
-            chooser.shapes(purchases, copies, &store.words.read_value())
-        };
-        chooser.get().zip(copies).map(draw).unwrap_or_default()
+        let copies = servers_with_purchases(&store.frame.read(), purchases as usize);
+        chooser.get().shapes(purchases, copies, &store.words())
     });
     let values = StoredValue::new(slider.values);
     let drag = move |event: PointerEvent| {
@@ -116,12 +105,13 @@ fn LineSlider(store: Store, layout: Memo<Layout>, slider: Slider) -> impl IntoVi
             return;
         }
         let pointer = pointer_position(&event);
-        let Some((fraction, chooser)) = pointer.zip(chooser.get_untracked()) else { return };
+        let Some(fraction) = pointer else { return };
+        let chooser = chooser.get_untracked();
         let value = chooser.value_at(chooser.area().at(fraction.x, fraction.y).x);
         let nearest = values.with_value(|all| all.iter().copied().min_by_key(|one| one.abs_diff(value)));
         store.slider_value.set(nearest.unwrap_or(value));
     };
-    let measure = move |of: fn(Rect) -> f64| move || chooser.get().map(|chooser| units(of(chooser.area())));
+    let measure = move |of: fn(Rect) -> f64| move || units(of(chooser.get().area()));
     view! {
         <ShapeGroup class="chooser" shapes/>
         <rect

@@ -21,7 +21,7 @@ use scene::{Scene, paint};
 #[component]
 pub fn Picture(
     store: Store,
-    scene: Memo<Option<Scene>>,
+    scene: Memo<Scene>,
     layout: Memo<Layout>,
     /// The text keys of the picture's name if it shows a cluster, and if it shows machines.
     #[prop(default = ["stage.name", "stage.machines"])]
@@ -34,13 +34,9 @@ pub fn Picture(
     overlay: Option<Signal<Vec<Shape>>>,
 ) -> impl IntoView {
     let has_cluster = frame_memo(store, Frame::has_cluster);
-    let name = move || store.text(names[usize::from(has_cluster.get() == Some(false))]);
+    let name = move || store.text(names[usize::from(!has_cluster.get())]);
     let layer = move |draw: fn(&Scene, &Words) -> Vec<Shape>| {
-        Signal::derive(move || {
-            scene.with(|scene| {
-                scene.as_ref().map(|scene| draw(scene, &store.words.read_value())).unwrap_or_default()
-            })
-        })
+        Signal::derive(move || draw(&scene.read(), &store.words()))
     };
     let moving = NodeRef::new();
     let pointer = Pointer::new(store, scene, layout, animate(store, scene, moving));
@@ -86,13 +82,13 @@ pub fn Picture(
 #[component]
 pub fn MessageList(store: Store) -> impl IntoView {
     let messages = frame_memo(store, move |frame| {
-        let name = |packet| store.words.with_value(|words| labels::packet(packet, words));
+        let name = |packet| labels::packet(packet, &store.words());
         frame.packets.iter().map(|packet| (packet.id, name(packet))).collect::<Vec<_>>()
     });
     let item = |(_, name): (u64, String)| view! { <li>{name}</li> };
     view! {
         <ul class="message-list unseen" aria-label=store.text("stage.messages")>
-            <For each=move || messages.get().unwrap_or_default() key=Clone::clone children=item/>
+            <For each=move || messages.get() key=Clone::clone children=item/>
         </ul>
     }
 }

@@ -50,7 +50,7 @@ struct Press {
 #[derive(Clone, Copy)]
 pub struct Pointer {
     store: Store,
-    scene: Memo<Option<Scene>>,
+    scene: Memo<Scene>,
     layout: Memo<Layout>,
     drawn: StoredValue<Drawn>,
     press: StoredValue<Option<Press>>,
@@ -58,12 +58,7 @@ pub struct Pointer {
 }
 
 impl Pointer {
-    pub fn new(
-        store: Store,
-        scene: Memo<Option<Scene>>,
-        layout: Memo<Layout>,
-        drawn: StoredValue<Drawn>,
-    ) -> Pointer {
+    pub fn new(store: Store, scene: Memo<Scene>, layout: Memo<Layout>, drawn: StoredValue<Drawn>) -> Pointer {
         let pointer =
             Pointer { store, scene, layout, drawn, press: StoredValue::new(None), wall: RwSignal::new(None) };
         let escape = window_event_listener(leptos::ev::keydown, move |event| {
@@ -139,7 +134,7 @@ impl Pointer {
             self.wall.get_untracked().filter(|[from, to]| from.distance(*to) >= DRAG_MIN)
         {
             let servers: Vec<ServerId> =
-                self.scene.read_untracked().iter().flat_map(|scene| &scene.servers).map(|it| it.id).collect();
+                self.scene.read_untracked().servers.iter().map(|server| server.id).collect();
             let command = actions::wall(&self.layout.read_untracked(), &servers, from, to);
             command.into_iter().for_each(|command| self.store.dispatch(Action::Command(command)));
         }
@@ -215,14 +210,13 @@ impl Pointer {
     fn nearby(self, event: &MouseEvent, is_touch: bool) -> Option<Hit> {
         let (at, scene, drawn) =
             (self.position(event)?, self.scene.read_untracked(), self.drawn.read_value());
-        let scene = scene.as_ref()?;
         let width_px = around_target(event, "svg")?.get_bounding_client_rect().width().max(1.0);
         let reach = if is_touch { REACH_PX.1 } else { REACH_PX.0 } * (scene.width / width_px).max(1.0);
         if let Some(scissors) = scene.scissors.iter().find(|scissors| scissors.at.distance(at) <= 0.8 * reach)
         {
             return Some(Hit::Scissors(scissors.commands.clone()));
         }
-        let id = motion::message_near(scene, at, reach, drawn.moment, drawn.aimed_at())?;
+        let id = motion::message_near(&scene, at, reach, drawn.moment, drawn.aimed_at())?;
         Some(Hit::Thing(InspectTarget::Message(id)))
     }
 

@@ -21,9 +21,12 @@ use scene::graphics::shape;
 use scene::selection::InspectTarget;
 
 #[component]
-pub fn Servers(store: Store, scene: Memo<Option<Scene>>) -> impl IntoView {
-    let ids = frame_memo(store, |frame| frame.operations.is_none().then(|| focus_target::ids(frame)));
-    let ids = Memo::new(move |_| ids.get().flatten().unwrap_or_default());
+pub fn Servers(store: Store, scene: Memo<Scene>) -> impl IntoView {
+    let ids =
+        frame_memo(
+            store,
+            |frame| if frame.operations.is_none() { focus_target::ids(frame) } else { Vec::new() },
+        );
     let focused = RwSignal::new(None);
     // The server that had the focus last, unless it has been removed.
     let tab_stop = Memo::new(move |_| {
@@ -44,28 +47,26 @@ fn Server(
     store: Store,
     id: ServerId,
     ids: Memo<Vec<ServerId>>,
-    scene: Memo<Option<Scene>>,
+    scene: Memo<Scene>,
     /// The Tab key reaches only this server.
     tab_stop: Memo<Option<ServerId>>,
     /// Set to the server that gets the focus.
     focused: RwSignal<Option<ServerId>>,
 ) -> impl IntoView {
     let is_button = store.has_menus() || store.shows_logs.get_untracked();
-    let target = Memo::new(move |_| scene.with(|scene| Target::find(scene.as_ref()?, id)));
+    let target = Memo::new(move |_| Target::find(&scene.read(), id));
     let of = move |select: fn(&Target) -> String| {
         target.with(|target| target.as_ref().map(select).unwrap_or_default())
     };
     let describe = move |to_text: fn(&Target, &Words) -> String| {
-        target.with(|target| {
-            target.as_ref().map(|target| store.words.with_value(|words| to_text(target, words)))
-        })
+        target.with(|target| target.as_ref().map(|target| to_text(target, &store.words())))
     };
     let game = frame_memo(store, move |frame| {
         let game = frame.game.as_ref().filter(|game| !game.touch.is_empty())?;
         let asked = game.touch.iter().find(|(server, _)| *server == id);
         Some(asked.map(|(_, name)| game.text_key(&format!("move-{name}"))))
     });
-    let game = move || game.get().flatten();
+    let game = move || game.get();
     let touch_move = move || game().flatten().filter(|_| store.has_menus());
     let name = move || match (describe(Target::name), touch_move()) {
         (Some(name), Some(label)) => Some(format!("{name}. {}", store.text(&label))),
@@ -74,7 +75,7 @@ fn Server(
     let has_menu = move || is_button && game().is_none();
     let is_open = move || store.selected.get() == Some(InspectTarget::Server(id));
     let shapes = Memo::new(move |_| {
-        let shapes = |target: &Target| store.words.with_value(|words| target.shapes(words));
+        let shapes = |target: &Target| target.shapes(&store.words());
         target.with(|target| target.as_ref().map(shapes).unwrap_or_default())
     });
     view! {
@@ -100,12 +101,7 @@ fn Server(
 
 /// Whether a lesson is asking for a server.
 pub fn is_asked(store: Store) -> bool {
-    store
-        .frame
-        .read_untracked()
-        .as_ref()
-        .and_then(|frame| frame.game.as_ref())
-        .is_some_and(|game| !game.touch.is_empty())
+    store.frame.read_untracked().game.as_ref().is_some_and(|game| !game.touch.is_empty())
 }
 
 /// On the home page, a touch skips the menu and crashes or restarts the server directly.
@@ -117,7 +113,7 @@ pub fn press(store: Store, server: ServerId, is_touch: bool) {
     if opens_panel(store, is_touch) {
         return toggle(store, InspectTarget::Server(server));
     }
-    let action = store.frame.read_untracked().as_ref().and_then(|frame| match &frame.game {
+    let action = store.frame.with_untracked(|frame| match &frame.game {
         Some(game) => {
             game.touch.iter().find(|(id, _)| *id == server).map(|(_, name)| Action::MakeMove(name.clone()))
         }

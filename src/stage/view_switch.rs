@@ -20,7 +20,7 @@ pub fn ViewSwitch(
     #[prop(default = &StageView::ALL)] views: &'static [StageView],
 ) -> impl IntoView {
     let servers = frame_memo(store, |frame| frame.servers.len());
-    let has_servers = move |count: usize| Memo::new(move |_| servers.get() >= Some(count));
+    let has_servers = move |count: usize| Memo::new(move |_| servers.get() >= count);
     let (has_cluster, has_several) = (has_servers(1), has_servers(2));
     let button = move |view: &'static StageView| {
         view! {

@@ -6,7 +6,7 @@ use leptos::html::Div;
 use leptos::prelude::*;
 
 use super::announcer::{Speaker, speak};
-use super::{Picture, layout, ratio, scene_of};
+use super::{Picture, form, layout, ratio, scene_of};
 use crate::store::Store;
 use crate::widgets::concept::VerdictTag;
 use crate::widgets::shapes::ShapeGroup;
@@ -15,6 +15,7 @@ use model::ids::ClientId;
 use model::promise::PromiseId;
 use model::time::Time;
 use player::Action;
+use scene::cluster::layout::Layout;
 use scene::rulebook::changed_words;
 use scene::rulebook::note::mistakes;
 use scene::story_view::episode_notes::Note;
@@ -27,8 +28,7 @@ pub type RuleBuilder = fn(store: Store, is_changed: bool) -> AnyView;
 
 /// The promise that the changed rule has broken by now.
 pub fn broken(store: Store) -> Memo<Option<PromiseId>> {
-    let broken = clock_memo(store, move |frame| worlds::broken(frame, store.counterexample.read().as_ref()));
-    Memo::new(move |_| broken.get().flatten())
+    clock_memo(store, move |frame| worlds::broken(frame, store.counterexample.read().as_ref()))
 }
 
 #[component]
@@ -41,22 +41,18 @@ pub fn Worlds(
     /// The picture of the main run, which has the changed rules during a comparison.
     children: Children,
 ) -> impl IntoView {
-    let is_compared = Memo::new(move |_| store.comparison.with(Option::is_some));
+    let is_compared = store.is_compared;
     let is_searching = Memo::new(move |_| store.changed_word.with(Option::is_some) && !is_compared.get());
     let shown = Memo::new(move |_| is_compared.get() || is_searching.get());
     let has_mistake = frame_memo(store, |frame| !mistakes(&frame.rules).is_empty());
-    let both_correct = move || is_compared.get() && has_mistake.get() == Some(false);
+    let both_correct = move || is_compared.get() && !has_mistake.get();
     let has_two_corners = move || customers.with(Vec::len) == 2;
     let correct = move || {
-        let own = store.comparison_store();
-        let layout = layout(own, area_ratio, customers);
         view! {
             <div class="world right">
                 <Title store is_changed=false home_rule/>
                 <div class="run-view">
-                    <div class="picture" style=("--ratio", move || layout.with(ratio))>
-                        <Picture store=own scene=scene_of(own, layout) layout names=["comparison.name", "comparison.machines"]/>
-                    </div>
+                    <CorrectPicture store area_ratio customers/>
                     <Lines store is_changed=false/>
                 </div>
                 <Takeaway store is_changed=false/>
@@ -81,21 +77,39 @@ pub fn Worlds(
     }
 }
 
+/// The picture of the run under Raft's rules. During the search for that run, an empty picture keeps its place.
+#[component]
+fn CorrectPicture(
+    store: Store,
+    area_ratio: Signal<Option<f64>>,
+    customers: Memo<Vec<ClientId>>,
+) -> impl IntoView {
+    move || {
+        if !store.is_compared.get() {
+            let empty = Layout::new(form(store, area_ratio.get()), 0, &[]);
+            return view! { <div class="picture" style=("--ratio", ratio(&empty))></div> }.into_any();
+        }
+
+        let own = store.comparison_store();
+        let layout = layout(own, area_ratio, customers);
+        view! {
+            <div class="picture" style=("--ratio", move || layout.with(ratio))>
+                <Picture store=own scene=scene_of(own, layout) layout names=["comparison.name", "comparison.machines"]/>
+            </div>
+        }.into_any()
+    }
+}
+
 /// Names one side, with its version of the words that differ.
 #[component]
 fn Title(store: Store, is_changed: bool, home_rule: RuleBuilder) -> impl IntoView {
     let changed = frame_memo(store, move |frame| {
-        changed_words(
-            &frame.rules.non_default(),
-            frame.servers.len(),
-            &frame.function_names,
-            &store.words.read_value(),
-        )
+        changed_words(&frame.rules.non_default(), frame.servers.len(), &frame.function_names, &store.words())
     });
     let word = move |[right, wrong]: [String; 2]| {
         view! { <span class="gold" class:wrong=is_changed>{if is_changed { wrong } else { right }}</span> }
     };
-    let words = move || changed.get().unwrap_or_default().into_iter().map(word).collect_view();
+    let words = move || changed.get().into_iter().map(word).collect_view();
     let is_home = Memo::new(move |_| store.changed_word.with(Option::is_some));
     view! {
         <h2>
@@ -109,11 +123,13 @@ fn Title(store: Store, is_changed: bool, home_rule: RuleBuilder) -> impl IntoVie
 #[component]
 fn Lines(store: Store, is_changed: bool) -> impl IntoView {
     let lines = Memo::new(move |_| {
+        if !store.is_compared.get() {
+            return Vec::new();
+        }
         let changed = store.frame.read();
         let correct = store.comparison.read();
-        let Some((changed, correct)) = changed.as_ref().zip(correct.as_ref()) else { return Vec::new() };
         let (own, other) = if is_changed { (changed, correct) } else { (correct, changed) };
-        worlds::lines(own, other, &store.words.read_value())
+        worlds::lines(&own, &other, &store.words())
     });
     // The run under the changed rule is the story. The other one is there to be read.
     if is_changed {
@@ -136,18 +152,21 @@ fn Takeaway(store: Store, is_changed: bool) -> impl IntoView {
     let broken = broken(store);
     let text = Memo::new(move |_| {
         let promise = broken.get()?;
-        let words = store.words.read_value();
-        match is_changed {
-            true => Some(words.text(&format!("violation.{promise}")).to_string()),
-            false => {
-                worlds::kept(store.comparison.read().as_ref()?, store.frame.read().as_ref()?, promise, &words)
-            }
+        let words = store.words();
+        if is_changed {
+            return Some(words.text(&format!("violation.{promise}")).to_string());
         }
+        if !store.is_compared.get() {
+            return None;
+        }
+        worlds::kept(&store.comparison.read(), &store.frame.read(), promise, &words)
     });
-    let count = frame_memo(if is_changed { store } else { store.comparison_store() }, Note::lone_count);
-    let count = Signal::derive(move || {
-        Vec::from_iter(count.get().flatten().map(|count| count.paint(&store.words.read_value())))
+    let own = if is_changed { store } else { store.comparison_store() };
+    let count = frame_memo(own, move |frame| {
+        let has_run = is_changed || store.is_compared.get();
+        if has_run { Note::lone_count(frame) } else { None }
     });
+    let count = Signal::derive(move || Vec::from_iter(count.get().map(|count| count.paint(&store.words()))));
     let verdict = move || {
         let promise = broken.get()?;
         is_changed.then(|| view! { <VerdictTag store promise/> })

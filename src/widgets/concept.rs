@@ -26,7 +26,7 @@ pub fn VerdictTag(store: Store, promise: PromiseId) -> impl IntoView {
 }
 
 fn section_link(store: Store, concept: Concept) -> Option<impl IntoView> {
-    store.words.with_value(|words| concept.source(words)).map(source_link)
+    concept.source(&store.words()).map(source_link)
 }
 
 pub fn source_link(Source { label, url }: Source) -> impl IntoView {

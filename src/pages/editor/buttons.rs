@@ -84,7 +84,7 @@ fn Next(editor: EditorState) -> impl IntoView {
     let next = editor.next_task();
     let name = match next {
         Some(next) => {
-            let title = store.words.with_value(|words| Concept::of_decision(next.decision).name(words));
+            let title = Concept::of_decision(next.decision).name(&store.words());
             store.fill("write.next", &args([("title", plain(title))]))
         }
         None => store.text(if editor.is_homework() { "write.homework-end" } else { "write.end" }),

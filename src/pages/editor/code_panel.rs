@@ -145,8 +145,7 @@ fn Undo(editor: EditorState) -> impl IntoView {
 fn ErrorMessage(editor: EditorState) -> impl IntoView {
     let sentence = move || {
         let code_error = editor.diagnostic()?;
-        let [before, fix_label, after] =
-            editor.store.words.with_value(|words| error_message(&code_error, words));
+        let [before, fix_label, after] = error_message(&code_error, &editor.store.words());
         let button = code_error.fix.map(|(span, text)| {
             let apply_fix = move |_| {
                 let body = editor.body.get_untracked();

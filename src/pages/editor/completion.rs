@@ -26,10 +26,9 @@ pub fn Completion(editor: EditorState) -> impl IntoView {
     let shapes = Signal::derive(move || {
         let card_caption = card_caption(editor);
         store.frame.with(|frame| {
-            let Some(frame) = frame else { return Vec::new() };
             let layout = Layout::new(Form::Wide, frame.servers.len() as u8, &[]);
             let servers = scene::story_view::draw(frame, &layout).servers;
-            store.words.with_value(|words| share_card::card(&code, &revealed, &servers, &card_caption, words))
+            share_card::card(&code, &revealed, &servers, &card_caption, &store.words())
         })
     });
     view! {

@@ -84,19 +84,18 @@ fn CodeAndRun(editor: EditorState, is_hidden: Memo<bool>) -> impl IntoView {
     let whole = scene_of(store, layout);
     let evaluation = editor.evaluation();
     // The middle of the ring belongs to the call of the user's code.
-    let scene = Memo::new(move |_| Some(Scene { notes: Vec::new(), center: None, ..whole.get()? }));
+    let scene = Memo::new(move |_| Scene { notes: Vec::new(), center: None, ..whole.get() });
     let has_violation = move || editor.outcome.with(|outcome| matches!(outcome, Outcome::Violated(..)));
     let overlay = Signal::derive(move || {
         let Some(evaluation) = evaluation.get() else { return Vec::new() };
-        layout.with(|layout| {
-            store.words.with_value(|words| evaluation_shapes(&evaluation, layout, has_violation(), words))
-        })
+        layout.with(|layout| evaluation_shapes(&evaluation, layout, has_violation(), &store.words()))
     });
     // The search varies and shrinks the cluster, so a counterexample may have fewer servers than before.
     let servers = frame_memo(store, |frame| frame.servers.len());
     let cluster_size = move || {
-        let servers = servers.get().filter(|_| editor.hunt.counterexample.with(Option::is_some))?;
-        Some(store.fill("write.cluster-size", &args([("servers", plain(servers))])))
+        let has_counterexample = editor.hunt.counterexample.with(Option::is_some);
+        has_counterexample
+            .then(|| store.fill("write.cluster-size", &args([("servers", plain(servers.get()))])))
     };
     view! {
         <div

@@ -179,7 +179,7 @@ impl EditorState {
     pub fn evaluation(&self) -> Memo<Option<Evaluation>> {
         let (editor, newest) = (*self, clock_memo(self.store, |frame| (frame.at, frame.evaluation.clone())));
         Memo::new(move |_| {
-            let (now, newest) = newest.get()?;
+            let (now, newest) = newest.get();
             let evaluation = match editor.outcome.get() {
                 Outcome::Violated(violation) if now >= violation.at || editor.store.stop().is_some() => {
                     violation.evaluation.or(newest)
@@ -350,11 +350,11 @@ impl EditorState {
     /// Pauses a replayed counterexample when it reaches the violation.
     fn pause_at_violation(&self) {
         let (editor, now) = (*self, clock_memo(self.store, |frame| frame.at));
-        Effect::new(move |before: Option<Option<Time>>| {
+        Effect::new(move |before: Option<Time>| {
             let now = now.get();
             if let Outcome::Violated(Violation { at, .. }) = editor.outcome.get_untracked()
-                && before.flatten() < Some(at)
-                && now >= Some(at)
+                && before < Some(at)
+                && now >= at
             {
                 editor.store.dispatch(Action::Pause);
             }
@@ -367,7 +367,7 @@ impl EditorState {
         let (editor, worst) =
             (*self, clock_memo(self.store, |frame| Some((worst(&frame.promises)?.name, frame.at))));
         Effect::new(move |_| {
-            let Some((promise, now)) = worst.get().flatten() else { return };
+            let Some((promise, now)) = worst.get() else { return };
             if matches!(editor.outcome.get_untracked(), Outcome::Running | Outcome::Fixed) {
                 let at = now + promise.display_delay();
                 let violation = Violation { promise, at, evaluation: None, reasons: Vec::new(), chain: None };

@@ -104,7 +104,7 @@ fn TaskList(
 ) -> impl IntoView {
     let store = editor.store;
     let item = move |(task, has_passed): (&'static Task, bool)| {
-        let name = store.words.with_value(|words| Concept::of_decision(task.decision).name(words));
+        let name = Concept::of_decision(task.decision).name(&store.words());
         let is_current = editor.task.get().decision == task.decision;
         let press = move |_| {
             SidePanel::close(open);

@@ -14,7 +14,7 @@ use scene::text::labels::args;
 pub fn Endings(store: Store) -> impl IntoView {
     let endings = frame_memo(store, |frame| frame.game.as_ref().map(|game| game.endings.clone()));
     move || {
-        let endings = endings.get().flatten()?;
+        let endings = endings.get()?;
         let names: Vec<String> = endings.iter().map(|ending| ending.name.clone()).collect();
         let label = move || {
             let found =

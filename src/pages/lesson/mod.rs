@@ -33,7 +33,7 @@ pub fn track_endings(store: Store) {
 #[component]
 pub fn LessonTitle(store: Store) -> impl IntoView {
     let lesson = frame_memo(store, |frame| frame.game.as_ref().map(|game| game.lesson));
-    move || match lesson.get().flatten() {
+    move || match lesson.get() {
         None => view! { <BackToGame store/> }.into_any(),
         Some(lesson) => {
             let (list, name) = match LessonId::INCIDENTS.contains(&lesson) {

@@ -21,12 +21,12 @@ pub fn track_endings(store: Store) {
     });
     let lesson = frame_memo(store, |frame| frame.game.as_ref().map(|game| game.lesson));
     Effect::new(move |_| {
-        if let Some(lesson) = lesson.get().flatten() {
+        if let Some(lesson) = lesson.get() {
             store.found_endings.set(stored_endings(lesson));
         }
     });
     Effect::new(move |_| {
-        let Some((lesson, ending)) = ending.get().flatten() else { return };
+        let Some((lesson, ending)) = ending.get() else { return };
         // The question and answer steps show a prepared run, so its ending is not the user's.
         if matches!(
             store.slide_step.get_untracked(),

@@ -33,7 +33,7 @@ pub fn MoveSlider(store: Store, slider: Slider) -> impl IntoView {
             let args = args([("count", plain(position)), ("have", plain(have)), ("of", plain(of))]);
             Some(store.fill(&frame.game.as_ref()?.text_key("place"), &args))
         };
-        store.frame.with(|frame| frame.as_ref().and_then(describe)).unwrap_or_default()
+        store.frame.with(describe).unwrap_or_default()
     });
     view! {
         <label class="slide">

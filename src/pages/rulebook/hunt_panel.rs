@@ -100,28 +100,27 @@ pub fn HuntPanel(store: Store, book: RwSignal<RulebookState>, game: RwSignal<Opt
 /// The wrong words in sentence order, followed by the named bugs, each with a description of its
 /// consequence.
 fn changed(store: Store, book: &RulebookState) -> Vec<(String, String)> {
-    store.words.with_value(|words| {
-        // User code has no prepared description.
-        let own = SLOTS.iter().filter_map(|slot| Some((book.user_code(slot)?, String::new())));
-        let slots = SLOTS.iter().map(|slot| (slot, book.chosen(slot)));
-        let changed = slots.filter(|(_, choice)| choice.is_mistake()).map(|(slot, choice)| {
-            let key = format!("effect.{}.{}", slot.name, choice.name);
-            (book.word(slot, choice, words), words.text(&key).to_string())
-        });
-        let mut descriptions: Vec<(String, String)> = own.chain(changed).collect();
-        // Two words may map to the same function.
-        descriptions.dedup();
-        let named_bugs = named_bugs().into_iter().filter(|bug| book.rules.has(*bug));
-        descriptions.extend(named_bugs.map(|bug| {
-            let text = |part: &str| words.text(&format!("bug.{}.{part}", bug.value())).to_string();
-            (text("name"), text("what"))
-        }));
-        descriptions
-    })
+    let words = &store.words();
+    // User code has no prepared description.
+    let own = SLOTS.iter().filter_map(|slot| Some((book.user_code(slot)?, String::new())));
+    let slots = SLOTS.iter().map(|slot| (slot, book.chosen(slot)));
+    let changed = slots.filter(|(_, choice)| choice.is_mistake()).map(|(slot, choice)| {
+        let key = format!("effect.{}.{}", slot.name, choice.name);
+        (book.word(slot, choice, words), words.text(&key).to_string())
+    });
+    let mut descriptions: Vec<(String, String)> = own.chain(changed).collect();
+    // Two words may map to the same function.
+    descriptions.dedup();
+    let named_bugs = named_bugs().into_iter().filter(|bug| book.rules.has(*bug));
+    descriptions.extend(named_bugs.map(|bug| {
+        let text = |part: &str| words.text(&format!("bug.{}.{part}", bug.value())).to_string();
+        (text("name"), text("what"))
+    }));
+    descriptions
 }
 
 fn variant(store: Store, book: &RulebookState) -> Option<String> {
-    store.words.with_value(|words| variant_name(&book.rules, words))
+    variant_name(&book.rules, &store.words())
 }
 
 fn quoted(store: Store, key: &str, word: String) -> String {
@@ -211,13 +210,11 @@ pub fn CounterexampleSteps(
     #[prop(optional)]
     chosen_options: Vec<(String, u32)>,
 ) -> impl IntoView {
-    let steps = store.words.with_value(|words| commands::told(counterexample.steps(), words));
+    let steps = commands::told(counterexample.steps(), &store.words());
     let steps: Vec<_> = steps.into_iter().map(|(_, text)| view! { <li>{text}</li> }).collect();
     let nothing_to_do =
         steps.is_empty().then(|| view! { <p><b>{store.text("search.nothing-to-do")}</b></p> });
-    let world = store.words.with_value(|words| {
-        commands::describe_options(&counterexample.changed_options, &chosen_options, words)
-    });
+    let world = commands::describe_options(&counterexample.changed_options, &chosen_options, &store.words());
     // Higher latency is not a safety violation, so present it less dramatically.
     let is_slower = counterexample.promise == PromiseId::WaitsLonger;
     let mood = if is_slower { Mood::Waiting } else { Mood::Shocked };

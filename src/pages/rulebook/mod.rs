@@ -176,7 +176,7 @@ fn Sentence(store: Store, book: RwSignal<RulebookState>, number: usize) -> impl 
     let pieces = Memo::new(move |_| {
         let mut default_book = RulebookState::default();
         book.with(|book| default_book.environment.clone_from(&book.environment));
-        store.words.with_value(|words| default_book.sentence(number, words))
+        default_book.sentence(number, &store.words())
     });
     let piece = move |piece: Segment| match piece {
         Segment::Text(text) => view! { <span prop:textContent=text></span> }.into_any(),
@@ -249,9 +249,9 @@ fn Word(
 ) -> impl IntoView {
     let slot = &SLOTS[slot_index];
     let is_world = matches!(slot.choices[0].change, Change::Environment(..));
-    let text = move |choice| book.with(|book| store.words.with_value(|words| book.word(slot, choice, words)));
+    let text = move |choice| book.with(|book| book.word(slot, choice, &store.words()));
     let chosen = Memo::new(move |_| book.with(|book| book.chosen(slot)));
-    let label = move || book.with(|book| store.words.with_value(|words| book.slot_text(slot, words)));
+    let label = move || book.with(|book| book.slot_text(slot, &store.words()));
     let decision = decision(slot);
     let own = Memo::new(move |_| book.with(|book| book.user_code(slot)));
     // Offer the code from the URL if there is any, and otherwise the code saved in this browser.
@@ -280,8 +280,7 @@ fn Word(
         }
     };
     let after = move || {
-        let fitting =
-            book.with(|book| store.words.with_value(|words| book.particle(slot_index, &particle, words)));
+        let fitting = book.with(|book| book.particle(slot_index, &particle, &store.words()));
         fitting + &tail
     };
     view! {

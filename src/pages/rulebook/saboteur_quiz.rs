@@ -113,7 +113,7 @@ pub fn Saboteur(store: Store, game: RwSignal<Option<Game>>) -> impl IntoView {
 /// The whole sentence, with the changed word in it.
 fn sentence(store: Store, (_, choice): Suspect) -> String {
     let Change::Rule(rule) = choice.change else { return String::new() };
-    store.words.with_value(|words| wrong_sentences(&[rule], 5, "", words))
+    wrong_sentences(&[rule], 5, "", &store.words())
 }
 
 #[component]

@@ -9,7 +9,7 @@ use scene::slide::panels::Panels;
 
 #[component]
 pub fn Steps(store: Store, draft: RwSignal<Draft>, done: Callback<()>) -> impl IntoView {
-    let title = Memo::new(move |_| draft.read().title(&store.words.read_value()));
+    let title = Memo::new(move |_| draft.read().title(&store.words()));
     view! {
         <label class="labelled">
             <span>{store.text("make-slide.title")}</span>
@@ -40,7 +40,7 @@ pub fn Steps(store: Store, draft: RwSignal<Draft>, done: Callback<()>) -> impl I
 /// A row for each step: its tick, and its sentence, which previews it.
 #[component]
 fn StepList(store: Store, draft: RwSignal<Draft>) -> impl IntoView {
-    let sentences = draft.read_untracked().sentences(&store.words.read_value());
+    let sentences = draft.read_untracked().sentences(&store.words());
     let first = draft.read_untracked().ends().0;
     let row = move |(nth, sentence): (usize, String)| {
         let button = NodeRef::<html::Button>::new();

@@ -74,14 +74,13 @@ fn NewSlide(store: Store, draft: RwSignal<Draft>, choices: RwSignal<Choices>) ->
         Some(before) => before.clone(),
         None => {
             is_editing.track();
-            export::offer(&draft.read_untracked(), choices.get(), &store.words.read_value())
+            export::offer(&draft.read_untracked(), choices.get(), &store.words())
         }
     });
     let form = Form::new(store.words, offer.into(), choices, move |form, what| {
         export::export(&draft.read(), form, what)
     });
-    let lecture =
-        move || export::lecture_url(&offer.read(), &draft.read_untracked().slide(&store.words.read_value()));
+    let lecture = move || export::lecture_url(&offer.read(), &draft.read_untracked().slide(&store.words()));
     // A saved lecture does not contain the lecturers' page.
     let is_saved_lecture = attribute("data-start").is_some();
     let edit = NodeRef::<html::Button>::new();
@@ -93,7 +92,7 @@ fn NewSlide(store: Store, draft: RwSignal<Draft>, choices: RwSignal<Choices>) ->
     let destinations = move || view! { <Destinations form files=vec![Export::Png, Export::Svg]/> };
     view! {
         <div class="what">
-            <div class="preview" style:color-scheme=move || form.theme() inner_html=move || draft.read().preview(&store.words.read_value())></div>
+            <div class="preview" style:color-scheme=move || form.theme() inner_html=move || draft.read().preview(&store.words())></div>
             <div class="preview-bar">
                 <Stepper store draft/>
                 <button type="button" class="btn edit" hidden=is_editing node_ref=edit on:click=move |_| is_editing.set(true)>

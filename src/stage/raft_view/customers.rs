@@ -18,7 +18,7 @@ pub fn Customers(store: Store, layout: Memo<RaftLayout>) -> impl IntoView {
     let can_act = move || store.has_menus() && store.lesson.get().is_none() && store.presses().is_none();
     let seats =
         frame_memo(store, move |frame| if can_act() { seated(frame, &layout.read()) } else { Vec::new() });
-    let seats = move || seats.get().unwrap_or_default();
+    let seats = move || seats.get();
     let inset = move |id: ClientId, part: fn(&Seat) -> Rect| {
         let seats = seats();
         let rect = part(&seats.iter().find(|(seated, _)| *seated == id).or(seats.last())?.1);
@@ -35,7 +35,7 @@ pub fn Customers(store: Store, layout: Memo<RaftLayout>) -> impl IntoView {
                 id=format!("customer-{id}")
                 class="over-customer"
                 style:inset=move || inset(id, |seat| seat.area)
-                aria-label=store.words.read_value().name(&id.owner().name())
+                aria-label=store.words().name(&id.owner().name())
                 aria-expanded=move || (store.selected.get() == Some(target)).to_string()
                 on:click=move |_| toggle(store, target)
             ></button>

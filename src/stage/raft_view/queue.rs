@@ -12,7 +12,6 @@ use crate::widgets::shapes::ShapeGroup;
 use crate::widgets::tap_guard::ClickSeries;
 use crate::widgets::{around_target, frame_memo};
 use model::command::Command;
-use model::frame::Frame;
 use model::words::plain;
 use player::Action;
 use scene::cluster::message::Look;
@@ -27,27 +26,25 @@ const ROWS_WITH_HINT: usize = 1;
 pub fn MessageQueue(store: Store, place: NodeRef<Div>) -> impl IntoView {
     let queue = Memo::new(move |previous: Option<&Queue>| {
         store.tick.track();
-        let (frame, words) = (store.frame.read(), store.words.read_value());
+        let (frame, words) = (store.frame.read(), store.words());
         let look = if store.shows_raft() { Look::Numbers } else { Look::Items };
         // With nothing to unfold, the heartbeats' row must not vanish under the mouse or the focus.
         let is_between_heartbeats =
-            |frame: &Frame| frame.packets.is_empty() && frame.dropped.is_empty() && store.playing.get();
-        match frame.as_ref() {
-            Some(frame) if store.is_moving() || is_between_heartbeats(frame) => {
-                Queue::moving(frame, look, &words)
-            }
-            Some(frame) => Queue::standing(frame, previous.unwrap_or(&Queue::default()), look, &words),
-            None => Queue::default(),
+            frame.packets.is_empty() && frame.dropped.is_empty() && store.playing.get();
+        if store.is_moving() || is_between_heartbeats {
+            Queue::moving(&frame, look, &words)
+        } else {
+            Queue::standing(&frame, previous.unwrap_or(&Queue::default()), look, &words)
         }
     });
     let subjects = Memo::new(move |_| queue.read().rows.iter().map(|row| row.subject).collect::<Vec<_>>());
     let input = QueueInput::new(store, queue);
-    let remark = frame_memo(store, move |frame| remark(frame, &store.words.read_value()));
+    let remark = frame_memo(store, move |frame| remark(frame, &store.words()));
     // A finger that moves up or down scrolls the page.
     let drag = if matches_media("(any-pointer: coarse)") { "queue.hint-swipe" } else { "queue.hint-drag" };
     let hint = ["queue.hint-press", drag, "queue.hint-waits"].map(|key| store.text(key)).join("\n");
     let foot = Memo::new(move |_| {
-        remark.get().flatten().or_else(|| (subjects.read().len() <= ROWS_WITH_HINT).then(|| hint.clone()))
+        remark.get().or_else(|| (subjects.read().len() <= ROWS_WITH_HINT).then(|| hint.clone()))
     });
     let count = Memo::new(move |_| queue.read().count.filter(|count| *count > 0));
     let is_empty = Memo::new(move |_| subjects.read().is_empty());

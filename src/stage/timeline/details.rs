@@ -17,7 +17,7 @@ use scene::timeline::{Diagram, Related};
 const MAX_LISTED: usize = 100;
 
 fn timed_text(store: Store, line: &Line) -> String {
-    format!("{} {}", labels::time(line.at, &store.words.read_value()), store.fill(&line.text, &line.args))
+    format!("{} {}", labels::time(line.at, &store.words()), store.fill(&line.text, &line.args))
 }
 
 /// The selected event, or else a hint.
@@ -44,7 +44,7 @@ pub fn EventDetails(
 
 fn details(store: Store, picture: Memo<Option<Diagram>>, selected: RwSignal<Option<usize>>) -> AnyView {
     let event_number = Memo::new(move |_| Some(picture.read().as_ref()?.selected()?.event_number));
-    let heard = move || picture.read().as_ref()?.describe_trigger(&store.words.read_value());
+    let heard = move || picture.read().as_ref()?.describe_trigger(&store.words());
     let lists = Memo::new(move |_| {
         let picture = picture.read();
         let Related { causes, effects } =

@@ -10,8 +10,7 @@ use scene::timeline::text_formats::{MERMAID_MAX, mermaid, shiviz};
 
 /// Saves one of the two text formats. `warn` gets the key of a warning, if there is one.
 pub fn save(store: Store, format: Export, warn: impl Fn(&str)) -> Result<(), JsValue> {
-    let (history, words) =
-        (store.history.get_untracked().ok_or("there is no timeline")?, store.words.read_value());
+    let (history, words) = (store.history.get_untracked().ok_or("there is no timeline")?, store.words());
     let (name, text) = match format {
         Export::Mermaid => ("run.mmd", mermaid(&history, &words)),
         _ => ("run.log", shiviz(&history, &words)),
@@ -44,7 +43,6 @@ pub fn ExportButtons(store: Store) -> impl IntoView {
 
 /// The localized headline of a recorded run, which states its main finding.
 fn recording_headline(store: Store) -> String {
-    let headline =
-        store.frame.with_untracked(|frame| Some(frame.as_ref()?.recorded.as_ref()?.headline.clone()));
+    let headline = store.frame.with_untracked(|frame| Some(frame.recorded.as_ref()?.headline.clone()));
     headline.map(|headline| store.fill(&headline.text, &headline.args)).unwrap_or_default()
 }

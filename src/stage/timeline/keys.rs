@@ -13,7 +13,7 @@ pub fn on_key(
     picture: Memo<Option<Diagram>>,
     selected: RwSignal<Option<usize>>,
     scroller: Scroller,
-    now: Option<Time>,
+    now: Time,
 ) {
     let (along, across) = match event.key().as_str() {
         "ArrowRight" => (1, 0),
@@ -37,7 +37,7 @@ pub fn on_key(
     let (along, across) = if scroller.is_upright.get_untracked() { (across, along) } else { (along, across) };
     let next = picture.with_untracked(|picture| {
         let picture = picture.as_ref()?;
-        let Some(here) = selected.get_untracked() else { return picture.latest(now?) };
+        let Some(here) = selected.get_untracked() else { return picture.latest(now) };
         if across == 0 {
             picture.adjacent_in_lane(here, along > 0)
         } else {

@@ -79,7 +79,7 @@ pub fn Timeline(
     let pixels =
         move |is_height: bool, length: f64| (is_upright.get() == is_height).then(|| format!("{length}px"));
     let size = move |is_height: bool| pixels(is_height, length.get());
-    let line_of_now = move || Some(picture.read().as_ref()?.across_lanes(now.get()?));
+    let line_of_now = move || Some(picture.read().as_ref()?.across_lanes(now.get()));
     let pick = move |event: MouseEvent| {
         let step = around_target(&event, "[data-step]");
         store.dispatch(Action::Pause);
@@ -162,9 +162,7 @@ fn told(store: Store) -> Memo<Told> {
             .map(|line| ToldLine { event_number: line.event_number, at: line.at });
         let last = match store.chosen_line() {
             Some(_) => episode.lines.last().map(|line| line.at),
-            None => {
-                store.frame.with_untracked(|frame| Some(frame.as_ref()?.episode.as_ref()?.lines.last()?.at))
-            }
+            None => store.frame.with_untracked(|frame| Some(frame.episode.as_ref()?.lines.last()?.at)),
         };
         Told { lines: lines.collect(), ended_at: last.filter(|_| !episode.takeaway.is_empty()) }
     })
@@ -176,7 +174,5 @@ fn drawn(
     picture: Memo<Option<Diagram>>,
     draw: impl Fn(&Diagram, &Words) -> Vec<Shape> + Send + Sync + 'static,
 ) -> Signal<Vec<Shape>> {
-    Signal::derive(move || {
-        picture.read().as_ref().map(|it| draw(it, &store.words.read_value())).unwrap_or_default()
-    })
+    Signal::derive(move || picture.read().as_ref().map(|it| draw(it, &store.words())).unwrap_or_default())
 }

@@ -57,12 +57,12 @@ impl Scroller {
         store: Store,
         picture: Memo<Option<Diagram>>,
         told: Memo<Told>,
-        now: Memo<Option<Time>>,
+        now: Memo<Time>,
         selected: RwSignal<Option<usize>>,
     ) {
         let opening =
             Memo::new(move |_| Some((picture.read().as_ref()?.episode_span()?.start, told.read().ended_at)));
-        let present = Memo::new(move |_| Some(picture.read().as_ref()?.axis.at(now.get()?)));
+        let present = Memo::new(move |_| Some(picture.read().as_ref()?.axis.at(now.get())));
         let chosen = Memo::new(move |_| Some(picture.read().as_ref()?.axis_position(selected.get()?)));
         Effect::new(move |before: Option<Followed>| {
             let followed = Followed {
@@ -98,6 +98,6 @@ impl Scroller {
 struct Followed {
     /// The scroll position at which the episode begins, and the time at which it has ended.
     opening: Option<(f64, Option<Time>)>,
-    now: Option<Time>,
+    now: Time,
     is_playing: bool,
 }

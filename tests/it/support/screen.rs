@@ -142,6 +142,9 @@ impl Screen {
             match effect {
                 Effect::Send(_) | Effect::Solve(_) => self.requests.push_back(effect),
                 Effect::Frame(frame) => (self.frame, self.frames) = (*frame, self.frames + 1),
+                Effect::Ready => {
+                    assert!(self.frames > 0, "the page mounts its components only after a frame")
+                }
                 Effect::Notice(notice) => self.notice = notice,
                 Effect::Save(session) => self.session = Some(session),
                 Effect::Answer(answer) => self.answers.push(answer),
