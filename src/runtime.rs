@@ -109,7 +109,7 @@ impl Runtime {
 fn keep_for_host(store: Store, effect: Effect) {
     if let Some(runtime) = store.runtime.get_value()
         && is_framed()
-        && store.settings.read_value().loses_receipt
+        && store.settings.read_value().opening.loses_receipt()
     {
         runtime.unreported.borrow_mut().push(effect);
     }

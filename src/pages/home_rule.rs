@@ -43,7 +43,7 @@ pub fn EditableRule(store: Store) -> impl IntoView {
     });
     // In the story, the rule follows a crash and a retry, and does not interrupt their episodes. The URL may have
     // set wrong rules, in which case the sentence would be false.
-    let is_last = store.settings.with_value(|settings| settings.loses_receipt);
+    let is_last = store.settings.with_value(|settings| settings.opening.loses_receipt());
     let is_due = Memo::new(move |was_due: Option<&bool>| {
         let frame = store.frame.read();
         let has_tried_both = frame.score.leaders_crashed > 0 && frame.score.requests_repeated > 0;

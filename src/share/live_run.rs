@@ -14,7 +14,7 @@ use crate::store::Store;
 use crate::store::types::SharedRun;
 use player::host::embed_code::{EmbedCode, EmbedTarget};
 use player::host::offer::{Choices, Destination, Export, Offer};
-use player::host::url_params::{Page, StageView};
+use player::host::url_params::{Opening, Page, StageView};
 use player::{Action, Source};
 use scene::rulebook::note::unnamed_note;
 use scene::text::explanation::{RuleLine, rule_line};
@@ -105,8 +105,9 @@ fn set_up_parameters(store: Store, is_embedded: bool) -> Vec<String> {
     let mut pairs: Vec<_> =
         search.trim_start_matches('?').split('&').filter(is_kept).map(str::to_string).collect();
     // An embedded sandbox would otherwise begin as an empty cluster.
-    let settings = store.settings.read_value();
-    if store.page() == Page::Sandbox && !settings.is_paper && (is_embedded || settings.has_purchase) {
+    let opening = store.settings.read_value().opening;
+    let needs_purchase = opening == Opening::AfterPurchase || (is_embedded && opening != Opening::Paper);
+    if store.page() == Page::Sandbox && needs_purchase {
         pairs.push("purchase=1".into());
     }
     pairs

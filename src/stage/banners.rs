@@ -17,8 +17,9 @@ use scene::text::promises::kind;
 #[component]
 pub fn Banners(store: Store) -> impl IntoView {
     // The variant that the home page's story or a lesson plays is no news to a newcomer.
-    let is_chosen =
-        store.settings.with_value(|it| !it.loses_receipt && (it.lesson.is_none() || !it.rules.is_empty()));
+    let is_chosen = store
+        .settings
+        .with_value(|it| !it.opening.loses_receipt() && (it.lesson.is_none() || !it.rules.is_empty()));
     view! {
         <div class="banners" class:chosen=is_chosen>
             <WrongRules store/>

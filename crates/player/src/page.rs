@@ -9,7 +9,7 @@ use model::words::Words;
 use scene::rulebook::home_rule::WRONG_CHOICES;
 use serde::{Deserialize, Serialize};
 
-use crate::host::url_params::{Page, Settings, StageView};
+use crate::host::url_params::{Opening, Page, Settings, StageView};
 use crate::{Bookmark, ChangedWord, Mode, Source};
 
 /// What the build hands to the app.
@@ -149,24 +149,25 @@ impl Visit {
             Page::Home if !settings.is_embedded => Start::HOME_SEED,
             _ => self.random_seed,
         });
-        let start = match self.data.page {
-            Page::Home if settings.loses_receipt && settings.lacks_buttons => {
-                return Start::retried_receipt();
+
+        let start = match settings.opening {
+            Opening::LostReceipt => return Start::lost_receipt(),
+            Opening::RetriedReceipt => return Start::retried_receipt(),
+            Opening::UserCode => return Start { rules: Vec::from_iter(self.code), ..Start::home(seed) },
+            Opening::Paper => return self.paper_start(seed),
+            Opening::RunningShop => return Start::sandbox(seed),
+            Opening::FirstRequest => Start::home(seed),
+            Opening::AfterPurchase => {
+                Start { options: settings.options.clone(), at: Start::PURCHASED_AT, ..Start::home(seed) }
             }
-            Page::Home if settings.loses_receipt => return Start::lost_receipt(),
-            Page::Home => Start::home(seed),
-            Page::Write => return Start { rules: Vec::from_iter(self.code), ..Start::home(seed) },
-            _ if settings.is_paper => return self.paper_start(seed),
-            _ if settings.has_purchase => Start { options: settings.options.clone(), ..Start::home(seed) },
-            _ if settings.running_shop => return Start::sandbox(seed),
-            _ => Start { options: settings.options.clone(), ..Start::default() },
+            Opening::Plain => Start { options: settings.options.clone(), ..Start::default() },
         };
         Start {
             lesson: settings.lesson,
             seed,
             servers: settings.servers,
             rules: settings.rules.clone(),
-            at: settings.at.unwrap_or(if settings.has_purchase { Start::PURCHASED_AT } else { start.at }),
+            at: settings.at.unwrap_or(start.at),
             ..start
         }
     }

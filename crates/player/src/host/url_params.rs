@@ -54,6 +54,33 @@ impl StageView {
     }
 }
 
+/// The run that a page prepares. A link or logs in the URL take its place.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Opening {
+    /// The home page's story, `Start::lost_receipt`.
+    LostReceipt,
+    /// The same story with `controls=none`, where nobody can press Retry.
+    RetriedReceipt,
+    /// The home page if its URL sets up a run: the first request is in flight.
+    FirstRequest,
+    /// The editor, whose servers run the user's code.
+    UserCode,
+    /// The sandbox with `paper=1`, whatever else the URL sets.
+    Paper,
+    /// The sandbox with `purchase=1`: a leader has sold one sword.
+    AfterPurchase,
+    /// The sandbox with realistic timings, `Start::sandbox`.
+    RunningShop,
+    /// A lesson's own opening, or else an empty cluster.
+    Plain,
+}
+
+impl Opening {
+    pub fn loses_receipt(self) -> bool {
+        matches!(self, Opening::LostReceipt | Opening::RetriedReceipt)
+    }
+}
+
 /// The validated URL parameters, with defaults for those that are absent.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Settings {
@@ -102,16 +129,7 @@ pub struct Settings {
     pub rules: Vec<Rule>,
     /// The simulation options to start with, as name and value.
     pub options: Vec<(String, u32)>,
-    /// The sandbox opens with `Start::sandbox` instead of the default options.
-    pub running_shop: bool,
-    /// The sandbox opens with `Start::paper`, whatever else the URL sets.
-    pub is_paper: bool,
-    /// The home page opens with `Start::lost_receipt` instead of `Start::home`.
-    pub loses_receipt: bool,
-    /// `controls=none`.
-    pub lacks_buttons: bool,
-    /// The sandbox opens with a leader and one purchase, instead of an empty cluster.
-    pub has_purchase: bool,
+    pub opening: Opening,
     /// The slides of a lecture.
     pub deck: Vec<DeckSlide>,
     /// The decision functions that the editor offers as tasks. Empty means all of them.
@@ -258,7 +276,7 @@ impl Reader<'_> {
         let is_incident = matches!(context.page, Page::Lesson(id) if LessonId::INCIDENTS.contains(&id));
         let plays_at_once = !waits && !is_incident && context.page != Page::Rulebook;
         let is_configurable = matches!(context.page, Page::Sandbox | Page::Rulebook);
-        let has_purchase = self.switch("purchase", false) && context.page == Page::Sandbox;
+        let has_purchase = self.switch("purchase", false);
         let at = self.one("at", at);
         let seed = self.one("seed", |value| value.parse().ok());
         let servers = self.one("servers", servers).filter(|_| is_configurable);
@@ -267,7 +285,6 @@ impl Reader<'_> {
         // Released links with any of these parameters rely on the defaults in `docs/contract.md`.
         let relies_on_defaults = embed
             || autosize.is_some()
-            || has_purchase
             || at.is_some()
             || seed.is_some()
             || servers.is_some()
@@ -306,11 +323,16 @@ impl Reader<'_> {
             servers,
             rules,
             options,
-            running_shop: context.page == Page::Sandbox && !relies_on_defaults,
-            is_paper: self.switch("paper", false) && context.page == Page::Sandbox,
-            lacks_buttons: lacks_buttons == Some(true),
-            loses_receipt: context.page == Page::Home && !has_own_run && !asks && !context.shared,
-            has_purchase,
+            opening: match (context.page, self.switch("paper", false)) {
+                (Page::Home, _) if has_own_run || asks || context.shared => Opening::FirstRequest,
+                (Page::Home, _) if lacks_buttons == Some(true) => Opening::RetriedReceipt,
+                (Page::Home, _) => Opening::LostReceipt,
+                (Page::Write, _) => Opening::UserCode,
+                (Page::Sandbox, true) => Opening::Paper,
+                (Page::Sandbox, false) if has_purchase => Opening::AfterPurchase,
+                (Page::Sandbox, false) if !relies_on_defaults => Opening::RunningShop,
+                _ => Opening::Plain,
+            },
             deck: self.list("deck", DeckSlide::parse),
             tasks: self.list("task", Decision::named),
             id: self.one("id", parse_name).filter(|_| embed),
@@ -483,7 +505,8 @@ mod tests {
 
     #[test]
     fn the_sandbox_opens_with_a_running_shop_unless_the_url_relies_on_the_defaults() {
-        let running_shop = |query| read_at(&context(Page::Sandbox, false), query).0.running_shop;
+        let running_shop =
+            |query| read_at(&context(Page::Sandbox, false), query).0.opening == Opening::RunningShop;
         for query in ["", "theme=dark&autoplay=0", "fbclid=abc", "seed=invalid"] {
             assert!(running_shop(query), "{query}");
         }
@@ -492,7 +515,7 @@ mod tests {
         for query in parameters.split(' ') {
             assert!(!running_shop(query), "{query}");
         }
-        assert!(!home("").0.running_shop);
+        assert_eq!(home("").0.opening, Opening::LostReceipt);
     }
 
     #[test]
