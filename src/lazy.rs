@@ -23,10 +23,9 @@ use crate::stage::chain::ChainView;
 use crate::stage::raft_view::{QuestionPicture, RaftView};
 use crate::stage::{self, counterexample};
 use crate::store::Store;
-use crate::store::types::SharedRun;
 use crate::{controls, panels};
 use model::rules::Rule;
-use model::wire::Start;
+use model::wire::{ExportedRun, Start};
 use player::host::url_params::Settings;
 use player::{Notice, NoticeKind};
 
@@ -34,8 +33,8 @@ use player::{Notice, NoticeKind};
 #[derive(Clone)]
 pub enum SharedView {
     Timeline { is_upright: Signal<bool> },
-    Share(SharedRun),
-    Print(Option<SharedRun>),
+    Share(ExportedRun),
+    Print(Option<ExportedRun>),
     OverflowMenu,
     Outcome,
 }

@@ -51,9 +51,7 @@ impl World {
     }
 
     pub fn ask(&mut self, request: ToWorker) -> FrameReply {
-        let FromWorker::Done(done) = self.driver.receive(request) else {
-            panic!("the driver must answer with FrameReply")
-        };
+        let done = self.driver.receive(request).into_done();
         self.take(done.frame.clone());
         done
     }
@@ -107,9 +105,7 @@ impl World {
 
     /// Returns the share string for the run up to the current time.
     pub fn share(&mut self) -> String {
-        let FromWorker::Shared { share, .. } = self.driver.receive(ToWorker::Share) else {
-            panic!("the driver must answer with Shared")
-        };
+        let share = self.driver.receive(ToWorker::Share).into_shared().share;
         share.expect("a run short enough for a link")
     }
 

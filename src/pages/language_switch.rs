@@ -7,7 +7,6 @@ use web_sys::{Element, HtmlAnchorElement, MouseEvent, Url};
 
 use crate::browser::{page_config, session_state};
 use crate::store::Store;
-use crate::store::types::SharedRun;
 use model::wire::{FromWorker, ToWorker};
 use player::{Action, Player};
 
@@ -55,7 +54,7 @@ fn switch(store: Store, link: &HtmlAnchorElement) {
     store.dispatch(Action::Pause);
     store.ask(request, move |reply| {
         parameters.delete("s");
-        if let Some(share) = SharedRun::from(reply).share {
+        if let Some(share) = reply.into_shared().share {
             parameters.set("s", &share);
             if is_playing && !parameters.has("autoplay") {
                 parameters.append("autoplay", "1");

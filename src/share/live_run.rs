@@ -11,7 +11,7 @@ use crate::browser::page_config::{attribute, is_framed};
 use crate::browser::{files, image_export, site, start_script};
 use crate::stage::timeline;
 use crate::store::Store;
-use crate::store::types::SharedRun;
+use model::wire::ExportedRun;
 use player::host::embed_code::{EmbedCode, EmbedTarget};
 use player::host::offer::{Choices, Destination, Export, Offer};
 use player::host::url_params::{Opening, Page, StageView};
@@ -26,7 +26,7 @@ const STAGE_PICTURE: &str = ".picture svg.cluster";
 const KEPT_PARAMETERS: [&str; 5] = ["paper", "servers", "seed", "rule", "option"];
 
 #[component]
-pub fn LiveRun(store: Store, shared: SharedRun, choices: RwSignal<Choices>) -> impl IntoView {
+pub fn LiveRun(store: Store, shared: ExportedRun, choices: RwSignal<Choices>) -> impl IntoView {
     let destination = Memo::new(move |_| choices.read().destination.unwrap_or(Destination::Link));
     let fits_link = shared.share.is_some();
     // A class should see a story from its beginning, even if the lecturer has just tried its buttons.
@@ -165,7 +165,7 @@ fn OpenRun(store: Store, destination: Memo<Destination>) -> impl IntoView {
     }
 }
 
-fn export(store: Store, shared: &SharedRun, form: Form, export: Export) -> Work {
+fn export(store: Store, shared: &ExportedRun, form: Form, export: Export) -> Work {
     let name = file_name(store);
     let save = |text| {
         files::download(&format!("{name}.{}.txt", export.into_str()), &files::text_blob(text, "text/plain")?)

@@ -8,10 +8,9 @@ use super::local_link_note;
 use crate::browser::site;
 use crate::lazy::{SharedView, shared_view};
 use crate::store::Store;
-use crate::store::types::SharedRun;
 use crate::widgets::clock_memo;
 use crate::widgets::shapes::StaticPicture;
-use model::wire::{FromWorker, ToWorker};
+use model::wire::{ExportedRun, FromWorker, ToWorker};
 use scene::graphics::qr;
 use scene::text::labels;
 
@@ -35,7 +34,7 @@ pub fn PrintFooter(store: Store) -> impl IntoView {
         }
         let show = move |reply: FromWorker| {
             if position.get_untracked() == asked && !store.playing.get_untracked() {
-                store.print_run.set(Some(reply.into()));
+                store.print_run.set(Some(reply.into_shared()));
             }
         };
         let prepare = move || store.ask(ToWorker::Share, show);
@@ -44,9 +43,9 @@ pub fn PrintFooter(store: Store) -> impl IntoView {
     view! { <aside class="on-paper" aria-hidden="true" translate="no">{move || shared_view(store, SharedView::Print(store.print_run.get()))}</aside> }
 }
 
-pub fn footer_content(store: Store, shared: Option<SharedRun>) -> impl IntoView {
+pub fn footer_content(store: Store, shared: Option<ExportedRun>) -> impl IntoView {
     // While the run plays there is no prepared link, so link to the page instead.
-    let link = shared.and_then(|shared| shared.link()).or_else(|| site::link(None));
+    let link = shared.and_then(|shared| crate::share::link_to(&shared)).or_else(|| site::link(None));
     let note = local_link_note(store).filter(|_| link.is_some());
     let at = store.frame.read_untracked().at;
     let moment = labels::time_short(at, &store.words());

@@ -5,7 +5,7 @@ use model::lesson::LessonId;
 use model::rules::PAPER;
 use model::rules::Rule;
 use model::time::Time;
-use model::wire::{FromWorker, Start, ToWorker};
+use model::wire::{ExportedRun, FromWorker, Start, ToWorker};
 use player::host::incoming::{Request, SlideSignal};
 use player::host::url_params::{HOME_PARAMETERS, Page};
 use player::{Action, Early, EarlyButton, Hold, Input, Mode, NoticeKind, QuestionStep, Session, Visit};
@@ -29,7 +29,9 @@ fn caption(screen: &Screen) -> &str {
 
 fn in_other_language(url: &str, mut screen: Screen) -> Screen {
     match screen.player.share_for_other_language().map(|request| screen.driver.receive(request)) {
-        Some(FromWorker::Shared { share: Some(share), .. }) => Screen::at(&format!("{url}&s={share}")),
+        Some(FromWorker::Shared(ExportedRun { share: Some(share), .. })) => {
+            Screen::at(&format!("{url}&s={share}"))
+        }
         _ => Screen::at(url),
     }
 }
@@ -136,7 +138,7 @@ fn a_link_opens_alike_from_the_url_and_from_the_host() {
         assert_eq!((screen.player.page(), screen.frame.at), (Page::Sandbox, Time::from_ms(6_000)));
         assert!(matches!(
             screen.driver.receive(ToWorker::Share),
-            FromWorker::Shared { has_other_engine: true, .. }
+            FromWorker::Shared(ExportedRun { has_other_engine: true, .. })
         ));
     }
 }

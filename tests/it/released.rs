@@ -222,7 +222,7 @@ fn missing_digest(sample: &str, digest: u64) -> Option<String> {
 fn open_file(name: &str) -> World {
     let path = format!("{}/released/{name}", env!("CARGO_MANIFEST_DIR"));
     let mut driver = Driver::new();
-    match driver.receive(ToWorker::OpenFile { text: fs::read_to_string(path).expect(name) }) {
+    match driver.receive(ToWorker::open_file(fs::read_to_string(path).expect(name))) {
         FromWorker::Opened { .. } => World::of(driver),
         other => panic!("{name}: {other:?}"),
     }

@@ -45,7 +45,7 @@ fn a_script_that_cannot_be_opened_says_why_and_the_run_goes_on() {
     let mut driver = Driver::new();
     driver.receive(ToWorker::Seek { at: Time::from_ms(3_000) });
     let before = driver.receive(ToWorker::State);
-    let mut open = |text: &str| match driver.receive(ToWorker::OpenFile { text: text.to_string() }) {
+    let mut open = |text: &str| match driver.receive(ToWorker::open_file(text.to_string())) {
         FromWorker::FileError(why) => why,
         other => panic!("{other:?}"),
     };
@@ -194,7 +194,7 @@ fn the_page_learns_of_each_expectation_that_fails() {
     let text =
         "world seed=4\ntime-out server=A\nuntil A mark=1\nexpect A role=leader\nexpect B role=leader\n"
             .to_string();
-    let FromWorker::Opened { failed_expectations, .. } = Driver::new().receive(ToWorker::OpenFile { text })
+    let FromWorker::Opened { failed_expectations, .. } = Driver::new().receive(ToWorker::open_file(text))
     else {
         panic!("the script opens")
     };

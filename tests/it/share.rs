@@ -12,7 +12,7 @@ use model::lesson::LessonId;
 use model::rules::{Rule, Rules};
 use model::shop::Item;
 use model::time::Time;
-use model::wire::{FromWorker, OpenError, Part, Start, ToWorker};
+use model::wire::{ExportedRun, FromWorker, OpenError, Part, Start, ToWorker};
 use simulation::share::{self, SharedRun, TIME_MAX, Unreadable};
 use simulation::sim::ENGINE;
 use tests::{CHEOLSU, World, rule, sample_size};
@@ -146,9 +146,9 @@ fn a_link_holds_at_most_one_hour() {
 fn a_file_beyond_twelve_hours_opens_only_on_request() {
     let saved = |ms| share::save(&shared(Start { at: Time::from_ms(ms), ..Start::default() }));
     let (mut driver, text) = (Driver::new(), saved(43_200_001));
-    let refusal = driver.receive(ToWorker::OpenFile { text: text.clone() });
+    let refusal = driver.receive(ToWorker::open_file(text.clone()));
     assert_eq!(refusal, FromWorker::Unreadable(OpenError::Endless));
-    let opened = driver.receive(ToWorker::OpenLongFile { text });
+    let opened = driver.receive(ToWorker::OpenFile { text, has_limits: false, history: None });
     assert!(matches!(opened, FromWorker::Opened { done, .. } if done.frame.at == Time::from_ms(43_200_001)));
     assert_eq!(share::open(&(saved(0) + &" ".repeat(1_000_000))), Err(Unreadable::TooLarge));
 }
@@ -318,16 +318,12 @@ fn a_shared_run_opens_in_the_same_state() {
         driver.receive(ToWorker::Load(run(seed)));
         // Share right after an event, which rarely falls on a whole millisecond.
         driver.receive(ToWorker::Seek { at: Time::from_ms(i64::from(seed) * 300) });
-        let FromWorker::Done(there) = driver.receive(ToWorker::Step(Stride::Line)) else {
-            panic!("answered by Done")
-        };
+        let there = driver.receive(ToWorker::Step(Stride::Line)).into_done();
         // Several events may have that time, and a link opens after all of them.
         let all = driver.receive(ToWorker::Seek { at: there.frame.at });
-        let FromWorker::Done(there) = all else { panic!("answered by Done") };
-        let FromWorker::Shared { file, .. } = driver.receive(ToWorker::Share) else {
-            panic!("answered by Shared")
-        };
-        let opened = Driver::new().receive(ToWorker::OpenFile { text: file });
+        let there = all.into_done();
+        let file = driver.receive(ToWorker::Share).into_shared().file;
+        let opened = Driver::new().receive(ToWorker::open_file(file));
         let FromWorker::Opened { done, .. } = opened else { panic!("just written: {opened:?}") };
         assert_eq!(done.hash, there.hash, "seed {seed} at {}", there.frame.at);
     }
@@ -336,12 +332,10 @@ fn a_shared_run_opens_in_the_same_state() {
 #[test]
 fn an_unreadable_link_leaves_the_current_run_alone() {
     let mut driver = Driver::new();
-    let FromWorker::Done(before) = driver.receive(ToWorker::Load(with_commands(2))) else {
-        panic!("answered by Done")
-    };
+    let before = driver.receive(ToWorker::Load(with_commands(2))).into_done();
     let refused = driver.receive(ToWorker::Open { share: "v4AAAA".into() });
     assert_eq!(refused, FromWorker::Unreadable(OpenError::Damaged));
-    let FromWorker::Done(after) = driver.receive(ToWorker::State) else { panic!("answered by Done") };
+    let after = driver.receive(ToWorker::State).into_done();
     assert_eq!(after.hash, before.hash);
 }
 
@@ -350,7 +344,10 @@ fn share_reports_another_engine_until_the_next_run() {
     let mut driver = Driver::new();
     let mut is_reported_after = |request| {
         driver.receive(request);
-        matches!(driver.receive(ToWorker::Share), FromWorker::Shared { has_other_engine: true, .. })
+        matches!(
+            driver.receive(ToWorker::Share),
+            FromWorker::Shared(ExportedRun { has_other_engine: true, .. })
+        )
     };
     for engine in [ENGINE - 1, ENGINE, ENGINE + 1] {
         let share = share::save(&SharedRun { engine, start: Start::home(1) });

@@ -81,7 +81,7 @@ fn links_files_and_scripts_contain_the_code_of_a_run() {
 #[test]
 fn a_code_error_in_a_script_reports_its_position() {
     let text = "world seed=7\n\nwritten\n    fn is_majority(count, servers) {\n        cuont > 1\n    }\n";
-    let refused = Driver::new().receive(ToWorker::OpenFile { text: text.to_string() });
+    let refused = Driver::new().receive(ToWorker::open_file(text.to_string()));
     assert_eq!(
         refused,
         FromWorker::FileError("line 5:9: Unknown name `cuont`. Did you mean `count`?".to_string())

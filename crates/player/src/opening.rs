@@ -100,15 +100,15 @@ impl Player {
             }
             Source::Link(share) => ToWorker::Open { share },
             Source::File { file, has_limits } => match file.text {
-                Some(text) if has_limits => ToWorker::OpenFile { text },
+                Some(text) if has_limits => ToWorker::open_file(text),
                 Some(text) => {
                     self.notify(Notice::plain(self.words.text("share.opening")));
-                    ToWorker::OpenLongFile { text }
+                    ToWorker::OpenFile { text, has_limits: false, history: None }
                 }
                 None => return self.finish_opening(source, FromWorker::Unreadable(OpenError::TooLarge)),
             },
             Source::Logs(logs) => return self.solve(source, logs),
-            Source::EarlierSession(text) => ToWorker::OpenLongFile { text },
+            Source::EarlierSession(text) => ToWorker::OpenFile { text, has_limits: false, history: None },
             Source::Counterexample(found) => ToWorker::Load(found.start),
             Source::Recorded(run) => {
                 // A new timeline opens at that run's most important event.
@@ -127,12 +127,12 @@ impl Player {
     pub(crate) fn open_history(&mut self, history: Result<String, String>) {
         let source = self.worker.solving.take().expect("the solver only answers");
         let request = match (&source, history) {
-            (Source::File { file, has_limits }, history) => ToWorker::OpenWithHistory {
+            (Source::File { file, has_limits }, history) => ToWorker::OpenFile {
                 text: file.text.clone().unwrap_or_default(),
                 has_limits: *has_limits,
-                history,
+                history: Some(history),
             },
-            (_, Ok(text)) => ToWorker::OpenFile { text },
+            (_, Ok(text)) => ToWorker::open_file(text),
             (_, Err(why)) => return self.refuse(source, why, false),
         };
         self.send(request, Purpose::Open(source));

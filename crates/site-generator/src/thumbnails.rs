@@ -10,7 +10,7 @@ use maud::{Markup, PreEscaped};
 use model::frame::{Entry, Frame, Role};
 use model::lesson::LessonId;
 use model::time::{Span, Time};
-use model::wire::{FromWorker, Start, ToWorker};
+use model::wire::{Start, ToWorker};
 use model::words::Words;
 use scene::cluster::bubble::bubble;
 use scene::cluster::customer::face;
@@ -158,7 +158,7 @@ pub fn shapes(lesson: LessonId) -> Result<Vec<Shape>> {
 fn play(lesson: LessonId) -> Result<Vec<Shape>> {
     let mut run = Run { driver: Driver::new(), now: Time::ZERO };
     let start = Start { lesson: Some(lesson), seed: LessonId::SEED, ..Start::default() };
-    let mut frame = run.send(ToWorker::Load(start))?;
+    let mut frame = run.send(ToWorker::Load(start));
     let mut shapes = Vec::new();
     for shot in SCRIPTS[usize::from(lesson.number()) - 1] {
         for name in shot.moves {
@@ -166,7 +166,7 @@ fn play(lesson: LessonId) -> Result<Vec<Shape>> {
                 frame.game.as_ref().is_some_and(|game| game.moves.iter().any(|one| one == name))
             };
             run.advance_until(&mut frame, is_possible)?;
-            frame = run.send(ToWorker::Choose { name: name.to_string() })?;
+            frame = run.send(ToWorker::Choose { name: name.to_string() });
         }
         run.advance_until(&mut frame, shot.until)?;
         shapes.extend(shot.figures.iter().filter_map(|figure| draw_figure(&frame, figure)));
@@ -180,12 +180,10 @@ struct Run {
 }
 
 impl Run {
-    fn send(&mut self, request: ToWorker) -> Result<Frame> {
-        let FromWorker::Done(done) = self.driver.receive(request) else {
-            bail!("the simulation did not answer with a frame");
-        };
+    fn send(&mut self, request: ToWorker) -> Frame {
+        let done = self.driver.receive(request).into_done();
         self.now = done.frame.at;
-        Ok(done.frame)
+        done.frame
     }
 
     /// Advances the simulation until the condition holds. Fails after 60 simulated seconds.
@@ -196,7 +194,7 @@ impl Run {
                 bail!("a moment of the comic never comes: {:?}", frame.game);
             }
             self.driver.receive(ToWorker::Advance { to: self.now + Span::from_ms(20) });
-            *frame = self.send(ToWorker::State)?;
+            *frame = self.send(ToWorker::State);
         }
         Ok(())
     }

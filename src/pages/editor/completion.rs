@@ -8,7 +8,6 @@ use super::EditorState;
 use crate::browser::site;
 use crate::browser::{files, image_export};
 use crate::share::{copy_with_notice, share_or_copy};
-use crate::store::types::SharedRun;
 use crate::widgets::BigButton;
 use crate::widgets::shapes::ShapeGroup;
 use model::wire::ToWorker;
@@ -83,8 +82,8 @@ pub fn ShareAndSubmitButtons(editor: EditorState) -> impl IntoView {
     });
     let copy = move |_| {
         store.ask(ToWorker::Share, move |reply| {
-            let shared = SharedRun::from(reply);
-            let Some(link) = shared.link() else {
+            let shared = reply.into_shared();
+            let Some(link) = crate::share::link_to(&shared) else {
                 save(editor);
                 let why =
                     if shared.share.is_some() { "write.no-link-on-disk" } else { "write.too-long-for-link" };

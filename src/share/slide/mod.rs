@@ -12,17 +12,16 @@ use super::dialog::PresentLink;
 use super::form::Form;
 use crate::browser::page_config::attribute;
 use crate::store::Store;
-use crate::store::types::SharedRun;
 use crate::widgets::Icon;
 use model::frame::Stride;
-use model::wire::{FromWorker, ToWorker};
+use model::wire::{ExportedRun, FromWorker, ToWorker};
 use player::host::offer::{Choices, Export, Offer};
 use scene::panels::slide_draft::Draft;
 
 #[component]
 pub fn SlideTab(
     store: Store,
-    shared: SharedRun,
+    shared: ExportedRun,
     /// The dialog owns the draft, which therefore outlasts a visit to another tab.
     draft: StoredValue<Option<ArcRwSignal<Draft>>>,
     choices: RwSignal<Choices>,
@@ -32,7 +31,7 @@ pub fn SlideTab(
         // A counterexample is listed whole, however far it has played.
         match store.counterexample.get_untracked() {
             Some(found) => store.ask(ToWorker::ShareCounterexample(found), move |reply| {
-                list_steps(store, SharedRun::from(reply).file)
+                list_steps(store, reply.into_shared().file)
             }),
             None => list_steps(store, shared.file),
         }

@@ -6,7 +6,7 @@ use model::command::Command;
 use model::frame::{Frame, Stride};
 use model::rules::{Reads, Rule, Rules};
 use model::time::Time;
-use model::wire::{FromWorker, Start, ToWorker};
+use model::wire::{Start, ToWorker};
 use search::{Rng, parallel_for_each};
 use tests::sample_size;
 
@@ -59,10 +59,7 @@ pub fn for_each_step(check: impl Fn(u32, &Frame, &Frame) + Sync) {
             None => (sampled_run(seed), sample_size(50, 400)),
         };
         let mut driver = Driver::new();
-        let mut ask = |request| match driver.receive(request) {
-            FromWorker::Done(done) => done.frame,
-            other => panic!("expected a frame, not {other:?}"),
-        };
+        let mut ask = |request| driver.receive(request).into_done().frame;
         let mut before = ask(ToWorker::Load(start));
         for _ in 0..presses {
             let after = ask(ToWorker::Step(Stride::Line));

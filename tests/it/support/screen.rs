@@ -8,7 +8,7 @@ use driver::{Driver, counterexample};
 use model::frame::Frame;
 use model::lesson::LessonId;
 use model::rules::Rule;
-use model::wire::{Counterexample, FromWorker, HuntStatus, Start, ToWorker};
+use model::wire::{Counterexample, HuntStatus, Start, ToWorker};
 use model::words::Words;
 use player::host::commands::Answer;
 use player::host::url_params::{self, Page, PageContext};
@@ -192,9 +192,7 @@ impl Screen {
     }
 
     pub fn hash(&mut self) -> String {
-        let FromWorker::Done(done) = self.driver.receive(ToWorker::State) else {
-            panic!("it is answered by Done")
-        };
+        let done = self.driver.receive(ToWorker::State).into_done();
         done.hash
     }
 

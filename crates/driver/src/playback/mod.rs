@@ -32,7 +32,7 @@ use model::lesson::LessonFocus;
 use model::promise::PromiseId;
 use model::rules::{Rule, Rules};
 use model::time::{Span, StoryClock, Time};
-use model::wire::{Abilities, Counterexample, FrameReply, FromWorker, Start, ToWorker};
+use model::wire::{Abilities, Counterexample, ExportedRun, FrameReply, FromWorker, Start, ToWorker};
 use search::{Hunt, Plan, Shrunk};
 use simulation::share::{self, SharedRun, Unreadable};
 use simulation::sim::ENGINE;
@@ -183,19 +183,13 @@ impl Driver {
             ToWorker::Open { share } => {
                 return self.open(share::decode(&share).and_then(crate::limits::check_length));
             }
-            ToWorker::OpenFile { text } if script::is_script(&text) => {
-                return self.open_script(text, true, None);
+            ToWorker::OpenFile { text, has_limits, history } if script::is_script(&text) => {
+                return self.open_script(text, has_limits, history);
             }
-            ToWorker::OpenLongFile { text } if script::is_script(&text) => {
-                return self.open_script(text, false, None);
-            }
-            ToWorker::OpenWithHistory { text, has_limits, history } => {
-                return self.open_script(text, has_limits, Some(history));
-            }
-            ToWorker::OpenFile { text } => {
+            ToWorker::OpenFile { text, has_limits: true, .. } => {
                 return self.open(share::open(&text).and_then(crate::limits::check_length));
             }
-            ToWorker::OpenLongFile { text } => return self.open(share::open(&text)),
+            ToWorker::OpenFile { text, has_limits: false, .. } => return self.open(share::open(&text)),
             ToWorker::Share => return self.share(),
             ToWorker::Save => return self.save(),
             ToWorker::ShareCounterexample(Counterexample { start, at, .. }) => {
@@ -478,10 +472,6 @@ fn shared(start: Start, end: Time, has_other_engine: bool) -> FromWorker {
     let shared = SharedRun { engine: ENGINE, start };
     let (share, file) = (share::encode(&shared), share::save(&shared));
     let start = Start { at: end, ..shared.start };
-    FromWorker::Shared {
-        share,
-        file,
-        has_other_engine,
-        script: script::write(&SharedRun { start, ..shared }),
-    }
+    let script = script::write(&SharedRun { start, ..shared });
+    FromWorker::Shared(ExportedRun { share, file, script, has_other_engine })
 }

@@ -9,7 +9,7 @@ use maud::{Markup, PreEscaped, html};
 use model::frame::Frame;
 use model::ids::ClientId;
 use model::lesson::LessonId;
-use model::wire::{FromWorker, ToWorker};
+use model::wire::{ExportedRun, FromWorker, ToWorker};
 use model::words::{Words, plain};
 use player::host::offer::{Kind, Offer};
 use scene::cluster::customer::{Mood, face};
@@ -62,7 +62,7 @@ impl ClassQuestion {
             let mut run = Driver::play(lesson.id, question.walkthrough, LessonId::SEED);
             let last_frame = stills::frame(&mut run, ToWorker::State)?;
             let share = |run: &mut Driver| match run.receive(ToWorker::Share) {
-                FromWorker::Shared { share: Some(share), .. } => Ok(share),
+                FromWorker::Shared(ExportedRun { share: Some(share), .. }) => Ok(share),
                 _ => Err(anyhow!("the answer of {} is too long for a link", lesson.id)),
             };
             let fixed = (lesson.id == LessonId::Boss).then(|| {

@@ -2,12 +2,12 @@
 //! `/one-of-five/`. The hunt runs at build time, and each page plays the counterexample beside the
 //! correct run.
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result};
 use driver::Driver;
 use driver::counterexample;
 use maud::{Markup, PreEscaped, html};
 use model::frame::Frame;
-use model::wire::{Counterexample, FromWorker, ToWorker};
+use model::wire::{Counterexample, ToWorker};
 use model::words::Words;
 use scene::cluster::layout::{Form, Layout};
 use scene::export::svg;
@@ -98,9 +98,7 @@ impl HomeCounterexample {
 /// Sends a request, and returns the frames under the correct rules and under the wrong ones, in that
 /// order.
 pub(super) fn both_frames(driver: &mut Driver, request: ToWorker) -> Result<[Frame; 2]> {
-    let FromWorker::Done(mut done) = driver.receive(request) else {
-        bail!("the simulation did not answer with a frame");
-    };
+    let mut done = driver.receive(request).into_done();
     let right = done.frame.comparison.take().context("there is only one world")?;
     Ok([*right, done.frame])
 }

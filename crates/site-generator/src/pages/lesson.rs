@@ -6,7 +6,7 @@ use driver::Driver;
 use driver::lesson::Lesson;
 use maud::{Markup, html};
 use model::lesson::LessonId;
-use model::wire::{FromWorker, ToWorker};
+use model::wire::{ExportedRun, FromWorker, ToWorker};
 use model::words::Words;
 use scene::editor::tasks::Task;
 use scene::lesson_prompt::prompt;
@@ -72,7 +72,7 @@ impl LessonArticle<'_> {
     }
 
     fn raft_view_link(&self, mut run: Driver) -> Result<Markup> {
-        let (FromWorker::Done(done), FromWorker::Shared { share: Some(share), .. }) =
+        let (FromWorker::Done(done), FromWorker::Shared(ExportedRun { share: Some(share), .. })) =
             (run.receive(ToWorker::State), run.receive(ToWorker::Share))
         else {
             bail!("a chapter of {} is too long for a link", self.lesson.id);

@@ -1,9 +1,9 @@
 //! Generates the start screen of "Replay your Raft logs": a drop zone for trace files, and code snippets
 //! that write such files. `your-raft.js` accepts the files, and the app then replaces this screen.
 
-use anyhow::{Result, bail};
+use anyhow::Result;
 use maud::{Markup, html};
-use model::wire::{FromWorker, ToWorker};
+use model::wire::ToWorker;
 use model::words::Words;
 use recording::Recording;
 use scene::cluster::layout::Form;
@@ -39,9 +39,7 @@ pub fn main(words: &Words) -> Result<Markup> {
 
 /// The drop zone. As a preview, it shows the example recording at the time of its violation.
 fn drop_zone(words: &Words) -> Result<Markup> {
-    let FromWorker::Done(mut done) = Recording::example().receive(ToWorker::State) else {
-        bail!("the example does not answer with a frame");
-    };
+    let mut done = Recording::example().receive(ToWorker::State).into_done();
     done.frame.packets.clear();
     let words = words.clone().with_recording_overrides();
     Ok(html! {
