@@ -1,5 +1,5 @@
 //! Inputs that lessons draw inside the picture. In lesson 1 the user bets on the length of a queue, and
-//! in lesson 8 drags a line across the logs. They write to `Store::bet` and `Store::place`.
+//! in lesson 8 drags a line across the logs. They write to `Store::bet` and `Store::slider_value`.
 
 use leptos::prelude::*;
 use leptos::web_sys::{KeyboardEvent, MouseEvent, PointerEvent};

@@ -242,7 +242,7 @@ impl Driver {
             ToWorker::FinishEpisode => self.finish_episode(),
             ToWorker::NextStop => self.next_stop(),
             ToWorker::Seek { at } => self.seek(at),
-            ToWorker::SeekLine { event_number: happened } => self.seek_line(happened),
+            ToWorker::SeekLine { event_number } => self.seek_line(event_number),
             ToWorker::NextKey => {
                 self.next_line(KEY_MAX, |line| line.key);
                 self.rest(None);

@@ -56,16 +56,14 @@ impl Driver {
     }
 }
 
-pub(super) fn code_error(
-    Diagnostic { range: place, line, column, key, args, fix: repair }: Diagnostic,
-) -> CodeError {
+pub(super) fn code_error(Diagnostic { range, line, column, key, args, fix }: Diagnostic) -> CodeError {
     let bytes = |TextRange { begin, end }| (begin, end);
     CodeError {
-        range: bytes(place),
+        range: bytes(range),
         line,
         column,
         key: key.to_string(),
         args: args.into_iter().map(|(name, value)| (name.to_string(), value)).collect(),
-        fix: repair.map(|Fix { range: place, text }| (bytes(place), text)),
+        fix: fix.map(|Fix { range, text }| (bytes(range), text)),
     }
 }

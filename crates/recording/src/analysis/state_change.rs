@@ -96,7 +96,7 @@ impl Change {
     }
 
     /// Builds the line for the event list. `happened` is the event's number, counted from 1.
-    pub fn line(self, happened: usize, at: Time, server: Member, shown_servers: &ShownServers) -> Line {
+    pub fn line(self, event_number: usize, at: Time, server: Member, shown_servers: &ShownServers) -> Line {
         let (kind, variant, args) = self.text(shown_servers);
         let text = match self {
             Change::Symptom(symptom) => format!("recording.symptom.{}{variant}", symptom.kind.name()),
@@ -106,7 +106,7 @@ impl Change {
         let args = args.chain([("server".to_string(), plain(shown_servers.name(server)))]).collect::<Args>();
         let id: Option<ServerId> = shown_servers.id(server);
         Line {
-            event_number: happened as u64,
+            event_number: event_number as u64,
             at,
             kind,
             server: id,
