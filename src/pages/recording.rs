@@ -35,7 +35,7 @@ pub fn RecordingStage(store: Store) -> impl IntoView {
                 true => lazy::raft_view(store, lazy::Raft::Live).into_any(),
                 false => view! { <Ring store/> }.into_any(),
             }}
-            <ViewSwitch store views=&[StageView::Ring, StageView::Raft]/>
+            <ViewSwitch store views=&[StageView::Story, StageView::Raft]/>
             <div class="verdicts">
                 <Verdicts store/>
                 <Remarks store/>

@@ -45,7 +45,7 @@ fn Stops(store: Store, chain: Arc<Chain>) -> impl IntoView {
     };
     speak(store, Speaker::Step, move || heading().into_texts().map(Sentence::plain).into());
     let play = move |_| {
-        store.dispatch(Action::ShowView(StageView::Ring));
+        store.dispatch(Action::ShowView(StageView::Story));
         store.dispatch(Action::PlayFromStart);
     };
     view! {

@@ -38,7 +38,7 @@ impl Player {
             // The page has opened with the counterexample.
             None => {
                 if matches!(self.hold, Some(Hold::Stop(..))) {
-                    self.then_do(Action::ShowView(StageView::Ring));
+                    self.then_do(Action::ShowView(StageView::Story));
                 }
                 self.then(Task::Open(Source::Prepared(Start::lost_receipt())));
             }

@@ -121,7 +121,7 @@ impl Player {
     /// Whether the picture has the logs beside its ring: in the Raft view, and in the Story view of the sandbox's page.
     pub fn shows_logs(&self) -> bool {
         self.shows_raft()
-            || self.page() == Page::Sandbox && self.view == StageView::Ring && self.shows_episode()
+            || self.page() == Page::Sandbox && self.view == StageView::Story && self.shows_episode()
     }
 
     /// Whether the page lists the lines of the episode, instead of a single headline.

@@ -37,7 +37,7 @@ pub fn EditorLayout(editor: EditorState) -> impl IntoView {
     // A search and its result replace the run, and the next task needs the code again.
     Effect::new(move |_| {
         if is_hidden.get() {
-            store.dispatch(Action::ShowView(StageView::Ring));
+            store.dispatch(Action::ShowView(StageView::Story));
             open.set(None);
         }
     });
@@ -69,7 +69,7 @@ pub fn EditorLayout(editor: EditorState) -> impl IntoView {
             <Buttons editor/>
             <Selection store/>
             <Playback store/>
-            <Show when=move || !is_hidden.get()><ViewSwitch store views=&[StageView::Ring, StageView::Raft]/></Show>
+            <Show when=move || !is_hidden.get()><ViewSwitch store views=&[StageView::Story, StageView::Raft]/></Show>
             <Notice store/>
             <ShareDialog store/>
         </div>

@@ -33,16 +33,18 @@ const ANSWERS_MAX: usize = 5;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, IntoStaticStr, Serialize, Deserialize)]
 #[strum(serialize_all = "kebab-case", const_into_str)]
 pub enum StageView {
-    /// The Story view.
+    /// Released URLs and sessions call it "ring".
     #[default]
-    Ring,
+    #[serde(rename = "Ring")]
+    #[strum(serialize = "ring")]
+    Story,
     Raft,
     Timeline,
 }
 
 impl StageView {
     /// In the order in which the page offers them.
-    pub const ALL: [StageView; 3] = [StageView::Ring, StageView::Raft, StageView::Timeline];
+    pub const ALL: [StageView; 3] = [StageView::Story, StageView::Raft, StageView::Timeline];
 
     pub fn of(name: &str) -> Option<StageView> {
         StageView::ALL.into_iter().find(|view| view.name() == name)
