@@ -134,7 +134,7 @@ fn withdraw_report(store: Store, reported: StoredValue<Option<bool>>) {
 #[wasm_split(later, fallible, wasm_split_path = leptos::wasm_split)]
 fn build(store: Store, part: SharedView) -> Result<AnyView, SplitLoaderError> {
     Ok(match part {
-        SharedView::Timeline { is_upright } => view! { <stage::Timeline store is_upright/> }.into_any(),
+        SharedView::Timeline { is_upright } => view! { <stage::TimelineView store is_upright/> }.into_any(),
         SharedView::Share(shared) => view! { <share::DialogContent store shared/> }.into_any(),
         SharedView::Print(shared) => share::footer_content(store, shared).into_any(),
         SharedView::OverflowMenu => view! { <stage::MoreOpened store/> }.into_any(),

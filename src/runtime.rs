@@ -91,9 +91,9 @@ impl Runtime {
             Effect::Time(at) => show_time(store, at),
             Effect::Draw(at) => draw(store, at),
             Effect::Marks(marks) => _ = set(store.marks, marks),
-            Effect::Timeline(history) => store.history.set(history.map(Arc::new)),
+            Effect::Timeline(timeline) => store.timeline.set(timeline.map(Arc::new)),
             Effect::TimelineChange(change) => {
-                store.history.update(|it| *it = it.take().map(|old| Arc::new(old.changed(change))))
+                store.timeline.update(|it| *it = it.take().map(|old| Arc::new(old.changed(change))))
             }
             Effect::Notice(notice) => store.notice.set(notice),
             Effect::AddHistoryEntry => push_run_entry(),

@@ -12,7 +12,7 @@ use model::ids::{ClientId, ServerId};
 use model::rules::Rule;
 use model::shop::Item;
 use model::time::Time;
-use model::timeline::History;
+use model::timeline::Timeline;
 use model::wire::{FrameReply, FromWorker, Start, ToWorker};
 use model::words::Words;
 use model::words::toml_loader::{self, Language};
@@ -78,8 +78,8 @@ impl World {
         self.driver.receive(request)
     }
 
-    pub fn history(&mut self) -> History {
-        self.driver.history(u64::MAX)
+    pub fn timeline(&mut self) -> Timeline {
+        self.driver.timeline(u64::MAX)
     }
 
     /// Advances to this time, in milliseconds.

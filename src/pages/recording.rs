@@ -9,7 +9,7 @@ use crate::controls::shortcuts;
 use crate::lazy;
 use crate::selection::Selection;
 use crate::stage::playback::Playback;
-use crate::stage::timeline::Timeline;
+use crate::stage::timeline::TimelineView;
 use crate::stage::view_switch::{ViewSwitch, mark_raft_view};
 use crate::stage::{Picture, layout, ratio, scene_of};
 use crate::store::Store;
@@ -26,7 +26,7 @@ use scene::text::labels::args;
 #[component]
 pub fn RecordingStage(store: Store) -> impl IntoView {
     mark_raft_view(store);
-    let has_history = Memo::new(move |_| store.history.with(Option::is_some));
+    let has_timeline = Memo::new(move |_| store.timeline.with(Option::is_some));
     let is_upright = Signal::stored(matches_media("(width <= 31.25em)"));
     view! {
         <div class="stage recorded" tabindex="-1" on:keydown=move |event| shortcuts::on_key(store, &event)>
@@ -43,7 +43,7 @@ pub fn RecordingStage(store: Store) -> impl IntoView {
             // Mount the timeline only once the history has arrived, because it picks its scroll position
             // on mount.
             <div class="history">
-                <Show when=move || has_history.get()><Timeline store is_upright/></Show>
+                <Show when=move || has_timeline.get()><TimelineView store is_upright/></Show>
             </div>
             <Selection store/>
             <Playback store/>

@@ -53,7 +53,7 @@ pub fn LiveRun(store: Store, shared: ExportedRun, choices: RwSignal<Choices>) ->
     let form =
         Form::new(store.words, offer.into(), choices, move |form, what| export(store, &shared, form, what));
     let moment = image_export::poster(STAGE_PICTURE, Vec::new(), None).map(|(svg, _)| svg);
-    let has_timeline = store.history.read_untracked().is_some();
+    let has_timeline = store.timeline.read_untracked().is_some();
     let files = [
         moment.is_some().then_some([Export::Png, Export::Svg]),
         Some([Export::Run, Export::Script]),

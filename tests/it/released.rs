@@ -10,7 +10,7 @@ use model::lesson::LessonId;
 use model::rules::Rule;
 use model::stable_hash::stable_hash;
 use model::time::{Span, Time};
-use model::timeline::{History, LaneStep};
+use model::timeline::{LaneStep, Timeline};
 use model::wire::{FromWorker, Start, ToWorker};
 use model::words::Arg;
 use player::host::url_params::{self, Page, PageContext, Settings, contains_shared_run};
@@ -173,7 +173,7 @@ fn released_retries_ask_the_same_servers() {
         let [name, expected, share] = row[..] else { panic!("{row:?}") };
         let mut world = World::new(1);
         world.open(share.to_string());
-        let lines = world.history().steps.into_iter().filter_map(|step| step.line);
+        let lines = world.timeline().steps.into_iter().filter_map(|step| step.line);
         let asked = lines
             .filter(|line| matches!(line.kind, EventKind::Buy | EventKind::Retry | EventKind::TriesAgain));
         let asked: Vec<_> = asked.map(|line| format!("{}:{}", ms(line.at), server(&line))).collect();
@@ -204,7 +204,7 @@ fn released_runs_and_scripts_keep_their_events() {
 /// The line of `digests.txt` for a sample that has been played, unless the file has it. A line is a hash of the
 /// sample and a digest of its events.
 fn changed_events(sample: &str, world: &mut World) -> Option<String> {
-    let History { lanes, steps, .. } = world.history();
+    let Timeline { lanes, steps, .. } = world.timeline();
     let kind = |step: &LaneStep| step.line.as_ref().map(|line| line.kind.to_string());
     let events: Vec<_> =
         steps.iter().map(|step| (step.at.us(), kind(step), lanes[step.lane].to_string())).collect();

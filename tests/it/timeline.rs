@@ -6,7 +6,7 @@ use model::command::Command;
 use model::frame::{Frame, Line, Role, Stride};
 use model::ids::{Endpoint, ServerId};
 use model::time::Time;
-use model::timeline::History;
+use model::timeline::Timeline;
 use model::wire::{FromWorker, Start, ToWorker};
 use scene::graphics::shape::{Content, Shape};
 use scene::timeline::text_formats;
@@ -17,7 +17,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use tests::{CHEOLSU, World, sample_size, words};
 
 /// Plays a purchase on a lossy network, with crashes, restarts and retries.
-fn random_run(seed: u32) -> (History, Vec<Line>) {
+fn random_run(seed: u32) -> (Timeline, Vec<Line>) {
     let options =
         [("loss-percent", 5), ("duplicate-percent", 5), ("election-ms", 300), ("heartbeat-ms", 100)];
     let options = options.map(|(name, value)| (name.to_string(), value)).into();
@@ -33,17 +33,17 @@ fn random_run(seed: u32) -> (History, Vec<Line>) {
             _ => world.try_act(Command::Retry { client: CHEOLSU }),
         };
     }
-    (world.history(), world.lines)
+    (world.timeline(), world.lines)
 }
 
 /// Returns all steps from which this step is reachable along lanes and messages.
-fn causes_of(history: &History, step: usize) -> BTreeSet<usize> {
+fn causes_of(timeline: &Timeline, step: usize) -> BTreeSet<usize> {
     let (mut found, mut open) = (BTreeSet::new(), vec![step]);
     while let Some(step) = open.pop() {
         if found.insert(step) {
-            let lane = history.steps[step].lane;
-            open.extend((0..step).rev().find(|before| history.steps[*before].lane == lane));
-            let sent = history.messages.iter().filter(|message| message.caused == Some(step));
+            let lane = timeline.steps[step].lane;
+            open.extend((0..step).rev().find(|before| timeline.steps[*before].lane == lane));
+            let sent = timeline.messages.iter().filter(|message| message.caused == Some(step));
             open.extend(sent.map(|message| message.from));
         }
     }
@@ -54,7 +54,7 @@ fn causes_of(history: &History, step: usize) -> BTreeSet<usize> {
 fn the_timeline_of_a_long_run_ends_early_and_says_so() {
     let mut driver = Driver::new();
     driver.receive(ToWorker::Load(Start { at: Time::from_ms(60_000), ..Start::default() }));
-    let (cut, whole) = (driver.history(100), driver.history(100_000));
+    let (cut, whole) = (driver.timeline(100), driver.timeline(100_000));
     assert!(cut.is_cut && cut.end < whole.end && !whole.is_cut && whole.end == Time::from_ms(60_000));
 }
 
@@ -62,12 +62,12 @@ fn the_timeline_of_a_long_run_ends_early_and_says_so() {
 fn vector_clocks_agree_with_graph_reachability() {
     let mut independent = 0;
     for seed in 0..sample_size(200, 1_000) {
-        let (history, _) = random_run(seed);
-        let last = history.steps.len() - 1;
+        let (timeline, _) = random_run(seed);
+        let last = timeline.steps.len() - 1;
         for step in [last / 3, last / 2, last] {
             let causes: BTreeSet<usize> =
-                (0..=last).filter(|cause| history.could_influence(*cause, step)).collect();
-            assert_eq!(causes, causes_of(&history, step), "seed {seed}, step {step}");
+                (0..=last).filter(|cause| timeline.could_influence(*cause, step)).collect();
+            assert_eq!(causes, causes_of(&timeline, step), "seed {seed}, step {step}");
             independent += step + 1 - causes.len();
         }
     }
@@ -75,22 +75,22 @@ fn vector_clocks_agree_with_graph_reachability() {
 }
 
 #[test]
-fn the_history_has_every_line_of_the_event_list() {
+fn the_timeline_has_every_line_of_the_event_list() {
     for seed in 0..20 {
-        let (history, lines) = random_run(seed);
-        let in_timeline: BTreeSet<u64> = history
+        let (timeline, lines) = random_run(seed);
+        let in_timeline: BTreeSet<u64> = timeline
             .steps
             .iter()
             .filter_map(|step| step.line.as_deref())
-            .chain(&history.global_events)
+            .chain(&timeline.global_events)
             .map(|line| line.event_number)
             .collect();
         let lost = |line: &&Line| line.text.starts_with("event.lost") || line.text.starts_with("event.waits");
         let missing: Vec<&Line> =
             lines.iter().filter(|line| !lost(line) && !in_timeline.contains(&line.event_number)).collect();
         assert_eq!(missing, Vec::<&Line>::new(), "seed {seed}");
-        for message in history.messages.iter().filter(|message| message.caused.is_some()) {
-            let step = &history.steps[message.caused.expect("just seen")];
+        for message in timeline.messages.iter().filter(|message| message.caused.is_some()) {
+            let step = &timeline.steps[message.caused.expect("just seen")];
             assert_eq!((step.lane, step.at), (message.to, message.ends));
         }
     }
@@ -126,23 +126,23 @@ fn an_answer_depends_on_the_election_and_not_the_other_way_round() {
     world.until_led();
     world.buy();
     world.until_answered(1);
-    let history = world.history();
-    assert_eq!(history.end, world.frame().at);
+    let timeline = world.timeline();
+    assert_eq!(timeline.end, world.frame().at);
     let leads = |step: &model::timeline::LaneStep| step.state.is_some_and(|(role, _)| role == Role::Leader);
-    let elected = history.steps.iter().position(leads).expect("a leader");
+    let elected = timeline.steps.iter().position(leads).expect("a leader");
     let answered =
-        history.steps.iter().rposition(|step| matches!(history.lanes[step.lane], Endpoint::Client(_)));
+        timeline.steps.iter().rposition(|step| matches!(timeline.lanes[step.lane], Endpoint::Client(_)));
     let answered = answered.expect("Cheolsu has his answer");
-    assert!(history.could_influence(elected, answered) && !history.could_influence(answered, elected));
-    assert!(history.steps[0].at == Time::ZERO);
+    assert!(timeline.could_influence(elected, answered) && !timeline.could_influence(answered, elected));
+    assert!(timeline.steps[0].at == Time::ZERO);
 }
 
 #[test]
 fn messages_of_the_fast_sandbox_network_have_a_visible_length() {
-    let history = World::start(Start::sandbox(1)).history();
-    let axis = Diagram::new(history.clone().into(), View::default()).axis;
-    let drawn = history.messages.iter().filter(|message| history.shows(message));
-    let lengths = drawn.map(|message| axis.at(message.ends) - axis.at(history.steps[message.from].at));
+    let timeline = World::start(Start::sandbox(1)).timeline();
+    let axis = Diagram::new(timeline.clone().into(), View::default()).axis;
+    let drawn = timeline.messages.iter().filter(|message| timeline.shows(message));
+    let lengths = drawn.map(|message| axis.at(message.ends) - axis.at(timeline.steps[message.from].at));
     let shortest = lengths.reduce(f64::min).expect("an election and a purchase");
     assert!(shortest >= 20.0, "{shortest}");
 }
@@ -177,17 +177,17 @@ fn random_request(frame: &Frame, rng: &mut Rng) -> ToWorker {
 fn the_timeline_equals_that_of_a_full_replay_after_random_actions_seeks_and_undos() {
     for seed in 0..sample_size(12, 300) {
         let mut world = World::start([Start::home, Start::sandbox, Start::paper][seed as usize % 3](seed));
-        let (mut shown, mut rng) = (History::default(), Rng::new(seed, 133));
+        let (mut shown, mut rng) = (Timeline::default(), Rng::new(seed, 133));
         for round in 0..25 {
             for _ in 0..=rng.below(2) {
                 world.ask(random_request(&world.frame(), &mut rng));
             }
-            let FromWorker::HistoryChange(change) = world.reply(ToWorker::HistoryChange) else { panic!() };
+            let FromWorker::TimelineChange(change) = world.reply(ToWorker::TimelineChange) else { panic!() };
             change.into_iter().for_each(|change| shown = shown.changed(change));
-            assert!(shown == world.history().without_routine(), "seed {seed}, round {round}");
+            assert!(shown == world.timeline().without_routine(), "seed {seed}, round {round}");
         }
         for export in [text_formats::mermaid, text_formats::shiviz] {
-            assert!(export(&shown, &words("en")) == export(&world.history(), &words("en")), "seed {seed}");
+            assert!(export(&shown, &words("en")) == export(&world.timeline(), &words("en")), "seed {seed}");
         }
     }
 }
@@ -203,9 +203,9 @@ fn a_long_run_sends_only_what_is_new() {
         world.ask(request);
         model::wire::pack(&world.reply(asked)).len()
     };
-    let whole = bytes_after(ToWorker::State, ToWorker::History);
-    assert!(bytes_after(ToWorker::FinishEpisode, ToWorker::HistoryChange) < whole / 10);
-    assert!(bytes_after(ToWorker::Back(Stride::Raft), ToWorker::HistoryChange) < 10);
+    let whole = bytes_after(ToWorker::State, ToWorker::Timeline);
+    assert!(bytes_after(ToWorker::FinishEpisode, ToWorker::TimelineChange) < whole / 10);
+    assert!(bytes_after(ToWorker::Back(Stride::Raft), ToWorker::TimelineChange) < 10);
 }
 
 fn visible_texts(shape: Shape) -> Vec<String> {
@@ -238,7 +238,7 @@ fn an_election_fills_the_picture_with_its_terms_and_messages_named_once() {
             told: Told { ended_at: lines.last().map(|line| line.at), lines },
             ..View::default()
         };
-        let diagram = Diagram::new(world.history().into(), view);
+        let diagram = Diagram::new(world.timeline().into(), view);
         let span = diagram.episode_span().unwrap();
         assert!((700.0..790.0).contains(&(span.end - span.start)), "{span:?}");
         let shapes =

@@ -1,5 +1,5 @@
 //! The data behind the timeline: the events at each server and customer, and the messages that connect
-//! them. The page requests it with `ToWorker::History` and draws one lane per endpoint.
+//! them. The page requests it with `ToWorker::Timeline` and draws one lane per endpoint.
 
 use serde::{Deserialize, Serialize};
 
@@ -12,7 +12,7 @@ use crate::time::Time;
 pub const TIMELINE_EVENTS_MAX: u64 = 2_000_000;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct History {
+pub struct Timeline {
     /// Customers first, then servers.
     pub lanes: Vec<Endpoint>,
     /// In the order in which they happened.
@@ -37,7 +37,7 @@ pub struct History {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LaneStep {
     pub at: Time,
-    /// An index into [`History::lanes`].
+    /// An index into [`Timeline::lanes`].
     pub lane: usize,
     /// Absent for events that the event list leaves out, such as most heartbeats. Those are nearly all steps of a
     /// long run, and the box keeps them small.
@@ -53,7 +53,7 @@ pub struct LaneStep {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Message {
     pub kind: MessageKind,
-    /// The step that sent it, as an index into [`History::steps`].
+    /// The step that sent it, as an index into [`Timeline::steps`].
     pub from: usize,
     /// The lane that it was sent to.
     pub to: usize,
@@ -67,22 +67,22 @@ pub struct Message {
 
 /// How a history differs from the one that the page has.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct HistoryChange {
+pub struct TimelineChange {
     /// How many of the first steps and messages are the same.
     kept_steps: usize,
     kept_messages: usize,
     /// The new history without those.
-    rest: History,
+    rest: Timeline,
 }
 
-impl History {
+impl Timeline {
     /// Whether the timeline shows this message. A heartbeat is shown only if it caused a listed event.
     pub fn shows(&self, message: &Message) -> bool {
         !message.kind.is_heartbeat() || message.caused.is_some_and(|caused| self.steps[caused].line.is_some())
     }
 
     /// Only the steps and messages that the timeline shows. The vector clocks still count the others.
-    pub fn without_routine(&self) -> History {
+    pub fn without_routine(&self) -> Timeline {
         let messages: Vec<&Message> = self.messages.iter().filter(|message| self.shows(message)).collect();
         let mut kept: Vec<usize> =
             messages.iter().flat_map(|it| it.caused.into_iter().chain([it.from])).collect();
@@ -103,21 +103,24 @@ impl History {
         self.with(kept.iter().map(|index| self.steps[*index].clone()).collect(), messages.collect())
     }
 
-    fn with(&self, steps: Vec<LaneStep>, messages: Vec<Message>) -> History {
+    fn with(&self, steps: Vec<LaneStep>, messages: Vec<Message>) -> Timeline {
         let (lanes, global_events) = (self.lanes.clone(), self.global_events.clone());
         let (promises, proof) = (self.promises.clone(), self.proof.clone());
-        History { lanes, steps, messages, global_events, promises, proof, ..*self }
+        Timeline { lanes, steps, messages, global_events, promises, proof, ..*self }
     }
 
-    pub fn change_since(&self, old: &History) -> HistoryChange {
+    pub fn change_since(&self, old: &Timeline) -> TimelineChange {
         let kept_steps = self.steps.iter().zip(&old.steps).take_while(|(new, old)| new == old).count();
         let kept_messages =
             self.messages.iter().zip(&old.messages).take_while(|(new, old)| new == old).count();
         let rest = self.with(self.steps[kept_steps..].to_vec(), self.messages[kept_messages..].to_vec());
-        HistoryChange { kept_steps, kept_messages, rest }
+        TimelineChange { kept_steps, kept_messages, rest }
     }
 
-    pub fn changed(&self, HistoryChange { kept_steps, kept_messages, mut rest }: HistoryChange) -> History {
+    pub fn changed(
+        &self,
+        TimelineChange { kept_steps, kept_messages, mut rest }: TimelineChange,
+    ) -> Timeline {
         rest.steps.splice(..0, self.steps[..kept_steps].iter().cloned());
         rest.messages.splice(..0, self.messages[..kept_messages].iter().cloned());
         rest

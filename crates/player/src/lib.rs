@@ -28,7 +28,7 @@ use std::sync::Arc;
 
 use model::frame::{Frame, Line, SliderTrack};
 use model::time::Time;
-use model::timeline::{History, HistoryChange};
+use model::timeline::{Timeline, TimelineChange};
 use model::wire::{FromWorker, Start, ToWorker};
 use model::words::Words;
 
@@ -78,8 +78,8 @@ pub enum Effect {
     /// Moves the messages and the timers to this time.
     Draw(Time),
     Marks(SliderTrack),
-    Timeline(Option<History>),
-    TimelineChange(HistoryChange),
+    Timeline(Option<Timeline>),
+    TimelineChange(TimelineChange),
     Notice(Option<Notice>),
     /// Lets the browser's Back button leave the counterexample.
     AddHistoryEntry,

@@ -126,16 +126,16 @@ impl Player {
             }
             (Purpose::Look, FromWorker::Done(done)) => self.show(done.frame),
             (Purpose::Look, FromWorker::Marks(marks)) => self.emit(Effect::Marks(marks)),
-            (Purpose::Look, FromWorker::History(history)) if self.wants_timeline() => {
-                if !std::mem::replace(&mut self.worker.has_timeline, true) && history.is_cut {
+            (Purpose::Look, FromWorker::Timeline(timeline)) if self.wants_timeline() => {
+                if !std::mem::replace(&mut self.worker.has_timeline, true) && timeline.is_cut {
                     self.notify(Notice::plain(self.words.text("history.cut")));
                 }
-                self.emit(Effect::Timeline(Some(history)));
+                self.emit(Effect::Timeline(Some(timeline)));
             }
-            (Purpose::Look, FromWorker::HistoryChange(Some(change))) if self.worker.has_timeline => {
+            (Purpose::Look, FromWorker::TimelineChange(Some(change))) if self.worker.has_timeline => {
                 self.emit(Effect::TimelineChange(change));
             }
-            (Purpose::Look, FromWorker::History(_) | FromWorker::HistoryChange(_)) => {}
+            (Purpose::Look, FromWorker::Timeline(_) | FromWorker::TimelineChange(_)) => {}
             // The build has played the opening with another seed. The host does not hear of it.
             (Purpose::Precomputed, FromWorker::Done(done)) => {
                 self.frame.event_count = done.frame.event_count;
@@ -175,7 +175,7 @@ impl Player {
         // The timeline must show what the episode tells.
         let told = |frame: &Frame| Some(frame.episode.as_ref()?.lines.last()?.event_number);
         if self.worker.has_timeline && told(&frame) != told(&self.frame) {
-            self.send(ToWorker::HistoryChange, Purpose::Look);
+            self.send(ToWorker::TimelineChange, Purpose::Look);
         }
         self.emit(Effect::Frame(Box::new(frame.clone())));
         self.frame = frame;
@@ -195,8 +195,8 @@ impl Player {
         let has_news = std::mem::take(&mut self.worker.has_news);
         // A simulated run also grows while nothing happens, and a recording never does.
         match self.worker.has_timeline {
-            true if self.page() != Page::Recording => self.send(ToWorker::HistoryChange, Purpose::Look),
-            _ if has_news && self.wants_timeline() => self.send(ToWorker::History, Purpose::Look),
+            true if self.page() != Page::Recording => self.send(ToWorker::TimelineChange, Purpose::Look),
+            _ if has_news && self.wants_timeline() => self.send(ToWorker::Timeline, Purpose::Look),
             _ => {}
         }
         if has_news {

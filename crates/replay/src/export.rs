@@ -8,7 +8,7 @@ use clap::ValueEnum;
 
 use driver::Driver;
 use driver::script::{self, Unplayable};
-use model::timeline::{History, TIMELINE_EVENTS_MAX};
+use model::timeline::{TIMELINE_EVENTS_MAX, Timeline};
 use model::wire::{FromWorker, Start, ToWorker};
 use model::words::Words;
 use scene::timeline::Diagram;
@@ -50,9 +50,9 @@ pub fn print_as(form: ExportFormat, sources: &[String], has_limits: bool) -> Res
         }
         Ok(())
     };
-    let timeline = |history: History, words: &Words| {
-        check_size(Diagram::mark_count(&history))?;
-        picture_as(form, history, words).context("a recording can be printed as svg, mermaid or shiviz")
+    let render = |timeline: Timeline, words: &Words| {
+        check_size(Diagram::mark_count(&timeline))?;
+        picture_as(form, timeline, words).context("a recording can be printed as svg, mermaid or shiviz")
     };
     let shared = match read(sources, has_limits)? {
         Source::Run(shared) => shared,
@@ -66,10 +66,10 @@ pub fn print_as(form: ExportFormat, sources: &[String], has_limits: bool) -> Res
         }
         Source::Recording(mut recording) => {
             check_size(recording.marks_min())?;
-            let FromWorker::History(history) = recording.receive(ToWorker::History) else {
+            let FromWorker::Timeline(timeline) = recording.receive(ToWorker::Timeline) else {
                 bail!("the recording has no history");
             };
-            return print_text(form, &timeline(history, &words.with_recording_overrides())?);
+            return print_text(form, &render(timeline, &words.with_recording_overrides())?);
         }
     };
     let mut driver = Driver::new();
@@ -89,17 +89,17 @@ pub fn print_as(form: ExportFormat, sources: &[String], has_limits: bool) -> Res
         ExportFormat::Run => share::encode(&shared).unwrap_or_else(|| share::save(&shared)) + "\n",
         ExportFormat::Trace => driver.export_trace(),
         ExportFormat::Svg | ExportFormat::Mermaid | ExportFormat::Shiviz => {
-            timeline(driver.history(events), &words)?
+            render(driver.timeline(events), &words)?
         }
     };
     print_text(form, &text)
 }
 
-fn picture_as(form: ExportFormat, history: History, words: &Words) -> Option<String> {
+fn picture_as(form: ExportFormat, timeline: Timeline, words: &Words) -> Option<String> {
     Some(match form {
-        ExportFormat::Mermaid => text_formats::mermaid(&history, words),
-        ExportFormat::Shiviz => text_formats::shiviz(&history, words),
-        ExportFormat::Svg => picture::svg(&Diagram::new(Arc::new(history), Default::default()), words),
+        ExportFormat::Mermaid => text_formats::mermaid(&timeline, words),
+        ExportFormat::Shiviz => text_formats::shiviz(&timeline, words),
+        ExportFormat::Svg => picture::svg(&Diagram::new(Arc::new(timeline), Default::default()), words),
         ExportFormat::Script | ExportFormat::Run | ExportFormat::Trace => return None,
     })
 }

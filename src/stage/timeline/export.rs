@@ -10,10 +10,10 @@ use scene::timeline::text_formats::{MERMAID_MAX, mermaid, shiviz};
 
 /// Saves one of the two text formats. `warn` gets the key of a warning, if there is one.
 pub fn save(store: Store, format: Export, warn: impl Fn(&str)) -> Result<(), JsValue> {
-    let (history, words) = (store.history.get_untracked().ok_or("there is no timeline")?, store.words());
+    let (timeline, words) = (store.timeline.get_untracked().ok_or("there is no timeline")?, store.words());
     let (name, text) = match format {
-        Export::Mermaid => ("run.mmd", mermaid(&history, &words)),
-        _ => ("run.log", shiviz(&history, &words)),
+        Export::Mermaid => ("run.mmd", mermaid(&timeline, &words)),
+        _ => ("run.log", shiviz(&timeline, &words)),
     };
     if format == Export::Mermaid && text.chars().count() > MERMAID_MAX {
         warn("history.mermaid-long");

@@ -17,7 +17,7 @@ use crate::widgets::shapes::ShapeGroup;
 use crate::widgets::{around_target, aspect_ratio, clock_memo};
 use details::{EventDetails, sentence};
 use export::ExportButtons;
-use model::timeline::History;
+use model::timeline::Timeline;
 use model::words::Words;
 use player::Action;
 use player::host::url_params::Page;
@@ -29,7 +29,7 @@ use scroller::Scroller;
 const CHUNK_LENGTH: f64 = 300.0;
 
 #[component]
-pub fn Timeline(
+pub fn TimelineView(
     store: Store,
     /// Whether time runs downwards rather than to the right.
     is_upright: Signal<bool>,
@@ -45,7 +45,7 @@ pub fn Timeline(
         // A recording's page grows with its timeline.
         let room = room.filter(|_| is_vertical || store.page() != Page::Recording);
         Some(Diagram::new(
-            store.history.get()?,
+            store.timeline.get()?,
             View { is_vertical, room, selected: selected.get(), told: told.get() },
         ))
     });
@@ -135,9 +135,9 @@ pub fn Timeline(
 /// cover the episode, so it is also cleared when that goes on or another begins.
 fn selection(store: Store, told: Memo<Told>) -> RwSignal<Option<usize>> {
     let selected = RwSignal::new(None::<usize>);
-    let step_in = move |history: Option<&History>| history?.steps.get(selected.get_untracked()?).cloned();
+    let step_in = move |timeline: Option<&Timeline>| timeline?.steps.get(selected.get_untracked()?).cloned();
     Effect::watch(
-        move || store.history.get(),
+        move || store.timeline.get(),
         move |new, old, _| {
             if step_in(new.as_deref()) != step_in(old.and_then(Option::as_deref)) {
                 selected.set(None);

@@ -7,7 +7,7 @@ use model::ids::{Endpoint, SERVERS_MAX, ServerId};
 use model::shop::Item;
 use model::sorted::{SortedMap, SortedSet};
 use model::time::Time;
-use model::timeline::{History, LaneStep, Message};
+use model::timeline::{LaneStep, Message, Timeline};
 use raft::Payload;
 use raft::shop::Trade;
 use simulation::promise::Promises;
@@ -17,7 +17,7 @@ use super::frame::{role, verdicts};
 
 #[derive(Clone, Debug, Default)]
 pub struct TimelineRecorder {
-    history: History,
+    timeline: Timeline,
     /// Maps each message in flight to its index in `history.messages`.
     in_flight: SortedMap<MessageId, usize>,
     /// The number of the event that added each step, and each message with its id.
@@ -33,11 +33,11 @@ impl TimelineRecorder {
         let count = (sim.options().servers + joining).min(SERVERS_MAX);
         let lanes: Vec<Endpoint> = clients.chain(ServerId::all(count).map(Endpoint::Server)).collect();
         let mut recorder = TimelineRecorder {
-            history: History { lanes, ..History::default() },
+            timeline: Timeline { lanes, ..Timeline::default() },
             ..TimelineRecorder::default()
         };
-        for lane in 0..recorder.history.lanes.len() {
-            let clock = vec![0; recorder.history.lanes.len()];
+        for lane in 0..recorder.timeline.lanes.len() {
+            let clock = vec![0; recorder.timeline.lanes.len()];
             recorder.add_step(sim, sim.now(), lane, None, clock);
         }
         recorder.add_messages(sim, None);
@@ -49,25 +49,25 @@ impl TimelineRecorder {
         let count = sim.event_count();
         self.step_events.truncate(self.step_events.partition_point(|event| *event <= count));
         self.message_events.truncate(self.message_events.partition_point(|(event, _)| *event <= count));
-        self.history.steps.truncate(self.step_events.len());
-        self.history.messages.truncate(self.message_events.len());
-        self.history.global_events.retain(|line| line.event_number <= count);
+        self.timeline.steps.truncate(self.step_events.len());
+        self.timeline.messages.truncate(self.message_events.len());
+        self.timeline.global_events.retain(|line| line.event_number <= count);
         self.in_flight = SortedMap::default();
         for (id, _) in sim.network().flights() {
             if let Ok(nth) = self.message_events.binary_search_by_key(&id, |(_, id)| *id) {
                 self.in_flight.insert(id, nth);
-                let message = &mut self.history.messages[nth];
+                let message = &mut self.timeline.messages[nth];
                 (message.caused, message.is_lost) = (None, false);
             }
         }
     }
 
-    pub fn history(&self) -> &History {
-        &self.history
+    pub fn timeline(&self) -> &Timeline {
+        &self.timeline
     }
 
-    pub fn into_history(self) -> History {
-        self.history
+    pub fn into_timeline(self) -> Timeline {
+        self.timeline
     }
 
     /// Ends the history at the simulation's present.
@@ -75,11 +75,11 @@ impl TimelineRecorder {
         // Update the arrival times, because a message may have been delayed or held since it was sent.
         for (id, nth) in self.in_flight.iter() {
             if let Some(flight) = sim.network().flight(*id) {
-                self.history.messages[*nth].ends = flight.due.max(sim.now());
+                self.timeline.messages[*nth].ends = flight.due.max(sim.now());
             }
         }
-        (self.history.end, self.history.is_cut) = (sim.now(), is_cut);
-        self.history.promises = verdicts(sim, promises);
+        (self.timeline.end, self.timeline.is_cut) = (sim.now(), is_cut);
+        self.timeline.promises = verdicts(sim, promises);
     }
 
     /// Records an event and its line in the event list.
@@ -87,7 +87,7 @@ impl TimelineRecorder {
         let ended = self.end_message(sim, event);
         // The event list words both refusals alike, and scripts may read its words.
         if let Some(line) = &mut line
-            && ended.is_some_and(|ended| self.history.messages[ended].kind == MessageKind::PreVote)
+            && ended.is_some_and(|ended| self.timeline.messages[ended].kind == MessageKind::PreVote)
         {
             line.text = line.text.replace("refuses-vote", "refuses-pre-vote");
         }
@@ -101,10 +101,10 @@ impl TimelineRecorder {
         let endpoints = of_details.chain(endpoint_of_cause(&event.cause));
         let lanes: SortedSet<usize> = endpoints.filter_map(|endpoint| self.lane(endpoint)).collect();
         for lane in lanes {
-            let mut clock = self.history.steps[self.latest(lane)].vector_clock.clone();
-            if let Some(message) = ended.map(|ended| &mut self.history.messages[ended]) {
-                message.caused = Some(self.history.steps.len());
-                let sender_clock = &self.history.steps[message.from].vector_clock;
+            let mut clock = self.timeline.steps[self.latest(lane)].vector_clock.clone();
+            if let Some(message) = ended.map(|ended| &mut self.timeline.messages[ended]) {
+                message.caused = Some(self.timeline.steps.len());
+                let sender_clock = &self.timeline.steps[message.from].vector_clock;
                 clock
                     .iter_mut()
                     .zip(sender_clock)
@@ -112,14 +112,14 @@ impl TimelineRecorder {
             }
             // Only the first lane gets the line, even if the event involves several customers.
             self.add_step(sim, event.at, lane, line.take(), clock);
-            if let Some(step) = self.history.steps.last_mut() {
+            if let Some(step) = self.timeline.steps.last_mut() {
                 step.item = event
                     .details
                     .iter()
-                    .find_map(|detail| durable_purchase(detail, self.history.lanes[lane]));
+                    .find_map(|detail| durable_purchase(detail, self.timeline.lanes[lane]));
             }
         }
-        self.history.global_events.extend(line.filter(|_| matches!(event.cause, Cause::Command(_))));
+        self.timeline.global_events.extend(line.filter(|_| matches!(event.cause, Cause::Command(_))));
         self.add_messages(sim, copied);
     }
 
@@ -128,7 +128,7 @@ impl TimelineRecorder {
     fn end_message(&mut self, sim: &Sim, event: &TraceEvent) -> Option<usize> {
         let gone = self.in_flight.keys().copied().find(|id| sim.network().flight(*id).is_none())?;
         let nth = self.in_flight.remove(&gone)?;
-        let message = &mut self.history.messages[nth];
+        let message = &mut self.timeline.messages[nth];
         message.ends = event.at;
         message.is_lost = !matches!(event.cause, Cause::Arrived(_));
         (!message.is_lost).then_some(nth)
@@ -141,12 +141,12 @@ impl TimelineRecorder {
         let new: Vec<_> = flights.take_while(|(id, _)| !self.in_flight.contains_key(id)).collect();
         for (id, flight) in new.into_iter().rev() {
             let (Some(from), Some(to)) = (self.lane(flight.from), self.lane(flight.to)) else { continue };
-            let from = copied.map_or_else(|| self.latest(from), |copied| self.history.messages[copied].from);
+            let from = copied.map_or_else(|| self.latest(from), |copied| self.timeline.messages[copied].from);
             let (kind, ends, is_refusal) =
                 (flight.content.kind(), flight.due, flight.content.granted() == Some(false));
-            self.in_flight.insert(id, self.history.messages.len());
+            self.in_flight.insert(id, self.timeline.messages.len());
             self.message_events.push((sim.event_count(), id));
-            self.history.messages.push(Message {
+            self.timeline.messages.push(Message {
                 kind,
                 from,
                 to,
@@ -160,14 +160,14 @@ impl TimelineRecorder {
 
     fn add_step(&mut self, sim: &Sim, at: Time, lane: usize, line: Option<Line>, mut clock: Vec<u32>) {
         clock[lane] += 1;
-        let state = match self.history.lanes[lane] {
+        let state = match self.timeline.lanes[lane] {
             Endpoint::Server(id) => {
                 Some(sim.node(id).map_or((Role::Down, 0), |node| (role(node.role()), node.term().0)))
             }
             Endpoint::Client(_) => None,
         };
         self.step_events.push(sim.event_count());
-        self.history.steps.push(LaneStep {
+        self.timeline.steps.push(LaneStep {
             at,
             lane,
             line: line.map(Box::new),
@@ -178,12 +178,12 @@ impl TimelineRecorder {
     }
 
     fn lane(&self, endpoint: Endpoint) -> Option<usize> {
-        self.history.lanes.iter().position(|lane| *lane == endpoint)
+        self.timeline.lanes.iter().position(|lane| *lane == endpoint)
     }
 
     /// The index of a lane's latest step.
     fn latest(&self, lane: usize) -> usize {
-        self.history.steps.iter().rposition(|step| step.lane == lane).expect("each lane begins with a step")
+        self.timeline.steps.iter().rposition(|step| step.lane == lane).expect("each lane begins with a step")
     }
 }
 

@@ -38,7 +38,7 @@ use simulation::share::{self, SharedRun, Unreadable};
 use simulation::sim::ENGINE;
 
 use latency_causes::LatencyCauses;
-use timeline::Timeline;
+use timeline::TimelineCache;
 use undo::Version;
 use user_code::code_error;
 
@@ -96,7 +96,7 @@ pub struct Driver {
     passed_steps: Vec<PassedStep>,
     latency_causes: Option<LatencyCauses>,
     /// Present once the page has asked for it.
-    timeline: Option<Timeline>,
+    timeline: Option<TimelineCache>,
     /// The number of the last event sent to the page.
     last_sent_event: u64,
     /// Whether the page must clear its event list, because the run was rewound or its later events were
@@ -200,8 +200,8 @@ impl Driver {
                 return FromWorker::SlideSteps(steps.unwrap_or_default());
             }
             ToWorker::Chain { violation } => return FromWorker::Chain(self.chain(violation)),
-            ToWorker::History => return FromWorker::History(self.whole_timeline()),
-            ToWorker::HistoryChange => return FromWorker::HistoryChange(self.timeline_change()),
+            ToWorker::Timeline => return FromWorker::Timeline(self.whole_timeline()),
+            ToWorker::TimelineChange => return FromWorker::TimelineChange(self.timeline_change()),
             ToWorker::StepTime(stride, count) => return FromWorker::StepTime(self.step_time(stride, count)),
             ToWorker::Marks => return FromWorker::Marks(self.track()),
             ToWorker::RunUserCode { code, counterexample: before } => {

@@ -4,45 +4,48 @@
 use model::command::{Command, Timed};
 use model::ids::SERVERS_MAX;
 use model::time::Time;
-use model::timeline::{History, HistoryChange, TIMELINE_EVENTS_MAX};
+use model::timeline::{TIMELINE_EVENTS_MAX, Timeline, TimelineChange};
 
 use super::Driver;
 use super::undo::first_difference;
 use crate::narration::TimelineRecorder;
 use crate::observed_run::Run;
 
-pub(super) struct Timeline {
+pub(super) struct TimelineCache {
     recorder: TimelineRecorder,
     /// The version of the run that was recorded.
     commands: Vec<Timed>,
     end: Time,
     /// What the page has.
-    sent: History,
+    sent: Timeline,
 }
 
 impl Driver {
     /// Replays the whole run and records all its steps, up to `events_max` events.
-    pub fn history(&self, events_max: u64) -> History {
-        self.record_from_start(events_max).into_history()
+    pub fn timeline(&self, events_max: u64) -> Timeline {
+        self.record_from_start(events_max).into_timeline()
     }
 
-    pub(super) fn whole_timeline(&mut self) -> History {
+    pub(super) fn whole_timeline(&mut self) -> Timeline {
         self.timeline_change();
         self.timeline.as_ref().expect("it has just been recorded").sent.clone()
     }
 
-    pub(super) fn timeline_change(&mut self) -> Option<HistoryChange> {
+    pub(super) fn timeline_change(&mut self) -> Option<TimelineChange> {
         let (recorder, old) = match self.timeline.take() {
             Some(same) if same.end == self.end && same.commands == self.commands => {
                 self.timeline = Some(same);
                 return None;
             }
-            Some(Timeline { recorder, commands, sent, .. }) => (self.record_again(recorder, &commands), sent),
-            None => (self.record_from_start(TIMELINE_EVENTS_MAX), History::default()),
+            Some(TimelineCache { recorder, commands, sent, .. }) => {
+                (self.record_again(recorder, &commands), sent)
+            }
+            None => (self.record_from_start(TIMELINE_EVENTS_MAX), Timeline::default()),
         };
-        let sent = recorder.history().without_routine();
+        let sent = recorder.timeline().without_routine();
         let change = sent.change_since(&old);
-        self.timeline = Some(Timeline { recorder, commands: self.commands.clone(), end: self.end, sent });
+        self.timeline =
+            Some(TimelineCache { recorder, commands: self.commands.clone(), end: self.end, sent });
         Some(change)
     }
 
@@ -58,7 +61,7 @@ impl Driver {
             drop(recorder);
             return self.record_from_start(TIMELINE_EVENTS_MAX);
         }
-        let end = recorder.history().end.min(self.end);
+        let end = recorder.timeline().end.min(self.end);
         let same_until = first_difference(recorded, &self.commands).map_or(end, |at| at.min(end));
         let run = self.checkpoint(|run| run.sim.now() < same_until);
         recorder.rewind(&run.sim);

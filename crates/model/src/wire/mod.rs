@@ -22,7 +22,7 @@ use crate::ids::ServerId;
 use crate::promise::PromiseId;
 use crate::rules::Rule;
 use crate::time::Time;
-use crate::timeline::{History, HistoryChange};
+use crate::timeline::{Timeline, TimelineChange};
 
 /// The version of this release.
 pub const VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -163,10 +163,10 @@ pub enum ToWorker {
     },
     /// Asks for the marks on the time slider. Answered by `Marks`.
     Marks,
-    /// Asks for the timeline of the run, as far as it has been simulated. Answered by `History`.
-    History,
-    /// Asks what has changed since the last answer to either request. Answered by `HistoryChange` or `History`.
-    HistoryChange,
+    /// Asks for the timeline of the run, as far as it has been simulated. Answered by `Timeline`.
+    Timeline,
+    /// Asks what has changed since the last answer to either request. Answered by `TimelineChange` or `Timeline`.
+    TimelineChange,
     /// Compiles user code and runs the servers with it, either on the counterexample `counterexample`, which
     /// was found for earlier code, or on the current run. Answered by `UserCodeApplied`, or by `CodeError`,
     /// in which case nothing has changed.
@@ -355,9 +355,9 @@ pub enum FromWorker {
     /// Absent if no wrong rule breaks a promise in the run.
     Chain(Option<Chain>),
     Marks(SliderTrack),
-    History(History),
+    Timeline(Timeline),
     /// `None` if nothing has changed.
-    HistoryChange(Option<HistoryChange>),
+    TimelineChange(Option<TimelineChange>),
     HuntStatus(HuntStatus),
     UserCodeApplied {
         /// The code as the rule that is now in force.

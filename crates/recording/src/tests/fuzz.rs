@@ -96,7 +96,7 @@ fn damaged_files_are_played_or_refused() {
             let (seek, advance) = (ToWorker::Seek { at: Time::ZERO }, ToWorker::Advance { to: end });
             for request in [
                 ToWorker::State,
-                ToWorker::History,
+                ToWorker::Timeline,
                 ToWorker::Marks,
                 seek,
                 advance,

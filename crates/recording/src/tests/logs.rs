@@ -159,12 +159,12 @@ fn a_single_log_yields_only_the_state_it_shows() {
         "A became leader at term 5",
     ]);
     let mut recording = open(text);
-    let FromWorker::History(history) = recording.receive(ToWorker::History) else { panic!() };
+    let FromWorker::Timeline(timeline) = recording.receive(ToWorker::Timeline) else { panic!() };
     let arrived = |lane: usize| {
-        history.messages.iter().find(|message| message.to == lane).and_then(|message| message.caused)
+        timeline.messages.iter().find(|message| message.to == lane).and_then(|message| message.caused)
     };
     assert!(arrived(1).is_some() && arrived(2).is_none());
-    assert!(history.messages.iter().all(|message| !message.is_lost));
+    assert!(timeline.messages.iter().all(|message| !message.is_lost));
     let servers = frame(&mut recording, ToWorker::State).servers;
     let role = |server: &Server| (server.role, server.voted_for.map(|id| id.to_string()));
     let vote = Some("A".to_string());

@@ -1,4 +1,4 @@
-//! Converts a recorded run into the `History` that the timeline draws: one lane per server, steps with
+//! Converts a recorded run into the `Timeline` that the timeline draws: one lane per server, steps with
 //! vector clocks, and the messages between them.
 
 use std::collections::BTreeMap;
@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use model::frame::Role;
 use model::ids::Endpoint;
 use model::time::{Span, Time};
-use model::timeline::{History, LaneStep, Message};
+use model::timeline::{LaneStep, Message, Timeline};
 
 use super::frame::slowdown;
 use crate::analysis::Run;
@@ -16,7 +16,7 @@ use crate::event::{Event, Kind, Member};
 /// is for traces that sample the state periodically.
 const EFFECT_WINDOW: Span = Span::from_ms(10);
 
-pub fn history(run: &Run) -> History {
+pub fn timeline(run: &Run) -> Timeline {
     let mut recorder = Recorder::new(run);
     for (nth, event) in run.events.iter().enumerate() {
         if let Some(lane) = recorder.lane(event.server) {
@@ -40,12 +40,12 @@ pub fn marks_min(run: &Run) -> usize {
 
 struct Recorder<'a> {
     run: &'a Run,
-    history: History,
+    timeline: Timeline,
     /// The index of each lane's latest step.
     latest: Vec<usize>,
     /// Per lane: the latest step is the arrival of a message whose effect no line has shown yet.
     awaits_effect: Vec<bool>,
-    /// Maps each send event to its index in `History::messages`.
+    /// Maps each send event to its index in `Timeline::messages`.
     messages: BTreeMap<usize, usize>,
 }
 
@@ -63,9 +63,9 @@ impl Recorder<'_> {
             state: Some((Role::Unknown, 0)),
         };
         let steps = (0..count).map(step).collect();
-        let history = History { lanes, steps, ..History::default() };
+        let timeline = Timeline { lanes, steps, ..Timeline::default() };
         let (latest, awaits_effect) = ((0..count).collect(), vec![false; count]);
-        Recorder { run, history, latest, awaits_effect, messages: BTreeMap::new() }
+        Recorder { run, timeline, latest, awaits_effect, messages: BTreeMap::new() }
     }
 
     fn lane(&self, member: Member) -> Option<usize> {
@@ -77,21 +77,21 @@ impl Recorder<'_> {
             self.awaits_effect[lane] = false;
         }
         if let Some(line) = self.run.line(nth) {
-            let is_soon = self.run.time(nth) <= self.history.steps[self.latest[lane]].at + EFFECT_WINDOW;
+            let is_soon = self.run.time(nth) <= self.timeline.steps[self.latest[lane]].at + EFFECT_WINDOW;
             if !std::mem::take(&mut self.awaits_effect[lane]) || !is_soon {
                 self.add_step(nth, lane, &[]);
             }
-            self.history.steps[self.latest[lane]].line = Some(Box::new(line));
+            self.timeline.steps[self.latest[lane]].line = Some(Box::new(line));
         }
         match (event.kind, event.message) {
             (Kind::Sends, Some(message)) => {
                 let (from, at) = (self.latest[lane], self.run.time(nth));
                 if let Some(to) = self.lane(message.to).filter(|to| *to != lane) {
                     let ends = at + self.run.median_delay.unwrap_or(Span::ZERO);
-                    self.messages.insert(nth, self.history.messages.len());
+                    self.messages.insert(nth, self.timeline.messages.len());
                     let (kind, is_refusal) = (message.kind, message.is_refused);
                     let is_lost = self.run.is_lost(nth);
-                    self.history.messages.push(Message {
+                    self.timeline.messages.push(Message {
                         kind,
                         from,
                         to,
@@ -107,31 +107,31 @@ impl Recorder<'_> {
         }
         // The lane's latest step shows the server's state after this event.
         let state = self.run.known(event.server, nth + 1).map(|state| (state.role, state.term));
-        self.history.steps[self.latest[lane]].state = state;
+        self.timeline.steps[self.latest[lane]].state = state;
     }
 
     fn receive(&mut self, nth: usize, lane: usize) {
         let message = self.run.sent_by[nth].and_then(|sent| self.messages.get(&sent).copied());
         let sender_clock = message
-            .map(|message| self.history.steps[self.history.messages[message].from].vector_clock.clone());
+            .map(|message| self.timeline.steps[self.timeline.messages[message].from].vector_clock.clone());
         self.add_step(nth, lane, &sender_clock.unwrap_or_default());
         self.awaits_effect[lane] = true;
-        if let Some(message) = message.map(|message| &mut self.history.messages[message]) {
+        if let Some(message) = message.map(|message| &mut self.timeline.messages[message]) {
             let caused = Some(self.latest[lane]);
             (message.ends, message.caused, message.is_lost) = (self.run.time(nth), caused, false);
         }
     }
 
     fn add_step(&mut self, nth: usize, lane: usize, sender_clock: &[u32]) {
-        let before = &self.history.steps[self.latest[lane]];
+        let before = &self.timeline.steps[self.latest[lane]];
         let (mut knows, state) = (before.vector_clock.clone(), before.state);
         knows
             .iter_mut()
             .zip(sender_clock)
             .for_each(|(known, sender_clock)| *known = (*known).max(*sender_clock));
         knows[lane] += 1;
-        self.latest[lane] = self.history.steps.len();
-        self.history.steps.push(LaneStep {
+        self.latest[lane] = self.timeline.steps.len();
+        self.timeline.steps.push(LaneStep {
             at: self.run.time(nth),
             lane,
             line: None,
@@ -141,21 +141,21 @@ impl Recorder<'_> {
         });
     }
 
-    fn finish(self) -> History {
-        let (run, mut history) = (self.run, self.history);
+    fn finish(self) -> Timeline {
+        let (run, mut timeline) = (self.run, self.timeline);
         let end = run.end();
         // A message is not lost if the recording ends before it is due.
-        history.messages.iter_mut().for_each(|message| message.is_lost &= message.ends < end);
+        timeline.messages.iter_mut().for_each(|message| message.is_lost &= message.ends < end);
         let proof = run.found().first().map(|found| found.proof.as_slice()).unwrap_or_default();
         let step_of = |nth: &usize| {
             let is_it =
                 |step: &LaneStep| step.line.as_ref().is_some_and(|line| line.event_number == *nth as u64 + 1);
-            history.steps.iter().position(is_it)
+            timeline.steps.iter().position(is_it)
         };
         let proof = proof.iter().filter_map(step_of).collect();
         // Keep only the worst violation, which the timeline marks with a line across all lanes.
         let worst = run.found().first().map(|found| found.kind.promise());
         let promises = run.promises().into_iter().filter(|promise| Some(promise.name) == worst).collect();
-        History { end, promises, proof, slowdown: Some(slowdown(run)), ..history }
+        Timeline { end, promises, proof, slowdown: Some(slowdown(run)), ..timeline }
     }
 }

@@ -11,7 +11,7 @@ use std::ops::Range;
 
 use model::ids::Endpoint;
 use model::time::Time;
-use model::timeline::{History, Message};
+use model::timeline::{Message, Timeline};
 
 use super::ToldLine;
 
@@ -76,7 +76,7 @@ pub(super) struct Fold {
 }
 
 impl TimeAxis {
-    pub(super) fn new(timeline: &History, episode_lines: &[ToldLine], spacing: Spacing) -> TimeAxis {
+    pub(super) fn new(timeline: &Timeline, episode_lines: &[ToldLine], spacing: Spacing) -> TimeAxis {
         let slowdown = timeline.slowdown.unwrap_or_else(|| slowdown(timeline));
         let idle_us_max = IDLE_MS_MAX * 1_000 / i64::from(slowdown);
         let units_per_us = UNITS_PER_MS * f64::from(slowdown) / 1_000.0;
@@ -197,7 +197,7 @@ fn us_between(from: Time, to: Time) -> f64 {
 }
 
 /// The times at which something is drawn, in order. No fold may hide them.
-fn active_times(timeline: &History, episode_lines: &[ToldLine]) -> Vec<Time> {
+fn active_times(timeline: &Timeline, episode_lines: &[ToldLine]) -> Vec<Time> {
     let mut times = vec![timeline.end];
     times.extend(timeline.steps.iter().filter(|step| step.line.is_some()).map(|step| step.at));
     times.extend(timeline.global_events.iter().map(|line| line.at));
@@ -214,7 +214,7 @@ fn active_times(timeline: &History, episode_lines: &[ToldLine]) -> Vec<Time> {
 
 /// The factor by which the time axis is stretched, so that even the fastest message between two servers is
 /// drawn with a slant. Otherwise all arrows of an election on a fast network would lie on top of each other.
-fn slowdown(timeline: &History) -> u32 {
+fn slowdown(timeline: &Timeline) -> u32 {
     let fastest_ms = timeline
         .messages
         .iter()
@@ -227,7 +227,7 @@ fn slowdown(timeline: &History) -> u32 {
     (MESSAGE_MS_MIN / fastest_ms.max(1)).max(1) as u32
 }
 
-fn is_between_servers(timeline: &History, message: &Message) -> bool {
+fn is_between_servers(timeline: &Timeline, message: &Message) -> bool {
     let sender = timeline.lanes[timeline.steps[message.from].lane];
     let receiver = timeline.lanes[message.to];
     matches!((sender, receiver), (Endpoint::Server(_), Endpoint::Server(_)))

@@ -10,14 +10,14 @@ use std::ops::Range;
 
 use model::frame::Line;
 use model::time::Time;
-use model::timeline::{History, LaneStep, Message};
+use model::timeline::{LaneStep, Message, Timeline};
 
 use super::Diagram;
 
 /// A step that has a line in the event list. No other step is ever drawn.
 #[derive(Clone, Copy)]
 pub(super) struct ListedStep<'a> {
-    /// An index into [`History::steps`].
+    /// An index into [`Timeline::steps`].
     pub index: usize,
     pub step: &'a LaneStep,
     pub line: &'a Line,
@@ -34,12 +34,12 @@ pub(super) enum Emphasis {
 }
 
 impl ListedStep<'_> {
-    pub fn at(timeline: &History, index: usize) -> Option<ListedStep<'_>> {
+    pub fn at(timeline: &Timeline, index: usize) -> Option<ListedStep<'_>> {
         let step = timeline.steps.get(index)?;
         Some(ListedStep { index, step, line: step.line.as_deref()? })
     }
 
-    pub fn all(timeline: &History) -> impl DoubleEndedIterator<Item = ListedStep<'_>> {
+    pub fn all(timeline: &Timeline) -> impl DoubleEndedIterator<Item = ListedStep<'_>> {
         (0..timeline.steps.len()).filter_map(|index| ListedStep::at(timeline, index))
     }
 }
@@ -47,7 +47,7 @@ impl ListedStep<'_> {
 /// Which steps and messages are drawn.
 impl Diagram {
     /// The number of steps and messages that a diagram of this history shows.
-    pub fn mark_count(timeline: &History) -> usize {
+    pub fn mark_count(timeline: &Timeline) -> usize {
         let messages = timeline.messages.iter().filter(|message| timeline.shows(message));
         ListedStep::all(timeline).count() + messages.count()
     }
@@ -93,7 +93,7 @@ impl Diagram {
 
     /// True if the message leads from a step of the proof to the lane of a later one.
     fn is_part_of_proof(&self, message: &Message) -> bool {
-        let History { proof, steps, .. } = &*self.timeline;
+        let Timeline { proof, steps, .. } = &*self.timeline;
         proof.contains(&message.from)
             && proof.iter().any(|&index| index > message.from && steps[index].lane == message.to)
     }

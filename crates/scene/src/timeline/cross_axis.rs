@@ -14,7 +14,7 @@
 
 use std::ops::Range;
 
-use model::timeline::History;
+use model::timeline::Timeline;
 
 use super::View;
 use super::rulers::{TIMES_ROW, VIOLATION_ROW};
@@ -41,7 +41,7 @@ pub struct CrossAxis {
 }
 
 impl CrossAxis {
-    pub(super) fn new(timeline: &History, view: &View) -> CrossAxis {
+    pub(super) fn new(timeline: &Timeline, view: &View) -> CrossAxis {
         let has_violation = worst(&timeline.promises).is_some();
         let before_lanes = if view.is_vertical { MARGIN } else { TIMES_ROW };
         let wanted_for_names = if view.is_vertical { NAMES_COLUMN } else { NAMES_ROW };

@@ -14,7 +14,7 @@ use std::ops::Range;
 
 use model::frame::Role;
 use model::time::Time;
-use model::timeline::{History, LaneStep};
+use model::timeline::{LaneStep, Timeline};
 
 use super::Diagram;
 use super::axis::Fold;
@@ -70,7 +70,7 @@ impl State {
 }
 
 /// The bands of all lanes, in the order in which they begin.
-pub(super) fn bands(timeline: &History) -> Vec<Band> {
+pub(super) fn bands(timeline: &Timeline) -> Vec<Band> {
     let mut bands: Vec<Band> = Vec::new();
     // For each lane, the index of its latest band.
     let mut latest: Vec<Option<usize>> = vec![None; timeline.lanes.len()];

@@ -35,7 +35,7 @@ use std::sync::Arc;
 
 use model::frame::MessageKind;
 use model::time::Time;
-use model::timeline::{History, LaneStep};
+use model::timeline::{LaneStep, Timeline};
 use model::words::Words;
 
 use crate::graphics::geometry::{Point, Rect};
@@ -86,7 +86,7 @@ pub struct ToldLine {
 /// The laid-out timeline. Construction scans the whole run once, so that drawing a part of it is cheap.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Diagram {
-    timeline: Arc<History>,
+    timeline: Arc<Timeline>,
     view: View,
     /// The period of the episode, including its end.
     episode: Option<Range<Time>>,
@@ -96,7 +96,7 @@ pub struct Diagram {
 }
 
 impl Diagram {
-    pub fn new(timeline: Arc<History>, view: View) -> Diagram {
+    pub fn new(timeline: Arc<Timeline>, view: View) -> Diagram {
         let episode = episode_period(&view.told, &timeline);
         let axis = time_axis(&timeline, &view, episode.as_ref());
         let cross_axis = CrossAxis::new(&timeline, &view);
@@ -173,7 +173,7 @@ impl Diagram {
 }
 
 /// An episode lasts from its first line to its last. If a reply leaves then, it lasts until that arrives.
-fn episode_period(told: &Told, timeline: &History) -> Option<Range<Time>> {
+fn episode_period(told: &Told, timeline: &Timeline) -> Option<Range<Time>> {
     let times = told.lines.iter().map(|line| line.at);
     let start = times.clone().min()?;
     let last_line_at = told.ended_at.or(times.max())?;
@@ -185,7 +185,7 @@ fn episode_period(told: &Told, timeline: &History) -> Option<Range<Time>> {
     }
 }
 
-fn time_axis(timeline: &History, view: &View, episode: Option<&Range<Time>>) -> TimeAxis {
+fn time_axis(timeline: &Timeline, view: &View, episode: Option<&Range<Time>>) -> TimeAxis {
     let spacing = if view.is_vertical { Spacing::VERTICAL } else { Spacing::HORIZONTAL };
     let natural = TimeAxis::new(timeline, &view.told.lines, spacing);
     let Some(episode) = episode else { return natural };

@@ -3,7 +3,7 @@
 
 use model::frame::EventKind;
 use model::time::Time;
-use model::timeline::{History, Message};
+use model::timeline::{Message, Timeline};
 use model::words::Words;
 
 use super::contents::ListedStep;
@@ -26,7 +26,7 @@ struct Statement {
 }
 
 /// The timeline as a Mermaid sequence diagram.
-pub fn mermaid(timeline: &History, words: &Words) -> String {
+pub fn mermaid(timeline: &Timeline, words: &Words) -> String {
     let mut statements = Vec::new();
     for message in &timeline.messages {
         if timeline.shows(message) {
@@ -53,7 +53,7 @@ pub fn mermaid(timeline: &History, words: &Words) -> String {
     diagram
 }
 
-fn mermaid_arrow(timeline: &History, message: &Message, words: &Words) -> Statement {
+fn mermaid_arrow(timeline: &Timeline, message: &Message, words: &Words) -> Statement {
     let from = timeline.steps[message.from].lane;
     let arrow = if message.is_lost { "-x" } else { "->>" };
     let name = escape_mermaid(message_name(message, words));
@@ -87,7 +87,7 @@ fn escape_mermaid(text: &str) -> String {
 }
 
 /// The timeline as a ShiViz log. Each event has a line with its text, and one with its host and its vector clock.
-pub fn shiviz(timeline: &History, words: &Words) -> String {
+pub fn shiviz(timeline: &Timeline, words: &Words) -> String {
     let hosts: Vec<String> =
         timeline.lanes.iter().map(|endpoint| labels::place(*endpoint, words).replace(' ', "-")).collect();
 
