@@ -1,5 +1,7 @@
 //! Reads the finished shapes of both views, with the frames of random runs, as a viewer would see them.
 
+mod customers;
+
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::sync::{LazyLock, Mutex};
@@ -175,6 +177,17 @@ fn layout_of(frame: &Frame, form: Form) -> Layout {
     KEPT.with_borrow_mut(|kept| kept.entry(cast).or_insert_with(arrange).clone())
 }
 
+/// The same for the Raft view, which the page also keeps until one of these inputs changes.
+fn raft_layout_of(frame: &Frame, viewport: Viewport) -> RaftLayout {
+    thread_local! { static KEPT: RefCell<BTreeMap<String, RaftLayout>> = const { RefCell::new(BTreeMap::new()) }; }
+    let servers = Vec::from_iter(frame.servers.iter().map(|server| server.id));
+    let clients = Vec::from_iter(frame.clients.iter().map(|client| client.id));
+    let inputs = format!("{viewport:?} {} {servers:?} {clients:?}", viewport.panels_for(frame));
+    KEPT.with_borrow_mut(|kept| {
+        kept.entry(inputs).or_insert_with(|| RaftLayout::new(frame, viewport)).clone()
+    })
+}
+
 fn look(frame: &Frame, screen: Screen, words: &Words) -> (Scene, Vec<Text>) {
     let scene = match screen {
         Screen::Raft(width, height, panels, smallest) => {
@@ -188,15 +201,39 @@ fn look(frame: &Frame, screen: Screen, words: &Words) -> (Scene, Vec<Text>) {
                 ..Viewport::of_slide(width, height, panels)
             };
             let focus = Focus { is_explained: true, ..Focus::default() };
-            raft_view::draw(frame, &RaftLayout::new(frame, viewport), focus, words)
+            raft_view::draw(frame, &raft_layout_of(frame, viewport), focus, words)
         }
         Screen::Story(form) => story_view::draw(frame, &layout_of(frame, form)),
     };
-    let mut texts = Vec::new();
-    paint::picture(&scene, words)
-        .iter()
-        .for_each(|it| collect(it, (Point::default(), 1.0, 0.0), "", &mut texts));
+    let texts = texts_of(&paint::picture(&scene, words));
     (scene, texts)
+}
+
+fn texts_of(shapes: &[Shape]) -> Vec<Text> {
+    let mut texts = Vec::new();
+    for shape in shapes {
+        collect(shape, (Point::default(), 1.0, 0.0), "", &mut texts);
+    }
+    texts
+}
+
+/// The shapes with exactly this class, at any depth.
+fn with_class<'a>(shapes: &'a [Shape], class: &str) -> Vec<&'a Shape> {
+    let mut found = Vec::new();
+    for shape in shapes {
+        if attribute(shape, "class") == class {
+            found.push(shape);
+        } else if let Content::Shapes(parts) = &shape.content {
+            found.extend(with_class(parts, class));
+        }
+    }
+    found
+}
+
+/// The points of a path of straight segments.
+fn points_of(path: &Shape) -> Vec<Point> {
+    let numbers: Vec<f64> = attribute(path, "d").split(['M', 'L', ' ']).flat_map(str::parse).collect();
+    numbers.chunks(2).map(|at| Point::new(at[0], at[1])).collect()
 }
 
 fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
@@ -272,8 +309,7 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
             || text.is("client") && frame.clients.len() > 1 && matches!(screen, Screen::Story(Form::Narrow))
             || words.text("part.cut-off") == content
             || text.is("strip") && (frame.servers.len() != 5 || frame.clients.len() > 1);
-        // A customer uses the Story view's routes in the Raft view too. More than five servers, or a low oval, leave
-        // his messages no way into the ring but behind a server.
+        // More than five servers, or a low oval, can leave a customer's messages no way into the ring but behind a server.
         let is_tight = text.is("server") && (frame.servers.len() > 5 || scene.servers[0].scale <= 0.82);
         let is_behind = |shape: &PacketShape| is_in_front || is_tight && shape.packet.term.is_none();
         faults.extend(routes.iter().filter(|(shape, _)| !is_behind(shape)).find(crosses).map(
@@ -328,8 +364,7 @@ fn solid_arrows(shape: &Shape) -> Vec<Point> {
     if attribute(shape, "class") != "arrow" {
         return parts.iter().flat_map(solid_arrows).collect();
     }
-    let numbers = attribute(&parts[0], "d").split(['M', 'L', ' ']).filter_map(|it| it.parse().ok());
-    let path = Vec::from_iter(Vec::from_iter(numbers).chunks(2).map(|at| Point::new(at[0], at[1])));
+    let path = points_of(&parts[0]);
     (0..=30).map(|step| along(&path, f64::from(step) / 30.0)).collect()
 }
 

@@ -10,7 +10,7 @@ use crate::cluster::{
     Face, Gaze, LinkKind, LinkShape, ServerShape, Speech, clock_badges, customer, floor, motion,
 };
 use crate::graphics::arrow::Arrow;
-use crate::graphics::geometry::{Point, Route};
+use crate::graphics::geometry::{Point, Rect, Route};
 use crate::graphics::label::{FONT, Label};
 use crate::graphics::shape::{
     Shape, circle, group, path, path_shape, rectangle, rounded_square, term_class, text, translate, units,
@@ -31,6 +31,11 @@ const PILE_HALF_SIZE: f64 = 15.0;
 
 /// The path of a leader's crown, relative to the server's center.
 pub(crate) const CROWN: &str = "M-16 -45 L-8.5 -38.5 L0 -52 L8.5 -38.5 L16 -45 L12.5 -26 H-12.5 Z";
+
+/// The box around that crown, including the lift that it gets above a caption.
+pub(crate) fn crown_area(server: Point, scale: f64) -> Rect {
+    Rect::around(Point::new(server.x, server.y - 42.0 * scale), 32.0 * scale, 30.0 * scale)
+}
 
 /// The CSS class of a server's group.
 pub fn server_class(server: &ServerShape) -> String {
@@ -148,6 +153,10 @@ fn pile(server: &ServerShape) -> Option<Shape> {
 fn pile_center(server: &ServerShape) -> Point {
     if server.role == Role::Leader { Point::new(44.0, 42.0) } else { Point::new(34.0, 32.0) }
 }
+
+/// The measures of the [`timer_ring`], which is a rounded square.
+pub(crate) const TIMER_STRAIGHT_SIDE: f64 = 24.0;
+pub(crate) const TIMER_CORNER_RADIUS: f64 = 32.0;
 
 /// The ring around a server that shows how much of its election timeout is left. Its `pathLength` is
 /// 100, so dash offsets are percentages.

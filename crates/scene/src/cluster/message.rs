@@ -12,6 +12,9 @@ use crate::graphics::tile::Tile;
 /// Half the size of a message.
 pub const RADIUS: f64 = 13.0;
 
+/// The side of the square around a [`receipt`].
+pub const RECEIPT_SIZE: f64 = 30.0;
+
 /// An order shows its item beside its number.
 pub const ORDER_WIDTH: f64 = 54.0;
 

@@ -27,6 +27,7 @@ pub use account_view::ViewShape;
 pub use floor::{Floor, floors};
 pub use network::{
     LinkKind, LinkShape, LinkStyle, PacketShape, links, packet_path, packet_shape, styled_links,
+    travelled_part,
 };
 pub use queries::{is_cut, is_down, is_free_play, is_held, leader, newest, servers_with_accounts, will_wait};
 pub use server::{Face, Gaze, ServerShape, is_refused, server_shape};

@@ -84,8 +84,12 @@ pub fn packet_shape(packet: &frame::Packet, layout: &Layout, look: Look) -> Opti
 }
 
 pub fn packet_path(packet: &frame::Packet, layout: &Layout, look: Look) -> Option<Vec<Point>> {
-    let mut path = layout.path(packet.from, packet.to, lane_of(packet.kind))?;
-    // An order is wider than other messages, so it stops short, before its number disappears behind the server.
+    let whole = layout.path(packet.from, packet.to, lane_of(packet.kind))?;
+    Some(travelled_part(whole, packet, look))
+}
+
+/// An order is wider than other messages, so it stops short, before its number disappears behind the server.
+pub fn travelled_part(mut path: Vec<Point>, packet: &frame::Packet, look: Look) -> Vec<Point> {
     if packet.kind == MessageKind::Request
         && look == Look::Items
         && let [.., before, end] = &mut path[..]
@@ -93,7 +97,7 @@ pub fn packet_path(packet: &frame::Packet, layout: &Layout, look: Look) -> Optio
         let overhang = message::ORDER_WIDTH / 2.0 - 6.0;
         *end = end.plus(end.direction_to(*before), overhang.min(end.distance(*before)));
     }
-    Some(path)
+    path
 }
 
 fn lane_of(kind: MessageKind) -> Lane {

@@ -132,6 +132,28 @@ pub struct Route {
 }
 
 impl Route {
+    pub fn straight(start: Point, end: Point) -> Route {
+        Route { start, control: start.middle(end), end }
+    }
+
+    pub fn reversed(&self) -> Route {
+        Route { start: self.end, control: self.control, end: self.start }
+    }
+
+    /// A nearly parallel route, at these distances to the right of the direction of travel.
+    pub fn shifted_right(&self, at_start: f64, at_end: f64) -> Route {
+        let right_at_start = self.start.direction_to(self.control).perpendicular();
+        let right_at_end = self.control.direction_to(self.end).perpendicular();
+
+        // The control point moves to where the two shifted tangents meet.
+        let mitre = at_start.midpoint(at_end) / (1.0 + right_at_start.dot(right_at_end));
+        Route {
+            start: self.start.plus(right_at_start, at_start),
+            control: self.control.plus(right_at_start, mitre).plus(right_at_end, mitre),
+            end: self.end.plus(right_at_end, at_end),
+        }
+    }
+
     /// The point at a fraction of the route, from 0 to 1.
     pub fn at(&self, fraction: f64) -> Point {
         let rest = 1.0 - fraction;
@@ -147,6 +169,22 @@ impl Route {
     /// The direction of travel at a fraction of the route, in degrees clockwise from the x-axis.
     pub fn heading(&self, fraction: f64) -> f64 {
         self.at(fraction - 0.01).heading_to(self.at(fraction + 0.01))
+    }
+
+    /// The radius of its tightest bend. It is infinite for a straight route.
+    pub fn tightest_radius(&self) -> f64 {
+        let first_leg = self.start.vector_to(self.control);
+        let second_leg = self.control.vector_to(self.end);
+        let change = first_leg.vector_to(second_leg);
+        let cross = first_leg.perpendicular().dot(second_leg).abs();
+        if cross == 0.0 {
+            return f64::INFINITY;
+        }
+
+        // The tangent t goes evenly from one leg to the other. The radius is 2|t|³ / cross, so it is smallest with t.
+        let fraction = (-first_leg.dot(change) / change.dot(change)).clamp(0.0, 1.0);
+        let shortest = first_leg.plus(change, fraction).distance(Point::default());
+        2.0 * shortest * shortest * shortest / cross
     }
 
     /// The route as a path of straight segments.

@@ -79,6 +79,6 @@ fn routed(
     to: Endpoint,
     name: Option<String>,
 ) -> Option<NamedArrow> {
-    let path = paths::between(canvas, from, to)?;
+    let path = paths::between(canvas, from, to)?.points();
     Some(NamedArrow { from, to, arrow: Arrow { kind, path }, name })
 }

@@ -124,15 +124,14 @@ impl<'a> Canvas<'a> {
         })
     }
 
-    /// False for a server that has left the cluster. Its last messages may still be in flight.
-    pub fn has_row(&self, id: ServerId) -> bool {
-        self.frame.servers.iter().any(|server| server.id == id)
+    /// `None` for a server that has left the cluster. Its last messages may still be in flight.
+    pub fn row_of(&self, id: ServerId) -> Option<usize> {
+        self.frame.servers.iter().position(|server| server.id == id)
     }
 
     /// The middle of the tiles in a server's row.
     pub fn row_y(&self, id: ServerId) -> f64 {
-        let nth = self.frame.servers.iter().position(|server| server.id == id).unwrap_or(0);
-        self.layout.table.row_y(nth)
+        self.layout.table.row_y(self.row_of(id).unwrap_or(0))
     }
 
     /// The strip that the tiles of a server's log can fill.

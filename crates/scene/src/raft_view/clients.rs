@@ -57,7 +57,10 @@ fn unseated_label(canvas: &Canvas) -> Option<Label> {
     if unseated == 0 || layout.panels.ring || !layout.panels.caches {
         return None;
     }
-    Some(Label::at(canvas.fill("more-clients", unseated), seats::place_of_unseated(&layout.seats)).faint())
+    Some(
+        Label::at(canvas.fill("more-clients", unseated), seats::area_of_unseated(&layout.seats).center())
+            .faint(),
+    )
 }
 
 fn lay_out(canvas: &Canvas, id: ClientId, seat: Seat) -> Portrait {

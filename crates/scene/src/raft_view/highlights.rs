@@ -47,13 +47,10 @@ fn selected_area(canvas: &Canvas) -> Option<Rect> {
 }
 
 fn row_area(canvas: &Canvas, id: ServerId) -> Option<Rect> {
-    if !canvas.has_row(id) {
-        return None;
-    }
-
     let table = &canvas.layout.table;
+    let tiles_top = table.row_y(canvas.row_of(id)?) - table.tile_height / 2.0;
     let rise = (table.gap() / 3.0).min(ROW_RISE_MAX);
-    Some(Rect { top: canvas.log_area(id).top - rise, height: table.pitch, ..table.rows })
+    Some(Rect { top: tiles_top - rise, height: table.pitch, ..table.rows })
 }
 
 fn column_area(canvas: &Canvas, index: u64) -> Option<Rect> {

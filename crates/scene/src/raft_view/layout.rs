@@ -5,19 +5,20 @@
 //!             with the ring                         without it
 //! ┌───────┬───┬───────┐ ┌───────────┐   ┌───────────┬────────┬───────┐
 //! │ seats │   │ count │ │           │   │           │        │       │
-//! ├───────┘   └───────┤ │   table   │   │   table   │ arrows │ seats │
+//! ├───────┘   └───────┤ │   table   │   │   table   │ lanes  │ seats │
 //! │       ring        │ ├───────────┤   ├───────────┤        │       │
 //! │                   │ │  footer   │   │  footer   │        │       │
 //! └───────────────────┘ └───────────┘   └───────────┴────────┴───────┘
 //!       ring area        table area               table area
 //! ```
 //!
-//! An upright picture has the ring area above the table area. `ring_place.rs`, `table.rs` and `seats.rs` lay out
-//! the parts.
+//! An upright picture has the ring area above the table area. `ring_place.rs`, `table.rs`, `seats.rs` and
+//! `lanes.rs` lay out the parts.
 
 use model::frame::Frame;
 use model::ids::ClientId;
 
+use super::lanes::Lanes;
 use super::ring_place::{self, RingPlace};
 use super::seats::{self, Seat};
 use super::table::Table;
@@ -42,9 +43,9 @@ pub const RING_HEIGHT_MIN: f64 = 170.0;
 const RING_MARGIN: f64 = 2.0;
 const RING_GAP: f64 = 14.0;
 
-/// Without a ring, the customers' arrows have this much room between the table and the seats.
-const ARROWS_WIDTH: f64 = 150.0;
-const UPRIGHT_ARROWS_WIDTH: f64 = 46.0;
+/// Without a ring, the customers' lanes have this much room between the table and the seats.
+const LANES_WIDTH: f64 = 150.0;
+const UPRIGHT_LANES_WIDTH: f64 = 46.0;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct RaftLayout {
@@ -58,6 +59,7 @@ pub struct RaftLayout {
     pub(super) table: Table,
     pub(super) footer: Option<Rect>,
     pub(super) seats: Vec<Seat>,
+    pub(super) lanes: Lanes,
     /// The customer for whom the buttons act. He has a seat even before his first request.
     pub(super) customer: ClientId,
 }
@@ -77,7 +79,7 @@ impl RaftLayout {
         let places = if panels.ring {
             Places::on_ring(frame, &space, areas.ring, customers)
         } else {
-            Places::along_table(frame, &space, &table, seats::in_column(areas.table, customers))
+            Places::along_table(frame, &space, &table, areas.table, customers)
         };
 
         RaftLayout {
@@ -89,6 +91,7 @@ impl RaftLayout {
             footer: space.footer_below(&table),
             table,
             seats: places.seats,
+            lanes: places.lanes,
             customer,
         }
     }
@@ -182,15 +185,15 @@ impl Space {
         ring_width.clamp(RING_WIDTH_MIN, RING_WIDTH_MAX) + RING_GAP
     }
 
-    /// The table area without the footer, the arrows and the seats.
+    /// The table area without the footer, the lanes and the seats.
     fn room_for_table(&self, area: Rect) -> Rect {
         let above_footer = Rect { height: area.height - self.footer_height(), ..area };
         if self.panels.ring || !self.panels.caches {
             return above_footer;
         }
 
-        let arrows_width = if self.viewport.is_upright() { UPRIGHT_ARROWS_WIDTH } else { ARROWS_WIDTH };
-        Rect { width: area.width - (arrows_width + seats::WIDTH), ..above_footer }
+        let lanes_width = if self.viewport.is_upright() { UPRIGHT_LANES_WIDTH } else { LANES_WIDTH };
+        Rect { width: area.width - (lanes_width + seats::WIDTH), ..above_footer }
     }
 
     fn footer_height(&self) -> f64 {
@@ -217,6 +220,7 @@ impl Space {
 struct Places {
     stage: Layout,
     seats: Vec<Seat>,
+    lanes: Lanes,
     count_corners: Vec<Rect>,
 }
 
@@ -233,22 +237,25 @@ impl Places {
             Some(last) => Rect { width: last.area.right() - left_corner.left, ..left_corner },
             None => left_corner,
         };
-        let hands: Vec<Point> = seats.iter().map(|seat| seat.hand).collect();
         let servers = frame.servers.iter().enumerate().map(|(nth, server)| (server.id, ring.seat(nth)));
         let stage = Layout::of_servers(space.size, ring.scale, servers.collect()).on_ring(
             ring,
             [used_left_corner, right_corner],
-            &hands,
+            &[],
         );
 
-        Places { stage, seats, count_corners }
+        let lanes = Lanes::to_ring(&seats, &ring, right_corner, area);
+        Places { stage, seats, lanes, count_corners }
     }
 
     /// Without a ring, each server stands in front of its row.
-    fn along_table(frame: &Frame, space: &Space, table: &Table, seats: Vec<Seat>) -> Places {
+    fn along_table(frame: &Frame, space: &Space, table: &Table, area: Rect, customers: usize) -> Places {
         let rows = frame.servers.iter().enumerate();
         let servers = rows.map(|(nth, server)| (server.id, Point::new(table.badge_x(), table.row_y(nth))));
         let stage = Layout::of_servers(space.size, table.badge_scale(), servers.collect());
-        Places { stage, seats, count_corners: Vec::new() }
+
+        let seats = seats::in_column(area, customers);
+        let lanes = Lanes::to_caches(frame, &seats, table, area);
+        Places { stage, seats, lanes, count_corners: Vec::new() }
     }
 }

@@ -7,7 +7,7 @@ use model::ids::Endpoint;
 use super::canvas::Canvas;
 use super::{named_message, paths, stops};
 use crate::cluster::message::{self, Look};
-use crate::cluster::{LinkShape, PacketShape, packet_path};
+use crate::cluster::{LinkShape, PacketShape, packet_path, travelled_part};
 use crate::graphics::label::Label;
 use crate::graphics::shape::{Shape, line, path_shape, term_class, units};
 
@@ -40,7 +40,11 @@ fn look(canvas: &Canvas) -> Look {
 }
 
 fn on_ring(canvas: &Canvas, links: &[LinkShape], packet: &Packet) -> Option<PacketShape> {
-    let path = packet_path(packet, &canvas.layout.stage, look(canvas))?;
+    let path = if is_between_servers(packet) {
+        packet_path(packet, &canvas.layout.stage, look(canvas))?
+    } else {
+        travelled_part(paths::between(canvas, packet.from, packet.to)?.points(), packet, look(canvas))
+    };
     let stop = stops::fraction(canvas.frame, links, packet, &path);
     let heading = path.first()?.heading_to(*path.last()?);
 
@@ -50,7 +54,7 @@ fn on_ring(canvas: &Canvas, links: &[LinkShape], packet: &Packet) -> Option<Pack
 }
 
 fn beside_table(canvas: &Canvas, packet: &Packet) -> Option<PacketShape> {
-    let path = paths::between(canvas, packet.from, packet.to)?;
+    let path = paths::between(canvas, packet.from, packet.to)?.points();
     Some(PacketShape::new(packet, path, message::symbol(packet, None, look(canvas))))
 }
 

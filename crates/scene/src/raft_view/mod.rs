@@ -12,6 +12,8 @@
 //! [`Scene`] as the Story view does.
 
 // The division of the space.
+mod curves;
+mod lanes;
 mod layout;
 mod ring_place;
 mod seats;

@@ -1,39 +1,43 @@
 //! Finds a free place for the name of each arrow. A name without one is left out.
 //!
 //! ```text
-//!     inside the ring          beside a customer's lanes       beside an arc
-//!                                        retry #1               ─╮
-//! (A) ─────────────→ (B)     [ cache ] ←─────────                │ append
-//!      vote granted                    ─────────→ customer       │ refused
-//!                                         bought                ←╯
+//!    between two servers        beside a customer's lanes      beside an arc
+//!                                          bought               ─╮
+//! (A) ─────────────→ (B)       customer  ←─────────  (B)         │ append
+//!      vote granted                      ─────────→              │ refused
+//!                                         retry #1              ←╯
 //! ```
 //!
 //! Names and arrows can slant, so they are compared as rows of points, and not as rectangles.
 
+use model::frame::Role;
 use model::ids::Endpoint;
 
 use super::arrows::NamedArrow;
 use super::canvas::Canvas;
-use super::seats::Seat;
+use super::curves::Zone;
+use super::lanes::timer_zone;
+use crate::cluster::message::{self, RECEIPT_SIZE};
 use crate::cluster::motion::{self, Moment};
-use crate::cluster::{PacketShape, message, partition};
-use crate::graphics::geometry::{Point, Rect, along, fractions};
+use crate::cluster::{PacketShape, partition};
+use crate::graphics::geometry::{Point, Rect, along, fractions, length};
 use crate::graphics::label::{Anchor, FONT, LINE, Label, bold_width};
 use crate::graphics::ring::Ring;
 use crate::graphics::shape::{Shape, group, translate, units};
-use crate::paint::SERVER_HALF_SIZE;
+use crate::paint;
 
-/// The distances of a name from its arrow on the ring, towards the centre. It takes the first that is free.
-const RING_DISTANCES: [f64; 7] = [16.0, -16.0, 28.0, 40.0, 52.0, 64.0, 76.0];
-/// The distance of a name from a customer's lane, and how far it may reach beyond the lane's ends.
-const LANE_DISTANCE: f64 = message::RADIUS + 0.65 * FONT;
-const LANE_OVERHANG: f64 = 6.0;
+/// The distances of a name from a lone arrow, towards the centre of the ring. It takes the first that is free.
+const LONE_DISTANCES: [f64; 7] = [16.0, -16.0, 28.0, 40.0, 52.0, 64.0, 76.0];
+/// The same for one of a customer's two arrows, away from the other.
+const PAIR_DISTANCES: [f64; 5] = [16.0, 22.0, 27.0, 32.0, 40.0];
+/// At each distance, a name tries these fractions of its arrow.
+const FRACTIONS: [f64; 9] = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9];
 /// The distance of a name from its arc, or from the messages there.
 const ARC_DISTANCE: f64 = 8.0;
 
 /// The distance that the middle of the letters keeps from anything else.
 const CLEARANCE: f64 = 0.6 * FONT;
-/// A customer's texts rarely fill their area, so a name may come closer to it.
+/// A customer does not fill the rectangles of his seat, so a name may come closer to them.
 const SEAT_CLEARANCE: f64 = 0.3 * FONT;
 
 /// The number of pieces into which a name, an arrow and a wall are divided.
@@ -56,10 +60,11 @@ struct Slanted<'a> {
 
 /// What a name must not cover.
 struct Obstacles {
-    /// The centres of the messages, and points along the names that are already placed.
-    objects: Vec<Point>,
-    /// Points along the arrows and the walls.
-    lines: Vec<Point>,
+    zones: Vec<Zone>,
+    /// The centres of the messages, which also have zones.
+    messages: Vec<Point>,
+    /// A name must stay inside this.
+    bounds: Rect,
 }
 
 pub fn draw(canvas: &Canvas, arrows: &[NamedArrow], packets: &[PacketShape]) -> Vec<Shape> {
@@ -71,9 +76,9 @@ pub fn draw(canvas: &Canvas, arrows: &[NamedArrow], packets: &[PacketShape]) -> 
     let mut obstacles = Obstacles::new(canvas, arrows, packets);
     let mut shapes = Vec::new();
     for arrow in arrows {
-        let Some(place) = find_place(canvas, arrow, &obstacles) else { continue };
+        let Some(place) = find_place(canvas, arrow, arrows, &obstacles) else { continue };
         if let Place::Slanted(slanted) = &place {
-            obstacles.objects.extend(slanted.points());
+            obstacles.zones.extend(slanted.points().map(|at| zone_around(at, LINE)));
         }
         shapes.push(paint(place));
     }
@@ -83,27 +88,69 @@ pub fn draw(canvas: &Canvas, arrows: &[NamedArrow], packets: &[PacketShape]) -> 
 impl Obstacles {
     fn new(canvas: &Canvas, arrows: &[NamedArrow], packets: &[PacketShape]) -> Obstacles {
         let moment = Moment { now: canvas.frame.at, reduced_motion: canvas.focus.reduced_motion };
-        let objects = packets.iter().map(|shape| motion::position(shape, moment)).collect();
+        let messages: Vec<Point> = packets.iter().map(|shape| motion::position(shape, moment)).collect();
 
-        let mut lines = Vec::new();
+        let mut zones = fixed_zones(canvas);
+        for (shape, &at) in packets.iter().zip(&messages) {
+            zones.push(message_zone(shape, at));
+        }
         for named in arrows {
-            lines.extend(fractions(ARROW_PIECES).map(|fraction| along(&named.arrow.path, fraction)));
+            let points = fractions(ARROW_PIECES).map(|fraction| along(&named.arrow.path, fraction));
+            zones.extend(points.map(|at| zone_around(at, CLEARANCE)));
         }
-        if let Some(wall) = partition::wall(canvas.frame, &canvas.layout.stage) {
-            for route in wall.routes {
-                lines.extend(fractions(WALL_PIECES).map(|fraction| route.at(fraction)));
-            }
-        }
-        Obstacles { objects, lines }
+
+        let stage = &canvas.layout.stage;
+        let picture = Rect { left: 0.0, top: 0.0, width: stage.width, height: stage.height };
+        Obstacles { zones, messages, bounds: picture.grown(-FONT / 2.0) }
     }
 
-    fn has_object_at(&self, at: Point) -> bool {
-        self.objects.iter().any(|object| object.distance(at) <= message::RADIUS + CLEARANCE)
+    fn have_room_for(&self, name: &Slanted) -> bool {
+        name.points()
+            .all(|at| self.bounds.distance(at) == 0.0 && self.zones.iter().all(|zone| zone.depth(at) == 0.0))
+    }
+}
+
+/// The table, the counts, the customers, and the ring's servers and walls.
+fn fixed_zones(canvas: &Canvas) -> Vec<Zone> {
+    let Canvas { frame, layout, .. } = canvas;
+    let mut areas = layout.count_corners.clone();
+    areas.extend(layout.footer);
+    if layout.panels.has_rows() {
+        areas.push(layout.table.area());
+    }
+    let mut zones: Vec<Zone> = areas.into_iter().map(|area| Zone { area, margin: CLEARANCE }).collect();
+
+    for seat in &layout.seats {
+        zones.push(Zone { area: seat.face, margin: SEAT_CLEARANCE });
+        zones.extend(seat.text_area().map(|area| Zone { area, margin: SEAT_CLEARANCE }));
     }
 
-    fn has_line_at(&self, at: Point) -> bool {
-        self.lines.iter().any(|point| point.distance(at) <= CLEARANCE)
+    let Some(ring) = layout.stage.ring else { return zones };
+    for (server, center) in frame.servers.iter().zip(ring.seats()) {
+        // A leader has a crown instead of a timer, whose empty place gives the clearance.
+        if server.role == Role::Leader {
+            zones.push(timer_zone(center, ring.scale, 0.0));
+            zones.push(Zone { area: paint::crown_area(center, ring.scale), margin: CLEARANCE });
+        } else {
+            zones.push(timer_zone(center, ring.scale, CLEARANCE));
+        }
     }
+    for route in partition::wall(frame, &layout.stage).into_iter().flat_map(|wall| wall.routes) {
+        zones.extend(fractions(WALL_PIECES).map(|fraction| zone_around(route.at(fraction), CLEARANCE)));
+    }
+    zones
+}
+
+/// A receipt has sharp corners, which reach beyond the circle of other messages.
+fn message_zone(shape: &PacketShape, at: Point) -> Zone {
+    if matches!(shape.packet.to, Endpoint::Client(_)) {
+        return Zone { area: Rect::around(at, RECEIPT_SIZE, RECEIPT_SIZE), margin: CLEARANCE };
+    }
+    zone_around(at, message::RADIUS + CLEARANCE)
+}
+
+fn zone_around(at: Point, margin: f64) -> Zone {
+    Zone { area: Rect::around(at, 0.0, 0.0), margin }
 }
 
 impl Slanted<'_> {
@@ -120,71 +167,57 @@ impl Slanted<'_> {
     }
 }
 
-fn find_place<'a>(canvas: &Canvas, named: &'a NamedArrow, obstacles: &Obstacles) -> Option<Place<'a>> {
-    let name = named.name.as_ref()?;
-    let path = &named.arrow.path;
-    if let Some(ring) = &canvas.layout.stage.ring {
-        return inside_ring(canvas, ring, name, path, obstacles);
-    }
-    match (named.from, named.to) {
-        (Endpoint::Server(_), Endpoint::Server(_)) => beside_arc(canvas, name, path, obstacles),
-        _ => beside_lane(canvas, name, path, obstacles),
-    }
-}
-
-fn inside_ring<'a>(
+fn find_place<'a>(
     canvas: &Canvas,
-    ring: &Ring,
-    name: &'a str,
-    path: &[Point],
+    named: &'a NamedArrow,
+    all: &[NamedArrow],
     obstacles: &Obstacles,
 ) -> Option<Place<'a>> {
-    // A path can bend, so the name follows its middle part.
-    let middle = along(path, 0.5);
-    let direction = along(path, 0.3).direction_to(along(path, 0.7));
-    let right = direction.perpendicular();
-    let inward = right.scaled(right.dot(middle.vector_to(ring.middle)).signum());
+    let name = named.name.as_ref()?;
+    let path = &named.arrow.path;
+    let is_lane = matches!(named.from, Endpoint::Client(_)) || matches!(named.to, Endpoint::Client(_));
+    let ring = canvas.layout.stage.ring;
+    if !is_lane && ring.is_none() {
+        return beside_arc(canvas, name, path, obstacles);
+    }
 
-    for distance in RING_DISTANCES {
-        let slanted = Slanted { name, center: middle.plus(inward, distance), direction };
-        if slanted.points().all(|at| is_free_in_ring(canvas, ring, at, obstacles)) {
-            return Some(Place::Slanted(slanted));
+    // Both arrows of a pair keep to the right, so that side faces away from the other one.
+    let is_one_of_pair = all.iter().any(|other| other.from == named.to && other.to == named.from);
+    if is_one_of_pair {
+        return beside_path(name, path, &PAIR_DISTANCES, obstacles);
+    }
+
+    let side = if ring.is_none_or(|ring| has_center_on_right(path, &ring)) { 1.0 } else { -1.0 };
+    beside_path(name, path, &LONE_DISTANCES.map(|distance| side * distance), obstacles)
+}
+
+fn has_center_on_right(path: &[Point], ring: &Ring) -> bool {
+    let right = along(path, 0.0).direction_to(along(path, 1.0)).perpendicular();
+    right.dot(along(path, 0.5).vector_to(ring.middle)) >= 0.0
+}
+
+/// The first free place at one of these distances to the right of a path.
+fn beside_path<'a>(
+    name: &'a str,
+    path: &[Point],
+    distances: &[f64],
+    obstacles: &Obstacles,
+) -> Option<Place<'a>> {
+    // A path can bend, so the name follows the stretch that it stands beside.
+    let half_stretch = bold_width(name, FONT) / 2.0 / length(path).max(1.0);
+
+    for &distance in distances {
+        for fraction in FRACTIONS {
+            let direction =
+                along(path, fraction - half_stretch).direction_to(along(path, fraction + half_stretch));
+            let center = along(path, fraction).plus(direction.perpendicular(), distance);
+            let slanted = Slanted { name, center, direction };
+            if obstacles.have_room_for(&slanted) {
+                return Some(Place::Slanted(slanted));
+            }
         }
     }
     None
-}
-
-fn is_free_in_ring(canvas: &Canvas, ring: &Ring, at: Point, obstacles: &Obstacles) -> bool {
-    let body_size = 2.0 * SERVER_HALF_SIZE * ring.scale;
-    let mut bodies = ring.seats().map(|server| Rect::around(server, body_size, body_size));
-    let mut customer_texts = canvas.layout.seats.iter().filter_map(Seat::text_area);
-
-    at.distance(ring.middle) <= ring.radius
-        && bodies.all(|body| body.distance(at) > CLEARANCE)
-        && customer_texts.all(|text| text.distance(at) > SEAT_CLEARANCE)
-        && !obstacles.has_line_at(at)
-        && !obstacles.has_object_at(at)
-}
-
-/// The name stands to the right of the direction of travel: above a request, and below a reply.
-fn beside_lane<'a>(
-    canvas: &Canvas,
-    name: &'a str,
-    path: &[Point],
-    obstacles: &Obstacles,
-) -> Option<Place<'a>> {
-    let [start, end] = *path else { return None };
-    let direction = start.direction_to(end);
-    let center = start.middle(end).plus(direction.perpendicular(), LANE_DISTANCE);
-    let slanted = Slanted { name, center, direction };
-
-    let left = start.x.min(end.x) - LANE_OVERHANG;
-    let right = start.x.max(end.x) + LANE_OVERHANG;
-    let bottom = canvas.layout.stage.height - FONT / 2.0;
-    let fits = slanted
-        .points()
-        .all(|at| (left..right).contains(&at.x) && at.y < bottom && !obstacles.has_object_at(at));
-    if fits { Some(Place::Slanted(slanted)) } else { None }
 }
 
 fn beside_arc<'a>(canvas: &Canvas, name: &str, path: &[Point], obstacles: &Obstacles) -> Option<Place<'a>> {
@@ -192,7 +225,7 @@ fn beside_arc<'a>(canvas: &Canvas, name: &str, path: &[Point], obstacles: &Obsta
     let right = canvas.layout.table.gutter_right();
 
     // Begin to the right of the arc, and of every message at about the same height.
-    let nearby = obstacles.objects.iter().filter(|at| at.x < right && (at.y - apex.y).abs() < 2.0 * LINE);
+    let nearby = obstacles.messages.iter().filter(|at| at.x < right && (at.y - apex.y).abs() < 2.0 * LINE);
     let left = nearby.map(|at| at.x + message::RADIUS).fold(apex.x, f64::max) + ARC_DISTANCE;
 
     let words: Vec<&str> = name.split(' ').collect();

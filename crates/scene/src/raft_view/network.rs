@@ -4,8 +4,8 @@ use model::frame::Role;
 use model::ids::ServerId;
 
 use super::canvas::Canvas;
-use super::remote;
 use super::scissors::{self, Scissors};
+use super::{paths, remote};
 use crate::cluster::partition::{self, Wall};
 use crate::cluster::{self, Floor, LinkKind, LinkShape, LinkStyle, floor, is_cut};
 use crate::graphics::shape::{Shape, path, path_shape};
@@ -43,7 +43,16 @@ impl Network {
 fn links(canvas: &Canvas) -> Vec<LinkShape> {
     let Canvas { frame, layout, .. } = canvas;
     let style = LinkStyle { has_queues: true, has_scissors: scissors::are_offered(canvas) };
-    cluster::styled_links(frame, &layout.stage, style)
+    let mut links = cluster::styled_links(frame, &layout.stage, style);
+
+    // The stage has only the servers. A customer's faulty link follows his lane.
+    for fault in &frame.links {
+        if let Some(route) = paths::lane(canvas, fault.from, fault.to) {
+            let kind = if fault.cut { LinkKind::Cut } else { LinkKind::Queue };
+            links.push(LinkShape { kind, route, between: None });
+        }
+    }
+    links
 }
 
 /// The cut links of the selected server that the picture otherwise leaves out, because one end is isolated or down.

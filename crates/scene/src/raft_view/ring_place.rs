@@ -48,8 +48,10 @@ const TRIMMED_WIDTH_MIN: f64 = 470.0;
 
 /// Roomy corners must leave the ring this share of the radius that it has with medium ones.
 const KEPT_RADIUS: f64 = 0.93;
-/// The room for a message between a customer's hand and the nearest server.
-const HAND_CLEARANCE: f64 = 20.0;
+/// The customers' messages leave a roomy corner below its second seat, between these fractions of its width.
+const EXIT_FRACTIONS: [f64; 2] = [0.55, 0.75];
+/// The room that they need there, both from the corner and from the nearest server.
+const EXIT_CLEARANCE: f64 = 19.5;
 /// The tip of a crown may reach this far into a corner.
 const CROWN_TIP: f64 = 8.0;
 /// The ring's top moves down in such steps until it is clear of the corners.
@@ -151,9 +153,12 @@ impl RingPlace {
             return false;
         }
 
-        let distance_min = REACH * self.ring.scale + HAND_CLEARANCE;
-        let seats = seats::in_corner(self.left_corner, 2);
-        seats.iter().all(|seat| self.ring.seats().all(|server| server.distance(seat.hand) >= distance_min))
+        let distance_min = REACH * self.ring.scale + EXIT_CLEARANCE;
+        EXIT_FRACTIONS.into_iter().all(|fraction| {
+            let edge = self.left_corner.at(fraction, 1.0);
+            let exit = Point::new(edge.x, edge.y + EXIT_CLEARANCE);
+            self.ring.seats().all(|server| server.distance(exit) >= distance_min)
+        })
     }
 }
 

@@ -1,12 +1,13 @@
 //! The places of the customers: in the corner above the ring or, without a ring, beside the reply caches.
 //!
 //! ```text
-//!   name below           name beside           face only
-//! ┌───────────┐       ┌──────┬────────┐        ┌──────┐
-//! │   face    │       │ face │ name   │        │ face │ • hand
-//! │   name    │       │      │ status │        └──────┘
-//! │  status   │ •     └──────┴────────┘
-//! └───────────┘ hand             • hand
+//!     name below           name beside        face only
+//! ┌─────┬──────┬─────┐  ┌──────┬────────┐     ┌──────┐
+//! │     │ face │items│  │ face │ name   │     │ face │
+//! ├─────┴──────┴─────┤  │      │ status │     └──────┘
+//! │       name       │  └──────┴────────┘
+//! │      status      │
+//! └──────────────────┘
 //! ```
 
 use model::frame::Frame;
@@ -33,6 +34,10 @@ const NAME_GAP: f64 = 3.0;
 const NAME_DROP: f64 = 4.0;
 const NAME_WIDTH_MIN: f64 = 70.0;
 
+/// The figure is narrower than its square, so the column of items can overlap that.
+const ITEMS_WIDTH: f64 = 26.0;
+const ITEMS_OVERLAP: f64 = 7.0;
+
 /// The width of the page's menu of customers, with a name and without one.
 const CHOICE_WIDTH: f64 = 94.0;
 const NAMELESS_CHOICE_WIDTH: f64 = 32.0;
@@ -43,8 +48,6 @@ pub struct Seat {
     pub(super) face: Rect,
     /// The line for the name, if there is room for it. The status follows on the next line.
     pub(super) name: Option<Rect>,
-    /// Where the customer's messages start and end. It is far enough outside that a message covers no text.
-    pub(super) hand: Point,
 }
 
 impl Seat {
@@ -65,20 +68,27 @@ impl Seat {
         Some(Rect { height: 2.0 * LINE, ..self.name? })
     }
 
-    fn with_name_below(area: Rect, hand: Point) -> Seat {
+    /// The column for the customer's items. A name beside the face leaves no room for it.
+    pub(super) fn items_area(&self) -> Option<Rect> {
+        if !self.has_name_below() {
+            return None;
+        }
+        Some(Rect { left: self.face.right() - ITEMS_OVERLAP, width: ITEMS_WIDTH, ..self.face })
+    }
+
+    fn with_name_below(area: Rect) -> Seat {
         let face_size = area.height - 2.0 * LINE - NAME_GAP;
         let face_center = Point::new(area.center().x, area.top + face_size / 2.0);
         let face = Rect::around(face_center, face_size, face_size);
         let name = Rect { top: face.bottom() + NAME_GAP, height: LINE, ..area };
-        Seat { area, face, name: Some(name), hand }
+        Seat { area, face, name: Some(name) }
     }
 
     fn in_low_corner(area: Rect) -> Seat {
         let face = Rect { width: SMALL_FACE_WIDTH, height: SMALL_FACE_HEIGHT, ..area };
         let name_width = area.width - (face.width + NAME_GAP);
         if name_width <= NAME_WIDTH_MIN {
-            let beside_face = Point::new(area.right() + 14.0, area.top + 16.0);
-            return Seat { area, face, name: None, hand: beside_face };
+            return Seat { area, face, name: None };
         }
 
         let name = Rect {
@@ -87,8 +97,7 @@ impl Seat {
             width: name_width,
             height: LINE,
         };
-        let below_status = Point::new(area.right() - 44.0, area.bottom() + 10.0);
-        Seat { area, face, name: Some(name), hand: below_status }
+        Seat { area, face, name: Some(name) }
     }
 }
 
@@ -102,19 +111,12 @@ pub fn in_corner(corner: Rect, customers: usize) -> Vec<Seat> {
     }
 
     if customers == 1 {
-        let area = Rect { width: WIDTH, ..corner };
-        let beside_name = Point::new(area.right() + 24.0, area.top + 88.0);
-        return vec![Seat::with_name_below(area, beside_name)];
+        return vec![Seat::with_name_below(Rect { width: WIDTH, ..corner })];
     }
 
-    // Both hands are below the second seat, because a server stands below the first.
     let first = Rect { width: corner.width / 2.0, ..corner };
     let second = Rect { left: first.right(), ..first };
-    let hand_y = corner.bottom() + LINE;
-    vec![
-        Seat::with_name_below(first, Point::new(second.left + 10.0, hand_y)),
-        Seat::with_name_below(second, Point::new(second.center().x, hand_y)),
-    ]
+    vec![Seat::with_name_below(first), Seat::with_name_below(second)]
 }
 
 /// As many seats as fit in a column at the right edge of an area.
@@ -129,16 +131,15 @@ pub fn in_column(area: Rect, customers: usize) -> Vec<Seat> {
     for nth in 0..count {
         let top = column_top + HEIGHT * nth as f64;
         let seat_area = Rect { left, top, width: WIDTH, height: HEIGHT - SEAT_GAP };
-        let left_of_face = Point::new(left - 15.0, top + 34.0);
-        seats.push(Seat::with_name_below(seat_area, left_of_face));
+        seats.push(Seat::with_name_below(seat_area));
     }
     seats
 }
 
-/// The place above a column that stands for all customers without a seat.
-pub fn place_of_unseated(column: &[Seat]) -> Point {
+/// The line above a column that stands for all customers without a seat.
+pub fn area_of_unseated(column: &[Seat]) -> Rect {
     let first = column[0].area;
-    Point::new(first.center().x, first.top - LINE / 2.0)
+    Rect { top: first.top - LINE, height: LINE, ..first }
 }
 
 /// The first customers with their seats. The chosen one, or else the one of the step, takes the last seat if he has

@@ -93,6 +93,11 @@ impl Table {
         Table { rows, logs, caches, pitch, tile_height: tile_height(pitch, viewport) }
     }
 
+    /// The rows with the line of headings above them.
+    pub fn area(&self) -> Rect {
+        Rect { top: self.rows.top - HEADING_HEIGHT, height: self.rows.height + HEADING_HEIGHT, ..self.rows }
+    }
+
     /// The middle of the tiles of a row.
     pub fn row_y(&self, nth: usize) -> f64 {
         self.rows.top + self.pitch * nth as f64 + PADDING + self.tile_height / 2.0

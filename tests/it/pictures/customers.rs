@@ -1,0 +1,166 @@
+//! A customer, his messages and their arrows.
+
+use std::f64::consts::PI;
+
+use model::frame::{MessageKind, Packet};
+use model::ids::Endpoint;
+use scene::cluster::motion::{self, Moment};
+use scene::graphics::geometry::{fractions, length};
+
+use super::*;
+
+/// The pictures of a slide at 1280 by 720 and at 1024 by 768.
+const WIDE: Point = Point::new(1_216.0, 510.0);
+const TALL: Point = Point::new(972.0, 600.0);
+const PHONE: Point = Point::new(374.0, 520.0);
+
+/// A run in which Cheolsu has bought a sword.
+fn shop(servers: u8, leader: ServerId) -> World {
+    let options = [("customers", 1), ("stock", 100), ("money", 1_000_000)];
+    let options = options.map(|(name, value)| (name.to_string(), value)).to_vec();
+    let mut world = World::start(Start { servers: Some(servers), options, ..Start::default() });
+    world.act(Command::TimeOut { server: leader });
+    world.until_led();
+    world.buy();
+    world.until_answered(1);
+    world
+}
+
+/// The step in which a retry meets the reply cache, for each leader of a cluster.
+fn cache_hits(servers: u8) -> impl Iterator<Item = (String, Frame)> {
+    ServerId::all(servers).map(move |leader| {
+        let mut world = shop(servers, leader);
+        world.ask(ToWorker::Press(vec![Command::Retry { client: tests::CHEOLSU }]));
+        let mut steps = (0..50).map(|_| world.ask(ToWorker::Step(Stride::Line)).frame);
+        let hit = steps.find(|frame| frame.packets.iter().any(|packet| packet.is_saved));
+        (format!("{leader} of {servers}"), hit.expect("a cache hit"))
+    })
+}
+
+fn slide_layout(frame: &Frame, size: Point, panels: &str) -> RaftLayout {
+    RaftLayout::new(frame, Viewport::of_slide(size.x, size.y, Panels::parse(panels).unwrap()))
+}
+
+/// The paths of the request and of the reply.
+fn both_arrows(scene: &Scene) -> [Vec<Point>; 2] {
+    let paths: Vec<_> = with_class(&scene.overlay, "shaft").into_iter().map(points_of).collect();
+    paths.try_into().expect("two arrows")
+}
+
+fn distance(path: &[Point], to: Point) -> f64 {
+    fractions(200).map(|fraction| along(path, fraction).distance(to)).fold(f64::INFINITY, f64::min)
+}
+
+/// How far a walk through three points turns at the second, in radians.
+fn turn(from: Point, via: Point, to: Point) -> f64 {
+    from.direction_to(via).dot(via.direction_to(to)).min(1.0).acos()
+}
+
+fn has_corner(path: &[Point]) -> bool {
+    path.windows(3).any(|points| turn(points[0], points[1], points[2]) > PI / 6.0)
+}
+
+fn points_at(path: &[Point], target: Point) -> bool {
+    turn(path[path.len() - 2], path[path.len() - 1], target) < PI / 4.0
+}
+
+#[test]
+fn a_request_and_its_reply_are_two_smooth_arrows_that_reach_the_customer() {
+    let mut faults = Vec::new();
+    for (cast, hit) in (1..=9).flat_map(cache_hits) {
+        for size in [WIDE, TALL, PHONE] {
+            for panels in ["ring-logs-caches", "logs-caches"] {
+                let layout = slide_layout(&hit, size, panels);
+                let [request, reply] =
+                    both_arrows(&raft_view::draw(&hit, &layout, Focus::default(), &LANGUAGES[0]));
+                let seat = raft_view::seated(&hit, &layout)[0].1.area;
+                let face = Point::new(seat.left + seat.height / 2.0, seat.center().y);
+
+                let checks = [
+                    ("a corner", has_corner(&request) || has_corner(&reply)),
+                    ("merged", request.iter().any(|at| distance(&reply, *at) < 12.0)),
+                    ("a stub", length(&request).min(length(&reply)) < 18.0),
+                    ("far away", seat.distance(request[0]).max(seat.distance(along(&reply, 1.0))) > 32.0),
+                    ("pointing past", !points_at(&reply, face) && !points_at(&reply, seat.center())),
+                ];
+                for (fault, _) in checks.iter().filter(|(_, is_found)| *is_found) {
+                    faults.push(format!("{cast}, {panels} in {}: {fault}", size.x));
+                }
+            }
+        }
+    }
+    assert!(faults.is_empty(), "{faults:#?}");
+}
+
+#[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
+fn no_lane_of_any_customer_crosses_a_text() {
+    let findings = Findings::default();
+    for (servers, customers) in (1..=9).flat_map(|servers| [1, 2, 4].map(|customers| (servers, customers))) {
+        let options = vec![("customers".to_string(), customers.into())];
+        let mut world = World::start(Start { servers: Some(servers), options, ..Start::default() });
+        world.until_led();
+        for client in (1..=customers).map(ClientId::of_customer) {
+            world.act(Command::Buy { client, item: Item::MagicShield, count: None, server: None });
+        }
+
+        // Put a copy of each request on every lane of its customer.
+        let frame = world.frame();
+        let mut packets = Vec::new();
+        for request in frame.packets.iter().filter(|packet| packet.kind == MessageKind::Request) {
+            for server in ServerId::all(servers).map(Endpoint::Server) {
+                packets.push(Packet { to: server, ..request.clone() });
+                packets.push(Packet { from: server, to: request.from, ..request.clone() });
+            }
+        }
+        assert!(!packets.is_empty());
+
+        let frame = Frame { packets, ..frame };
+        for screen in SCREENS.into_iter().filter(|screen| matches!(screen, Screen::Raft(..))) {
+            findings.check_on(&frame, screen, &LANGUAGES[0], &format!("{customers} customers"));
+        }
+    }
+    findings.assert_none();
+}
+
+#[test]
+fn each_of_the_two_arrows_has_its_name_on_its_own_side_and_clear_of_the_receipt() {
+    let slides = [(WIDE, "ring-logs-caches"), (TALL, "ring-logs-caches"), (WIDE, "logs-caches")];
+    let mut faults = Vec::new();
+    for (cast, hit) in [3, 5].into_iter().flat_map(cache_hits) {
+        for (size, panels) in slides {
+            for reduced_motion in [false, true] {
+                let focus = Focus { is_explained: true, reduced_motion, ..Focus::default() };
+                let scene = raft_view::draw(&hit, &slide_layout(&hit, size, panels), focus, &LANGUAGES[0]);
+                let [request, reply] = both_arrows(&scene);
+                let receipt =
+                    scene.packets.iter().find(|shape| shape.packet.kind == MessageKind::Answer).unwrap();
+                let receipt = motion::position(receipt, Moment { now: hit.at, reduced_motion });
+                let paper = Rect::around(receipt, 28.0, 30.0);
+
+                let names = texts_of(&scene.names);
+                for (text, own, other) in [("retry #1", &request, &reply), ("bought", &reply, &request)] {
+                    let is_clear = names.iter().any(|name| {
+                        name.content == text
+                            && distance(own, name.at) < distance(other, name.at)
+                            && name.outline().all(|at| paper.distance(at) > 0.0)
+                    });
+                    // The turn to the server just below the customer has no room inside. His status names the retry.
+                    let is_left_out = names.iter().all(|name| name.content != text);
+                    let has_no_room =
+                        cast == "E of 5" && size == WIDE && panels.contains("ring") && own == &request;
+                    if is_left_out && has_no_room {
+                        continue;
+                    }
+                    if !is_clear {
+                        faults.push(format!(
+                            "{cast}, {panels} in {}, reduced: {reduced_motion}: {text}",
+                            size.x
+                        ));
+                    }
+                }
+            }
+        }
+    }
+    assert!(faults.is_empty(), "{faults:#?}");
+}
