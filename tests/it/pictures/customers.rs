@@ -164,3 +164,22 @@ fn each_of_the_two_arrows_has_its_name_on_its_own_side_and_clear_of_the_receipt(
     }
     assert!(faults.is_empty(), "{faults:#?}");
 }
+
+#[test]
+fn the_story_views_reply_is_one_smooth_arrow_towards_the_customer() {
+    let mut faults = Vec::new();
+    for (cast, hit) in (2..=9).flat_map(cache_hits) {
+        for form in [Form::Wide, Form::Narrow] {
+            let scene = story_view::draw(&hit, &layout_of(&hit, form));
+            let reply = &scene.arrows[0].path;
+            let seat = scene.clients[0].seat;
+            if has_corner(reply) {
+                faults.push(format!("{cast}, {form:?}: a corner"));
+            }
+            if !points_at(reply, Point::new(seat.corner.x, seat.anchor.y)) {
+                faults.push(format!("{cast}, {form:?}: pointing past"));
+            }
+        }
+    }
+    assert!(faults.is_empty(), "{faults:#?}");
+}

@@ -26,7 +26,7 @@ pub mod symbol_key;
 pub use account_view::ViewShape;
 pub use floor::{Floor, floors};
 pub use network::{
-    LinkKind, LinkShape, LinkStyle, PacketShape, links, packet_path, packet_shape, styled_links,
+    LinkKind, LinkShape, LinkStyle, PacketShape, links, packet_path, packet_shape, smooth_path, styled_links,
     travelled_part,
 };
 pub use queries::{is_cut, is_down, is_free_play, is_held, leader, newest, servers_with_accounts, will_wait};

@@ -9,7 +9,7 @@ use super::message::{self, Look};
 use super::partition::{self, Wall};
 use super::piles::Shift;
 use super::queries::{is_cut, is_down, is_isolated};
-use crate::graphics::geometry::{Point, Route};
+use crate::graphics::geometry::{Point, Route, rounded};
 use crate::graphics::shape::Shape;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -84,8 +84,15 @@ pub fn packet_shape(packet: &frame::Packet, layout: &Layout, look: Look) -> Opti
 }
 
 pub fn packet_path(packet: &frame::Packet, layout: &Layout, look: Look) -> Option<Vec<Point>> {
-    let whole = layout.path(packet.from, packet.to, lane_of(packet.kind))?;
+    let whole = smooth_path(layout, packet.from, packet.to, lane_of(packet.kind))?;
     Some(travelled_part(whole, packet, look))
+}
+
+/// A customer's path into a large ring consists of two curves, whose joint is rounded here.
+pub fn smooth_path(layout: &Layout, from: Endpoint, to: Endpoint, lane: Lane) -> Option<Vec<Point>> {
+    let path = layout.path(from, to, lane)?;
+    let has_customer = matches!(from, Endpoint::Client(_)) || matches!(to, Endpoint::Client(_));
+    Some(if has_customer && layout.ring.is_some() { rounded(path) } else { path })
 }
 
 /// An order is wider than other messages, so it stops short, before its number disappears behind the server.

@@ -5,6 +5,7 @@ use model::ids::Endpoint::{self, Client, Server};
 
 use super::layout::{Lane, Layout};
 use super::queries::is_down;
+use super::smooth_path;
 use crate::graphics::arrow::{Arrow, ArrowKind};
 
 pub fn arrows(frame: &Frame, layout: &Layout) -> Vec<Arrow> {
@@ -14,7 +15,7 @@ pub fn arrows(frame: &Frame, layout: &Layout) -> Vec<Arrow> {
     let request = frame.packets.iter().rfind(|packet| packet.kind == MessageKind::Request);
     let request = request.map(|request| (ArrowKind::Dotted, request.from, request.to));
     let way = request.or_else(|| miss(frame).map(|(from, to)| (ArrowKind::Missed, from, to)));
-    let arrow = |(kind, from, to)| Some(Arrow { kind, path: layout.path(from, to, Lane::Outer)? });
+    let arrow = |(kind, from, to)| Some(Arrow { kind, path: smooth_path(layout, from, to, Lane::Outer)? });
     Vec::from_iter(way.and_then(arrow))
 }
 

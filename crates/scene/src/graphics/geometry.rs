@@ -215,3 +215,27 @@ pub fn along(path: &[Point], fraction: f64) -> Point {
     }
     path.last().copied().unwrap_or_default()
 }
+
+/// Rounds the corners of a path, and keeps its ends. A path without a corner stays as it is.
+pub fn rounded(path: Vec<Point>) -> Vec<Point> {
+    /// The cosine of 20 degrees. A sharper turn is a corner.
+    const CORNER_COSINE: f64 = 0.94;
+    const PIECES: u8 = 32;
+    const PASSES: usize = 6;
+
+    let has_corner = path
+        .array_windows()
+        .any(|[from, via, to]| from.direction_to(*via).dot(via.direction_to(*to)) < CORNER_COSINE);
+    if !has_corner {
+        return path;
+    }
+
+    // Each pass moves every inner point halfway to the middle of its neighbours.
+    let mut points: Vec<Point> = fractions(PIECES).map(|fraction| along(&path, fraction)).collect();
+    for _ in 0..PASSES {
+        for nth in 1..points.len() - 1 {
+            points[nth] = points[nth].middle(points[nth - 1].middle(points[nth + 1]));
+        }
+    }
+    points
+}

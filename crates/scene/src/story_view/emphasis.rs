@@ -7,10 +7,10 @@ use model::ids::{ClientId, Endpoint, ServerId};
 use super::Center;
 use super::episode_notes::Note;
 use crate::cluster::customer::ClientShape;
-use crate::cluster::layout::{Lane, Layout};
-use crate::cluster::{PacketShape, ServerShape, Speech, ViewShape, leader};
+use crate::cluster::layout::{Lane, Layout, Seat};
+use crate::cluster::{PacketShape, ServerShape, Speech, ViewShape, leader, smooth_path};
 use crate::graphics::arrow::{Arrow, ArrowKind};
-use crate::graphics::geometry::{Point, Route, along};
+use crate::graphics::geometry::{Point, Route, along, fractions, length, rounded};
 use crate::graphics::shape::group;
 
 const CHEOLSU: ClientId = ClientId::of_customer(1);
@@ -18,6 +18,11 @@ const CHEOLSU: ClientId = ClientId::of_customer(1);
 /// The distances from the middle of a receipt at which its arrow turns towards it, and ends.
 const TURN_DISTANCE: f64 = 60.0;
 const TIP_DISTANCE: f64 = 21.0;
+/// An arrow to an empty hand turns over this length of its path, and needs this width to end level.
+const LAST_TURN_LENGTH: f64 = 60.0;
+const LAST_TURN_WIDTH: f64 = 26.0;
+/// It ends this much nearer to the customer than his hand is.
+const REACH_PAST_HAND: f64 = 15.0;
 
 pub(super) struct Emphasis<'a> {
     episode: &'a Episode,
@@ -66,10 +71,18 @@ impl<'a> Emphasis<'a> {
         if self.is_disputed || self.layout.form.is_comparison() {
             return None;
         }
-        let mut path = self.layout.path(Endpoint::Server(server), Endpoint::Client(client), Lane::Outer)?;
-        if let Some(receipt) = notes.iter().find_map(Note::saved_receipt) {
-            path = aimed_at(receipt, &path);
-        }
+
+        let to_hand =
+            smooth_path(self.layout, Endpoint::Server(server), Endpoint::Client(client), Lane::Outer)?;
+        let path = if let Some(receipt) = notes.iter().find_map(Note::saved_receipt) {
+            aimed_at(receipt, &to_hand)
+        } else if let Some(seat) = self.layout.seat(client)
+            && !self.layout.has_crowd()
+        {
+            turned_to_customer(seat, &to_hand)
+        } else {
+            to_hand
+        };
         Some(Arrow { kind: ArrowKind::Solid, path })
     }
 
@@ -116,6 +129,23 @@ fn aimed_at(receipt: Point, path: &[Point]) -> Vec<Point> {
     let end = receipt.plus(receipt.direction_to(control), TIP_DISTANCE);
     kept.extend(Route { start, control, end }.points());
     kept
+}
+
+/// A customer's hand is beside him, so a path from below would point past him. This one ends level.
+fn turned_to_customer(seat: Seat, path: &[Point]) -> Vec<Point> {
+    let outward = Point::new(seat.facing, 0.0);
+    let last_piece = along(path, 1.0).direction_to(along(path, 0.98));
+    let is_nearly_level = last_piece.dot(outward) > 1.5 * last_piece.y.abs();
+    if is_nearly_level {
+        return path.to_vec();
+    }
+
+    let turn_begins = (1.0 - LAST_TURN_LENGTH / length(path)).max(0.0);
+    let end = seat.anchor.plus(outward, -REACH_PAST_HAND);
+    let turn = Route { start: along(path, turn_begins), control: end.plus(outward, LAST_TURN_WIDTH), end };
+
+    let before_turn = fractions(32).take_while(|fraction| *fraction < turn_begins);
+    rounded(before_turn.map(|fraction| along(path, fraction)).chain(turn.points()).collect())
 }
 
 /// Gives a customer a bubble, and dims one who only looks on.
