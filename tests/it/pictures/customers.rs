@@ -183,3 +183,11 @@ fn the_story_views_reply_is_one_smooth_arrow_towards_the_customer() {
     }
     assert!(faults.is_empty(), "{faults:#?}");
 }
+
+#[test]
+fn the_cross_of_a_lost_message_stays_upright() {
+    use scene::graphics::arrow::{Arrow, ArrowKind};
+
+    let arrow = Arrow { kind: ArrowKind::Missed, path: vec![Point::default(), Point::new(50.0, 50.0)] };
+    assert_eq!(attribute(with_class(&[arrow.shape()], "tip")[0], "transform"), "translate(50 50)");
+}

@@ -28,7 +28,12 @@ impl Arrow {
         };
         let mut shapes = vec![path_shape("shaft", &line(&self.path))];
         if let [.., before, end] = self.path[..] {
-            let transform = format!("{} rotate({})", translate(end), units(before.heading_to(end)));
+            // A cross stays upright, because a turned one reads as a plus sign.
+            let transform = if self.kind == ArrowKind::Missed {
+                translate(end)
+            } else {
+                format!("{} rotate({})", translate(end), units(before.heading_to(end)))
+            };
             shapes.push(path_shape("tip", tip).with("transform", transform));
         }
         group(class, shapes)
