@@ -191,3 +191,20 @@ fn the_cross_of_a_lost_message_stays_upright() {
     let arrow = Arrow { kind: ArrowKind::Missed, path: vec![Point::default(), Point::new(50.0, 50.0)] };
     assert_eq!(attribute(with_class(&[arrow.shape()], "tip")[0], "transform"), "translate(50 50)");
 }
+
+#[test]
+fn a_customer_with_several_swords_has_their_count() {
+    let mut world = shop(5, ServerId::new(0));
+    world.buy();
+    let frame = world.until_answered(2);
+
+    for size in [Point::new(878.0, 532.0), WIDE, TALL, PHONE] {
+        let layout = slide_layout(&frame, size, "ring-logs-caches");
+        let scene =
+            raft_view::draw(&frame, &layout, Focus { is_story: true, ..Focus::default() }, &LANGUAGES[0]);
+        let customers = [with_class(&scene.overlay, "requesters")[0].clone()];
+        let has_count = texts_of(&customers).iter().any(|text| text.content == "×2");
+        assert_eq!(has_count, !with_class(&customers, "goods").is_empty(), "{size:?}");
+        assert!(has_count || size != TALL);
+    }
+}

@@ -3,7 +3,7 @@
 //! ```text
 //! ┌────────┐
 //! │ figure │ item    Only the Story view shows his items,
-//! │        │ item    and his balance as the status.
+//! │        │ count   and his balance as the status.
 //! └────────┘
 //!    name
 //!   status
@@ -23,8 +23,11 @@ use crate::graphics::shape::{Shape, group};
 use crate::text::labels;
 
 const ITEM_SIZE: f64 = 26.0;
-/// From the lower right corner of the face to the centre of the first item. The next one stands above it.
-const ITEM_OFFSET: Point = Point::new(6.0, -22.0);
+/// Each kind of item has a cell of this height, from the bottom of the column up.
+const ITEM_CELL_HEIGHT: f64 = 35.0;
+/// The heights of the item's centre and of its count above the bottom of the cell.
+const ITEM_RISE: f64 = 24.0;
+const COUNT_RISE: f64 = 6.0;
 
 struct Portrait {
     id: ClientId,
@@ -39,6 +42,8 @@ struct Portrait {
 struct OwnedItem {
     item: Item,
     center: Point,
+    /// `None` for a single one.
+    count: Option<Label>,
 }
 
 pub fn draw(canvas: &Canvas) -> Vec<Shape> {
@@ -83,7 +88,7 @@ fn lay_out(canvas: &Canvas, id: ClientId, seat: Seat) -> Portrait {
     }
 
     let items = match client {
-        Some(client) if canvas.focus.is_story && seat.has_name_below() => owned_items(client, seat.face),
+        Some(client) if canvas.focus.is_story => owned_items(client, seat),
         _ => Vec::new(),
     };
     Portrait { id, mood, corner, scale, labels, items }
@@ -98,14 +103,19 @@ fn label_in(line: Rect, seat: Seat, text: String) -> Label {
     }
 }
 
-fn owned_items(client: &Client, face: Rect) -> Vec<OwnedItem> {
+fn owned_items(client: &Client, seat: Seat) -> Vec<OwnedItem> {
+    let Some(column) = seat.items_area() else { return Vec::new() };
+    let x = column.center().x;
+
     let mut items = Vec::new();
-    let mut center = Point::new(face.right() + ITEM_OFFSET.x, face.bottom() + ITEM_OFFSET.y);
-    for (&item, &count) in &client.account.items {
-        if count > 0 {
-            items.push(OwnedItem { item, center });
-            center.y -= ITEM_SIZE;
-        }
+    let mut cell_bottom = column.bottom();
+    for (&item, &count) in client.account.items.iter().filter(|(_, count)| **count > 0) {
+        // A long count grows away from the figure.
+        let label =
+            Label::new(format!("×{count}"), column.left, cell_bottom - COUNT_RISE).anchor(Anchor::Start);
+        let center = Point::new(x, cell_bottom - ITEM_RISE);
+        items.push(OwnedItem { item, center, count: if count > 1 { Some(label) } else { None } });
+        cell_bottom -= ITEM_CELL_HEIGHT;
     }
     items
 }
@@ -116,6 +126,7 @@ fn paint(portrait: Portrait) -> Shape {
     shapes.extend(portrait.labels.into_iter().map(Label::shape));
     for owned in portrait.items {
         shapes.push(draw_item(owned.item, owned.center, ITEM_SIZE));
+        shapes.extend(owned.count.map(Label::shape));
     }
     group("", shapes)
 }
