@@ -208,3 +208,27 @@ fn a_customer_with_several_swords_has_their_count() {
         assert!(has_count || size != TALL);
     }
 }
+
+#[test]
+fn a_duplicated_message_is_seen_twice_all_the_way() {
+    for kind in [MessageKind::Request, MessageKind::Append, MessageKind::Answer, MessageKind::Heartbeat] {
+        let mut world = shop(5, ServerId::new(2));
+        world.buy();
+        let before = world.until(|frame| frame.packets.iter().any(|packet| packet.kind == kind));
+        let original = before.packets.iter().find(|packet| packet.kind == kind).unwrap();
+        world.act(Command::Duplicate { message: original.id });
+        let frame = world.frame();
+        let copy = frame.packets.last().unwrap();
+
+        for screen in [SCREENS[0], SCREENS[1], Screen::Story(Form::Wide), Screen::Story(Form::Narrow)] {
+            let (scene, _) = look(&frame, screen, &LANGUAGES[0]);
+            for (now, reduced_motion) in [(copy.sent, false), (copy.due, false), (frame.at, true)] {
+                let [one, other] = [original.id, copy.id].map(|id| {
+                    let shape = scene.packets.iter().find(|shape| shape.packet.id == id).unwrap();
+                    motion::position(shape, Moment { now, reduced_motion })
+                });
+                assert!(one.distance(other) > message::RADIUS, "{kind:?} at {now} on {screen:?}");
+            }
+        }
+    }
+}

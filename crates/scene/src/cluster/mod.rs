@@ -22,6 +22,7 @@ pub mod request_arrows;
 mod server;
 mod speech;
 pub mod symbol_key;
+pub mod twins;
 
 pub use account_view::ViewShape;
 pub use floor::{Floor, floors};

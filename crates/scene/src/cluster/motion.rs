@@ -117,10 +117,16 @@ pub fn still(scene: &Scene, words: &Words) -> Shape {
 
 pub fn position(shape: &PacketShape, moment: Moment) -> Point {
     let fraction = fraction(shape, moment);
-    match shape.shift {
-        Some(shift) if !moment.reduced_motion => along(&shape.path, shift.apply(fraction)),
-        _ => along(&shape.path, fraction),
-    }
+    let drawn = if let Some(shift) = shape.shift
+        && !moment.reduced_motion
+    {
+        shift.apply(fraction)
+    } else if let Some(twin) = shape.twin {
+        twin.apply(fraction)
+    } else {
+        fraction
+    };
+    along(&shape.path, drawn)
 }
 
 /// The id of the message that has come closest to a point `since` that time, if it was within `reach`.

@@ -9,6 +9,7 @@ use super::message::{self, Look};
 use super::partition::{self, Wall};
 use super::piles::Shift;
 use super::queries::{is_cut, is_down, is_isolated};
+use super::twins::Twin;
 use crate::graphics::geometry::{Point, Route, rounded};
 use crate::graphics::shape::Shape;
 
@@ -66,13 +67,15 @@ pub struct PacketShape {
     /// Centred on the origin.
     pub symbol: Vec<Shape>,
     pub shift: Option<Shift>,
+    /// Present if the network has duplicated it.
+    pub twin: Option<Twin>,
     /// The fraction of its path at which it is lost or waits, if that is not the usual one.
     pub stop: Option<f64>,
 }
 
 impl PacketShape {
     pub fn new(packet: &frame::Packet, path: Vec<Point>, symbol: Vec<Shape>) -> PacketShape {
-        PacketShape { packet: packet.clone(), path, symbol, shift: None, stop: None }
+        PacketShape { packet: packet.clone(), path, symbol, shift: None, twin: None, stop: None }
     }
 }
 

@@ -61,6 +61,7 @@ use model::frame::Frame;
 use model::words::Words;
 
 use crate::Scene;
+use crate::cluster::twins;
 use crate::graphics::shape::group;
 use canvas::Canvas;
 pub use canvas::Focus;
@@ -76,7 +77,7 @@ pub fn draw(frame: &Frame, layout: &RaftLayout, focus: Focus, words: &Words) -> 
     let canvas = &Canvas::new(frame, layout, focus, words);
     let servers = servers::shapes(canvas);
     let network = Network::new(canvas);
-    let packets = messages::packets(canvas, &network.links);
+    let packets = twins::lined_up(messages::packets(canvas, &network.links));
 
     let arrows = arrows::of_step(canvas);
     let names = name_places::draw(canvas, &arrows, &packets);

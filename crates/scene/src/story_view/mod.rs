@@ -16,7 +16,7 @@ use model::frame::Frame;
 use crate::Scene;
 use crate::cluster::customer::{self, ClientShape};
 use crate::cluster::layout::Layout;
-use crate::cluster::{ServerShape, piles, server_shape};
+use crate::cluster::{ServerShape, piles, server_shape, twins};
 pub use center::Center;
 use operation_timeline::OperationTimeline;
 pub use strip::Strip;
@@ -37,7 +37,8 @@ pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
         let operations = Some(OperationTimeline { pair, area: layout.below_customers() });
         return Scene { operations, clients: customers(frame, layout), ..Scene::empty(frame, layout) };
     }
-    lesson_pictures::draw(frame, layout).unwrap_or_else(|| ring::draw(frame, layout))
+    let scene = lesson_pictures::draw(frame, layout).unwrap_or_else(|| ring::draw(frame, layout));
+    Scene { packets: twins::lined_up(scene.packets), ..scene }
 }
 
 fn customers(frame: &Frame, layout: &Layout) -> Vec<ClientShape> {
