@@ -1,6 +1,7 @@
 //! Reads the finished shapes of both views, with the frames of random runs, as a viewer would see them.
 
 mod customers;
+mod marks;
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;

@@ -148,7 +148,7 @@ fn a_slide_of_a_lesson_keeps_its_steps() {
             let start = Start { at: Time::ZERO, ..world.open(share) };
             let mut steps = Vec::new();
             for stride in [Stride::Story, Stride::Raft] {
-                world.ask(ToWorker::LoadStep { start: start.clone(), stride, steps: 0, total: 0 });
+                world.ask(ToWorker::LoadStep { start: start.clone(), stride, steps: 0, shown: Vec::new() });
                 let next = |_| Some(world.ask(ToWorker::Step(stride)).frame).filter(|frame| frame.at < end);
                 steps.extend(
                     (0..200)

@@ -11,8 +11,8 @@ use crate::{Action, Hold, Mode, Player};
 
 /// The request for the frame of a press. `start` is the run at the slide's first picture.
 pub fn press_request(start: &Start, presses: &Presses, press: u16) -> ToWorker {
-    let total = presses.step(presses.count);
-    ToWorker::LoadStep { start: start.clone(), stride: presses.stride, steps: presses.step(press), total }
+    let shown = (1..=presses.count).map(|press| presses.step(press)).collect();
+    ToWorker::LoadStep { start: start.clone(), stride: presses.stride, steps: presses.step(press), shown }
 }
 
 impl Player {

@@ -228,8 +228,8 @@ impl Driver {
             ToWorker::Do(command) => refused = self.execute(command).err(),
             ToWorker::Press(commands) => refused = self.press(commands).err(),
             ToWorker::Choose { name } => refused = self.make_move(&name).err(),
-            ToWorker::LoadStep { start, stride, steps, total } => {
-                self.load_step(&start, stride, steps, total)
+            ToWorker::LoadStep { start, stride, steps, shown } => {
+                self.load_step(&start, stride, steps, &shown)
             }
             ToWorker::Step(Stride::Line) => self.next_step(Stride::Line),
             ToWorker::Back(Stride::Line) => self.previous_step(Stride::Line),

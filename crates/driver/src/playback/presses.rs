@@ -6,10 +6,10 @@ use model::wire::Start;
 use super::Driver;
 
 impl Driver {
-    pub(super) fn load_step(&mut self, start: &Start, stride: Stride, steps: u16, total: u16) {
+    pub(super) fn load_step(&mut self, start: &Start, stride: Stride, steps: u16, shown: &[u16]) {
         *self = Driver {
             has_other_engine: self.has_other_engine,
-            cited_progress: Driver::at_first_picture(start, stride).progress_cited_in(total),
+            cited_progress: Driver::at_first_picture(start, stride).progress_cited_in(shown),
             ..Driver::at_first_picture(start, stride)
         };
         (0..steps).for_each(|_| self.next_step(stride));
@@ -21,17 +21,18 @@ impl Driver {
         driver
     }
 
-    /// Plays the whole slide, so that a mark can be drawn from its first picture on.
-    fn progress_cited_in(mut self, total: u16) -> ProgressMarks {
+    /// Plays the whole slide, so that a mark can be drawn from its first picture on. A step that no press shows cites
+    /// nothing.
+    fn progress_cited_in(mut self, shown: &[u16]) -> ProgressMarks {
         let mut cited = ProgressMarks::default();
-        for _ in 0..total {
+        let last = shown.last().copied().unwrap_or(0);
+        for nth in 1..=last {
             self.next_step(self.stride);
-            if let Some(explanation) = self.run.steps.step(self.stride).and_then(|step| step.explanation) {
-                cited = explanation
-                    .grounds
-                    .iter()
-                    .flat_map(|ground| &ground.pins)
-                    .fold(cited, ProgressMarks::with);
+            if shown.contains(&nth)
+                && let Some(explanation) = self.run.steps.step(self.stride).and_then(|step| step.explanation)
+            {
+                let pins = explanation.grounds.iter().flat_map(|ground| &ground.pins);
+                cited = pins.fold(cited, ProgressMarks::with);
             }
         }
         cited

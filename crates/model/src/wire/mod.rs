@@ -99,8 +99,8 @@ pub enum ToWorker {
         start: Start,
         stride: Stride,
         steps: u16,
-        /// The number of steps of the whole slide.
-        total: u16,
+        /// The steps that the slide's presses show, counted in the same way.
+        shown: Vec<u16>,
     },
     /// Asks for the time that this many `Step`s would go to. Changes nothing. Answered by `StepTime`.
     StepTime(Stride, u16),

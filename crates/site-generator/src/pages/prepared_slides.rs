@@ -8,7 +8,7 @@ use anyhow::{Context, Result, anyhow};
 use driver::script::Script;
 use driver::slide;
 use maud::{Markup, PreEscaped};
-use model::frame::{EventKind, Frame, Stride};
+use model::frame::{EventKind, Frame, ProgressMarks, Stride};
 use model::time::Time;
 use model::wire::Start;
 use model::words::{Words, plain};
@@ -17,6 +17,7 @@ use scene::raft_view;
 use scene::slide::Slide;
 use scene::slide::panels::Panels;
 use scene::slide::presses::Presses;
+use scene::text::explanation::pins;
 use scene::text::labels::args;
 use scene::text::slide::Caption;
 use serde_json::json;
@@ -97,6 +98,12 @@ impl Prepared {
                 found.with_context(|| format!("the slide {name} has no further step `{wanted}`"))?;
             stops.push(stop);
             frames.push(frame);
+        }
+        // The loaded slide draws these marks from its first picture on, and so must the stored pictures.
+        let cited =
+            frames[1..].iter().flat_map(pins).fold(ProgressMarks::default(), |marks, pin| marks.with(&pin));
+        for frame in &mut frames {
+            frame.cited_progress = cited;
         }
         let slide = Slide {
             share: slide::share(start).with_context(|| format!("{name} is too long for a link"))?,
