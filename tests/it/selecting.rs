@@ -7,7 +7,7 @@ use model::wire::{FromWorker, ToWorker};
 use player::Action;
 use player::host::incoming::Request;
 use scene::cluster::message::Look;
-use scene::cluster::{is_cut, leader};
+use scene::cluster::{leader, partition};
 use scene::graphics::geometry::Point;
 use scene::graphics::shape::{Content, Shape};
 use scene::raft_view::{Focus, Playback, RaftLayout, Viewport, draw};
@@ -94,8 +94,8 @@ fn the_marks_equal_the_values_of_the_selected_or_else_the_newest_leader() {
                 }
                 read += usize::from(value.is_some());
             }
-            let is_cut_off =
-                owner.is_some_and(|it| is_cut(frame, it.id, server.id) || is_cut(frame, server.id, it.id));
+            // The red bars depend only on the network, whichever leader is selected.
+            let is_cut_off = partition::cut_off(frame).contains(&server.id);
             assert_eq!(with_class(children(row), "cut-off").len(), usize::from(is_cut_off));
         }
     });

@@ -39,3 +39,33 @@ fn a_slide_marks_only_what_its_own_presses_cite() {
         assert_eq!(first_picture.cited_progress, ProgressMarks { match_index: false, next_index });
     }
 }
+
+/// The letters of the rows that have a red bar.
+fn barred_rows(frame: &Frame) -> String {
+    let (scene, _) = look(frame, Screen::Raft(1_216.0, 490.0, "ring-logs", 20.0), &LANGUAGES[0]);
+    let rows = frame.servers.iter().zip(with_class(&scene.overlay, "log"));
+    let barred = rows.filter(|(_, row)| !with_class(std::slice::from_ref(row), "cut-off").is_empty());
+    barred.map(|(server, _)| server.id.to_string()).collect()
+}
+
+#[test]
+fn the_red_bars_stay_with_the_servers_that_the_sentence_calls_cut_off() {
+    for (groups, expected) in
+        [("AB/CDE", "AB"), ("ABC/DE", "DE"), ("BCDE/A", "A"), ("AC/BDE", "AC"), ("AB/CD", "AB")]
+    {
+        let servers = groups.len() - 1;
+        let script = format!(
+            "world seed=4 servers={servers}\ntime-out server=A\npass ms=2000\npartition groups={groups}"
+        );
+        let steps = driver::slide::pictures(&from_start(&script), Stride::Raft).take(40);
+        let divided: Vec<Frame> = steps.filter(|frame| !frame.links.is_empty()).collect();
+
+        let Some((model::frame::Fact::CutOff { servers }, _)) = &divided[0].headline else {
+            panic!("{groups} has no sentence")
+        };
+        assert_eq!(servers.iter().map(ToString::to_string).collect::<String>(), expected);
+        for frame in &divided {
+            assert_eq!(barred_rows(frame), expected, "{groups} at {}", frame.at);
+        }
+    }
+}

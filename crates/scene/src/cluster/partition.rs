@@ -39,6 +39,17 @@ pub fn groups(frame: &Frame) -> Vec<Vec<ServerId>> {
     groups
 }
 
+/// The servers that a partition has cut off from the rest. The rest is the largest group or, of equally large ones, the
+/// last. This depends only on the network, and not on who leads.
+pub fn cut_off(frame: &Frame) -> Vec<ServerId> {
+    if frame.links.is_empty() {
+        return Vec::new();
+    }
+
+    let rest = groups(frame).into_iter().max_by_key(Vec::len).unwrap_or_default();
+    frame.servers.iter().map(|server| server.id).filter(|id| !rest.contains(id)).collect()
+}
+
 /// The groups that "Split network" begins with: the present ones, or else the largest minority around the leader.
 pub fn suggested_groups(frame: &Frame) -> Vec<Vec<ServerId>> {
     let groups = groups(frame);

@@ -10,7 +10,7 @@ use model::words::{Words, plain};
 
 use super::columns::Columns;
 use super::layout::RaftLayout;
-use crate::cluster::leader;
+use crate::cluster::{leader, partition};
 use crate::graphics::geometry::{Point, Rect};
 use crate::selection::InspectTarget;
 use crate::text::explanation;
@@ -55,6 +55,8 @@ pub struct Canvas<'a> {
     pub pins: Vec<Pin>,
     pub cited_positions: Vec<LogPosition>,
     pub marks: ProgressMarks,
+    /// The servers that a partition has cut off.
+    pub cut_off: Vec<ServerId>,
     pub columns: Columns,
 }
 
@@ -76,7 +78,19 @@ impl<'a> Canvas<'a> {
             Columns::default()
         };
 
-        Canvas { frame, layout, focus, words, acting, deciding_leader, pins, cited_positions, marks, columns }
+        Canvas {
+            frame,
+            layout,
+            focus,
+            words,
+            acting,
+            deciding_leader,
+            pins,
+            cited_positions,
+            marks,
+            cut_off: partition::cut_off(frame),
+            columns,
+        }
     }
 
     /// The text `raft.<name>`.

@@ -10,7 +10,7 @@
 use model::frame::ProgressMarks;
 
 use super::canvas::Canvas;
-use super::{marks, removed};
+use super::removed;
 use crate::cluster::majority;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{Anchor, FONT, LINE, Label, regular_width};
@@ -70,19 +70,18 @@ fn progress_key(canvas: &Canvas) -> Option<String> {
 fn rows_key(canvas: &Canvas, start: Point, width: f64) -> Option<Label> {
     let servers = &canvas.frame.servers;
     let has_tags = servers.iter().any(|server| removed::tagged(canvas, server).next().is_some());
-    let has_bars = servers.iter().any(|server| marks::is_cut_off(canvas, server));
+    let has_bars = !canvas.cut_off.is_empty();
     let longest_first: &[&str] = if has_tags {
         &["removed-legend"]
     } else if has_bars {
-        &["cut-legend", "short-cut-legend"]
+        &["cut-legend"]
     } else if canvas.focus.is_story {
         &["story-legend"]
     } else {
         &["legend", "medium-legend", "short-legend"]
     };
 
-    let leader = canvas.marked_leader().map(|leader| leader.id.to_string()).unwrap_or_default();
-    let mut texts = longest_first.iter().map(|name| canvas.fill(name, &leader));
+    let mut texts = longest_first.iter().map(|name| canvas.text(name));
     let text = texts.find(|text| regular_width(text, FONT) <= width)?;
     let label = Label::at(text, start).anchor(Anchor::Start);
     Some(if has_tags || has_bars { label.class("alarm") } else { label.faint() })

@@ -1,4 +1,4 @@
-//! Marks what a leader knows of each row: ● for matchIndex, ▲ for nextIndex, and a red bar if it is cut off.
+//! Marks each row with the leader's ● matchIndex and ▲ nextIndex for it, and with a red bar if its server is cut off.
 //!
 //! ```text
 //! ┃ (B)  [ 1 ] [ 1 ] [ 2 ] [   ]
@@ -9,7 +9,6 @@
 use model::frame::{Progress, Server};
 
 use super::canvas::Canvas;
-use crate::cluster::is_cut;
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::{Shape, circle, line, path_shape};
 
@@ -45,15 +44,10 @@ pub fn draw(canvas: &Canvas, server: &Server) -> Vec<Shape> {
     if let Some(progress) = canvas.marked_progress(server.id) {
         shapes.extend(paint_progress(canvas, lay_out_progress(canvas, progress)));
     }
-    if is_cut_off(canvas, server) {
+    if canvas.cut_off.contains(&server.id) {
         shapes.push(path_shape("cut-off", &line(&bar_ends(canvas, server))));
     }
     shapes
-}
-
-pub fn is_cut_off(canvas: &Canvas, server: &Server) -> bool {
-    let Some(leader) = canvas.marked_leader() else { return false };
-    is_cut(canvas.frame, leader.id, server.id) || is_cut(canvas.frame, server.id, leader.id)
 }
 
 fn bar_ends(canvas: &Canvas, server: &Server) -> [Point; 2] {

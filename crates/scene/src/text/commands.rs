@@ -167,10 +167,12 @@ fn step(timed: &Timed) -> CommandGroup {
         Command::TransferLeadership { server } => (Kind::TransferLeadership, None, one(server), None),
         Command::Damage { server, index: Some(0) } => (Kind::Wipe, None, one(server), None),
         Command::Damage { server, .. } => (Kind::Damage, None, one(server), None),
-        Command::Partition { groups, .. } => match groups.iter().min_by_key(|group| group.len()) {
-            Some(few) if groups.len() > 1 => (Kind::Partition, None, few.clone(), None),
-            _ => (Kind::Heal, None, vec![], None),
-        },
+        Command::Partition { groups, .. } => {
+            match groups.iter().min_by_key(|group| (group.len(), group.iter().min())) {
+                Some(few) if groups.len() > 1 => (Kind::Partition, None, few.clone(), None),
+                _ => (Kind::Heal, None, vec![], None),
+            }
+        }
         Command::Cut { from, to, both: true } => (Kind::Apart, None, vec![*from, *to], None),
         Command::Cut { from, to, .. } => (Kind::Cut, None, one(from), Some(*to)),
         Command::Hold { from, to } => (Kind::Hold, None, one(from), Some(*to)),
