@@ -69,3 +69,33 @@ fn the_red_bars_stay_with_the_servers_that_the_sentence_calls_cut_off() {
         }
     }
 }
+
+#[test]
+fn a_slide_draws_no_mark_of_a_leader_without_its_key() {
+    let mut slides = Vec::new();
+    for (width, height) in [(1_216.0, 490.0), (972.0, 600.0), (632.0, 280.0), (374.0, 400.0)] {
+        for panels in ["ring-logs-caches", "ring-logs", "logs-caches"] {
+            slides.push(Screen::Raft(width, height, panels, 20.0));
+        }
+    }
+
+    let mut marks_seen = 0;
+    for servers in [5, 9] {
+        let script = REPAIR.replace("seed=4", &format!("seed=4 servers={servers}"));
+        for (nth, frame) in
+            driver::slide::pictures(&from_start(&script), Stride::Raft).take(60).enumerate().step_by(3)
+        {
+            let frame = Frame { cited_progress: ProgressMarks::BOTH, ..frame };
+            for &screen in &slides {
+                let (scene, texts) = look(&frame, screen, &LANGUAGES[nth % 2]);
+                for (class, key) in [("match-index", "● matchIndex"), ("next-index", "▲ nextIndex")] {
+                    let has_mark = !with_class(&scene.overlay, class).is_empty();
+                    let has_key = texts.iter().any(|text| text.content.contains(key));
+                    assert_eq!(has_mark, has_key, "{key} at step {nth} of {servers} servers on {screen:?}");
+                    marks_seen += usize::from(has_mark);
+                }
+            }
+        }
+    }
+    assert!(marks_seen > 100);
+}

@@ -181,6 +181,10 @@ fn progress_marks(frame: &Frame, layout: &RaftLayout, focus: Focus, pins: &[Pin]
     if layout.playback.is_live() {
         return ProgressMarks::BOTH;
     }
+    // A slide draws no mark without its key, which stands in the footer.
+    if layout.footer.is_none() {
+        return ProgressMarks::default();
+    }
     pins.iter().fold(frame.cited_progress, ProgressMarks::with)
 }
 

@@ -28,14 +28,14 @@ const COUNTS_MAX: usize = 2;
 const MARGIN: f64 = 2.0;
 /// A centred caption may be this much wider than its corner.
 const CAPTION_OVERHANG: f64 = 2.0;
-/// A wider footer has the long caption.
-const FOOTER_WIDTH_FOR_LONG_CAPTION: f64 = 320.0;
+/// However much the legend needs, a count in the footer keeps room for its shortest tally.
+const FOOTER_ROOM_MIN: f64 = 48.0;
 /// The space between the sockets and their caption in the footer.
 const CAPTION_GAP: f64 = 10.0;
 
 pub struct Counts {
     in_corners: Vec<Part>,
-    in_footer: Option<Captioned>,
+    in_footer: Option<Part>,
 }
 
 enum Part {
@@ -82,7 +82,8 @@ pub fn counted_index(canvas: &Canvas) -> Option<u64> {
 }
 
 impl Counts {
-    pub fn new(canvas: &Canvas) -> Counts {
+    /// A count in the footer leaves `legend_width` free on its left.
+    pub fn new(canvas: &Canvas, legend_width: f64) -> Counts {
         let layout = canvas.layout;
         let votes = Majority::of_votes(canvas.frame);
         let copies = copies(canvas);
@@ -98,33 +99,34 @@ impl Counts {
             let first = acting_first(canvas, votes, copies).into_iter().next();
             return Counts {
                 in_corners: Vec::new(),
-                in_footer: first.map(|count| in_footer(canvas, count, footer)),
+                in_footer: first.and_then(|count| in_footer(canvas, count, footer, legend_width)),
             };
         }
 
         // With room in both places, the votes belong to the ring, and the copies to the logs.
         Counts {
             in_corners: in_corners(canvas, votes),
-            in_footer: copies.map(|count| in_footer(canvas, count, footer)),
+            in_footer: copies.and_then(|count| in_footer(canvas, count, footer, legend_width)),
         }
     }
 
     /// The left edge of the count in the footer.
     pub fn left_in_footer(&self) -> Option<f64> {
-        let Sockets { count, center, room } = &self.in_footer.as_ref()?.sockets;
-        Some(center.x - count.sockets_width(*room) / 2.0)
+        Some(match self.in_footer.as_ref()? {
+            Part::Captioned(Captioned { sockets, .. }) | Part::Sockets(sockets) => sockets.left(),
+            Part::Tally(label) => label.rect().left,
+        })
     }
 
     pub fn paint(&self) -> Vec<Shape> {
         let mut shapes = Vec::new();
-        for part in &self.in_corners {
+        for part in self.in_corners.iter().chain(&self.in_footer) {
             shapes.push(match part {
                 Part::Captioned(captioned) => captioned.paint(),
                 Part::Sockets(sockets) => sockets.paint(),
                 Part::Tally(label) => label.clone().shape(),
             });
         }
-        shapes.extend(self.in_footer.as_ref().map(Captioned::paint));
         shapes
     }
 }
@@ -138,6 +140,10 @@ impl Captioned {
 }
 
 impl Sockets {
+    fn left(&self) -> f64 {
+        self.center.x - self.count.sockets_width(self.room) / 2.0
+    }
+
     fn paint(&self) -> Shape {
         self.count.sockets(self.room).at(self.center)
     }
@@ -206,16 +212,21 @@ fn right_aligned(canvas: &Canvas, count: &Majority, corner: Rect) -> Vec<Part> {
     parts
 }
 
-fn in_footer(canvas: &Canvas, count: Majority, footer: Rect) -> Captioned {
-    let y = footer.center().y;
-    let [long, short] = count.captions(canvas.words);
-    let text = if footer.width > FOOTER_WIDTH_FOR_LONG_CAPTION { long } else { short };
-    let caption = Label::new(text, footer.right(), y).bold().anchor(Anchor::End);
+/// The sockets with the longest caption that fits beside the legend, or else a tally.
+fn in_footer(canvas: &Canvas, count: Majority, footer: Rect, legend_width: f64) -> Option<Part> {
+    let room = (footer.width - legend_width).max(FOOTER_ROOM_MIN);
+    let sockets_width = count.sockets_width(room);
+    let end = Point::new(footer.right(), footer.center().y);
 
-    let right = caption.rect().left - CAPTION_GAP;
-    let room = right - footer.left;
-    let center = Point::new(right - count.sockets_width(room) / 2.0, y);
-    Captioned { sockets: Sockets { count, center, room }, caption: Some(caption) }
+    let Some(caption) = Label::fitting(count.captions(canvas.words), end, room - sockets_width - CAPTION_GAP)
+    else {
+        let line = Rect { left: end.x - room, top: end.y - LINE / 2.0, width: room, height: LINE };
+        return tally(canvas, &count, line);
+    };
+
+    let caption = caption.bold().anchor(Anchor::End);
+    let center = Point::new(caption.rect().left - CAPTION_GAP - sockets_width / 2.0, end.y);
+    Some(Part::Captioned(Captioned { sockets: Sockets { count, center, room }, caption: Some(caption) }))
 }
 
 fn tallies(canvas: &Canvas, counts: &[Majority], corner: Rect) -> Vec<Part> {

@@ -1,11 +1,17 @@
-//! The legend in the footer. It has a key for the rows, and one for the leader's marks.
+//! The legend in the footer. Its *progress key* explains the leader's marks. Its *rows key* explains what is red in the
+//! rows or, if nothing is, the tiles.
 //!
 //! ```text
-//! a high footer:   C’s ● matchIndex ▲ nextIndex           count
-//!                  number = term, ✓ committed
+//! a high footer:     C’s ● matchIndex ▲ nextIndex           count
+//!                    number = term, ✓ committed
 //!
-//! a low footer:    number = term      C’s ● matchIndex ▲ nextIndex
+//! with less room:    C’s ● matchIndex     count
+//!                    ▲ nextIndex
+//!
+//! a low footer:      number = term      C’s ● matchIndex ▲ nextIndex
 //! ```
+//!
+//! A mark makes no sense without its key, so the count makes room for it. The key of the tiles may be left out.
 
 use model::frame::ProgressMarks;
 
@@ -22,67 +28,122 @@ const KEY_GAP: f64 = 8.0;
 /// The first of two lines stands this far above the middle of the footer.
 const FIRST_LINE_RISE: f64 = 9.0;
 
-/// `count_left` is the left edge of the count that shares the footer.
-pub fn draw(canvas: &Canvas, count_left: Option<f64>) -> Vec<Shape> {
-    let Some(footer) = canvas.layout.footer else { return Vec::new() };
-    if !canvas.layout.panels.logs {
+/// The names of variables are not translated.
+const MATCH_INDEX: &str = "● matchIndex";
+const NEXT_INDEX: &str = "▲ nextIndex";
+
+#[derive(Default)]
+pub struct Legend {
+    /// The progress key, with one part for each kind of mark. Empty if no row has one.
+    progress_parts: Vec<String>,
+    /// The wordings of the rows key, the longest first.
+    rows_wordings: Vec<String>,
+    is_rows_key_red: bool,
+}
+
+impl Legend {
+    pub fn new(canvas: &Canvas) -> Legend {
+        if canvas.layout.footer.is_none() {
+            return Legend::default();
+        }
+
+        let red = red_wordings(canvas);
+        Legend {
+            progress_parts: progress_parts(canvas),
+            is_rows_key_red: !red.is_empty(),
+            rows_wordings: if red.is_empty() { tile_wordings(canvas) } else { red },
+        }
+    }
+
+    /// The width that the keys of all marks need in a high footer.
+    pub fn width_needed(&self) -> f64 {
+        // A red key takes the second line, so the progress key cannot wrap.
+        let text_width = if self.is_rows_key_red {
+            widest(&self.rows_wordings).max(regular_width(&self.progress_parts.join(" "), FONT))
+        } else {
+            widest(&self.progress_parts)
+        };
+        if text_width > 0.0 { MARGIN + text_width + KEY_GAP } else { 0.0 }
+    }
+
+    /// `count_left` is the left edge of the count that shares the footer.
+    pub fn draw(&self, canvas: &Canvas, count_left: Option<f64>) -> Vec<Shape> {
+        let Some(footer) = canvas.layout.footer else { return Vec::new() };
+        let left = footer.left + MARGIN;
+        let right = count_left.unwrap_or(footer.right()) - MARGIN;
+        let area = Rect { left, width: right - left, ..footer };
+
+        let has_two_lines = area.height >= majority::HEIGHT && !self.progress_parts.is_empty();
+        let labels = if has_two_lines { self.on_two_lines(area) } else { self.on_one_line(area) };
+        labels.into_iter().map(Label::shape).collect()
+    }
+
+    fn on_one_line(&self, area: Rect) -> Vec<Label> {
+        let start = Point::new(area.left, area.center().y);
+        if self.progress_parts.is_empty() {
+            return Vec::from_iter(self.rows_key(start, area.width));
+        }
+
+        let progress_key =
+            Label::new(self.progress_parts.join(" "), area.right(), start.y).anchor(Anchor::End);
+        let rows_key = self.rows_key(start, area.width - progress_key.width() - KEY_GAP);
+        rows_key.into_iter().chain([progress_key]).collect()
+    }
+
+    fn on_two_lines(&self, area: Rect) -> Vec<Label> {
+        let first_line = Point::new(area.left, area.center().y - FIRST_LINE_RISE);
+        let second_line = Point::new(area.left, first_line.y + LINE);
+        let progress_key = Label::at(self.progress_parts.join(" "), first_line).anchor(Anchor::Start);
+
+        if progress_key.width() > area.width {
+            let wrapped = self.progress_parts.iter().zip([first_line, second_line]);
+            return wrapped.map(|(part, start)| Label::at(part, start).anchor(Anchor::Start)).collect();
+        }
+        self.rows_key(second_line, area.width).into_iter().chain([progress_key]).collect()
+    }
+
+    fn rows_key(&self, start: Point, width: f64) -> Option<Label> {
+        let text = self.rows_wordings.iter().find(|text| regular_width(text, FONT) <= width)?;
+        let label = Label::at(text, start).anchor(Anchor::Start);
+        Some(if self.is_rows_key_red { label.class("alarm") } else { label.faint() })
+    }
+}
+
+fn widest(texts: &[String]) -> f64 {
+    texts.iter().map(|text| regular_width(text, FONT)).fold(0.0, f64::max)
+}
+
+fn progress_parts(canvas: &Canvas) -> Vec<String> {
+    let Some(leader) = canvas.marked_leader().filter(|leader| !leader.progress.is_empty()) else {
         return Vec::new();
-    }
-
-    let left = footer.left + MARGIN;
-    let right = count_left.unwrap_or(footer.right());
-    let area = Rect { left, width: right - left - MARGIN, ..footer };
-    lay_out(canvas, area).into_iter().map(Label::shape).collect()
-}
-
-fn lay_out(canvas: &Canvas, area: Rect) -> Vec<Label> {
-    let start = Point::new(area.left, area.center().y);
-    let Some(text) = progress_key(canvas).filter(|text| regular_width(text, FONT) <= area.width) else {
-        return Vec::from_iter(rows_key(canvas, start, area.width));
     };
-
-    let mut labels = Vec::new();
-    if area.height >= majority::HEIGHT {
-        let first_y = start.y - FIRST_LINE_RISE;
-        labels.extend(rows_key(canvas, Point::new(area.left, first_y + LINE), area.width));
-        labels.push(Label::new(text, area.left, first_y).anchor(Anchor::Start));
-    } else {
-        let of_progress = Label::new(text, area.right(), start.y).anchor(Anchor::End);
-        labels.extend(rows_key(canvas, start, area.width - of_progress.width() - KEY_GAP));
-        labels.push(of_progress);
+    let owner = canvas.fill("marks-of", leader.id);
+    match canvas.marks {
+        ProgressMarks::BOTH => vec![format!("{owner} {MATCH_INDEX}"), NEXT_INDEX.to_string()],
+        ProgressMarks { match_index: true, .. } => vec![format!("{owner} {MATCH_INDEX}")],
+        ProgressMarks { next_index: true, .. } => vec![format!("{owner} {NEXT_INDEX}")],
+        _ => Vec::new(),
     }
-    labels
 }
 
-/// Such as "C's ● matchIndex ▲ nextIndex". `None` if no row has a mark.
-fn progress_key(canvas: &Canvas) -> Option<String> {
-    let leader = canvas.marked_leader().filter(|leader| !leader.progress.is_empty())?;
-    let names = match canvas.marks {
-        ProgressMarks { match_index: true, next_index: true } => "● matchIndex ▲ nextIndex",
-        ProgressMarks { match_index: true, next_index: false } => "● matchIndex",
-        ProgressMarks { match_index: false, next_index: true } => "▲ nextIndex",
-        ProgressMarks { match_index: false, next_index: false } => return None,
-    };
-    Some(format!("{} {names}", canvas.fill("marks-of", leader.id)))
+/// Explains the tags of removed entries and the bars of servers that are cut off or, in short, only the first of them.
+fn red_wordings(canvas: &Canvas) -> Vec<String> {
+    let mut keys = Vec::new();
+    if canvas.frame.servers.iter().any(|server| removed::tagged(canvas, server).next().is_some()) {
+        keys.push(canvas.text("removed-legend"));
+    }
+    if !canvas.cut_off.is_empty() {
+        keys.push(canvas.text("cut-legend"));
+    }
+    (1..=keys.len()).rev().map(|count| keys[..count].join(", ")).collect()
 }
 
-/// Explains what is red in the rows or, if nothing is, the tiles.
-fn rows_key(canvas: &Canvas, start: Point, width: f64) -> Option<Label> {
-    let servers = &canvas.frame.servers;
-    let has_tags = servers.iter().any(|server| removed::tagged(canvas, server).next().is_some());
-    let has_bars = !canvas.cut_off.is_empty();
-    let longest_first: &[&str] = if has_tags {
-        &["removed-legend"]
-    } else if has_bars {
-        &["cut-legend"]
+fn tile_wordings(canvas: &Canvas) -> Vec<String> {
+    if !canvas.layout.panels.logs {
+        Vec::new()
     } else if canvas.focus.is_story {
-        &["story-legend"]
+        vec![canvas.text("story-legend")]
     } else {
-        &["legend", "medium-legend", "short-legend"]
-    };
-
-    let mut texts = longest_first.iter().map(|name| canvas.text(name));
-    let text = texts.find(|text| regular_width(text, FONT) <= width)?;
-    let label = Label::at(text, start).anchor(Anchor::Start);
-    Some(if has_tags || has_bars { label.class("alarm") } else { label.faint() })
+        vec![canvas.text("legend"), canvas.text("medium-legend"), canvas.text("short-legend")]
+    }
 }

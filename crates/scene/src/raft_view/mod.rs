@@ -67,6 +67,7 @@ use canvas::Canvas;
 pub use canvas::Focus;
 use counts::Counts;
 pub use layout::RaftLayout;
+use legend::Legend;
 use network::Network;
 pub use scissors::Scissors;
 pub use seats::{Seat, seated};
@@ -84,9 +85,10 @@ pub fn draw(frame: &Frame, layout: &RaftLayout, focus: Focus, words: &Words) -> 
     let mut paths = messages::trails(canvas, &packets);
     paths.extend(arrows.iter().map(|named| named.arrow.shape()));
 
-    let counts = Counts::new(canvas);
+    let legend = Legend::new(canvas);
+    let counts = Counts::new(canvas, legend.width_needed());
     let mut counts_and_legend = counts.paint();
-    counts_and_legend.extend(legend::draw(canvas, counts.left_in_footer()));
+    counts_and_legend.extend(legend.draw(canvas, counts.left_in_footer()));
 
     // Later groups cover earlier ones.
     let overlay = vec![
