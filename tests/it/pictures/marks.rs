@@ -99,3 +99,34 @@ fn a_slide_draws_no_mark_of_a_leader_without_its_key() {
     }
     assert!(marks_seen > 100);
 }
+
+#[test]
+fn a_granted_vote_stays_visible_until_it_is_counted() {
+    let mut uncounted_seen = 0;
+    for frame in driver::slide::pictures(&from_start(REPAIR), Stride::Raft).take(40) {
+        let Some(candidate) =
+            frame.servers.iter().find(|server| server.role == model::frame::Role::Candidate)
+        else {
+            continue;
+        };
+        let voters = frame
+            .servers
+            .iter()
+            .filter(|server| server.term == candidate.term && server.voted_for == Some(candidate.id));
+        let uncounted = voters
+            .clone()
+            .filter(|voter| voter.id != candidate.id && !candidate.votes.contains(&voter.id))
+            .count();
+        uncounted_seen += uncounted;
+
+        for panels in ["ring-logs", "ring-logs-caches", "ring", "logs"] {
+            let (_, texts) = look(&frame, Screen::Raft(1_216.0, 490.0, panels, 20.0), &LANGUAGES[0]);
+            let filled_sockets = texts.iter().filter(|text| text.is("majority")).count();
+            assert_eq!(filled_sockets, voters.clone().count().min(3), "{panels} at {}", frame.at);
+
+            let notes = texts.iter().filter(|text| text.content.contains("votedFor")).count();
+            assert!(notes >= uncounted || panels == "ring", "{panels} at {}", frame.at);
+        }
+    }
+    assert!(uncounted_seen > 3);
+}

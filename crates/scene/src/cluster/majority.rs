@@ -19,6 +19,7 @@ use crate::text::labels::args;
 /// The distance between two sockets, and the height of their frame.
 const STEP: f64 = 29.0;
 pub const HEIGHT: f64 = 36.0;
+const SOCKET_RADIUS: f64 = 12.5;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Subject {
@@ -52,6 +53,8 @@ pub struct Majority {
     is_committed: bool,
     /// Its own vote or copy does not count until it is on disk. Until then it takes a pale socket.
     is_own_pending: bool,
+    /// The other servers whose votes are granted but not counted. They take the free sockets, which stay pale too.
+    uncounted: Vec<ServerId>,
     pub term: u64,
     /// False in the lesson that asks how many are needed, and for an entry of an older term, which
     /// no number of copies commits.
@@ -72,6 +75,7 @@ impl Majority {
         let is_own_pending = server.has_vote && !members.contains(&server.id) && members.len() < needed;
         let (of, is_committed) =
             (frame.voters(), matches!(subject, Subject::Copies(index) if index <= server.commit_index));
+        let uncounted = frame.servers.iter().filter(|voter| is_vote_uncounted(frame, voter, server));
         Some(Majority {
             server: server.id,
             subject,
@@ -80,6 +84,7 @@ impl Majority {
             of,
             is_committed,
             is_own_pending,
+            uncounted: uncounted.map(|voter| voter.id).collect(),
             term,
             names_need,
         })
@@ -194,13 +199,43 @@ impl Majority {
 
     /// The sockets around the origin. They overlap if they would be wider than `room`.
     pub fn sockets(&self, room: f64) -> Shape {
-        let pending = self.is_own_pending.then_some(&self.server);
-        let (shape, _) = sockets(&self.members, pending, self.needed, self.term, room);
-        shape
+        let mut filled = Vec::new();
+        if self.is_own_pending {
+            filled.push(Filled::pending(self.server));
+        }
+        filled.extend(self.members.iter().map(Filled::counted));
+        filled.extend(self.uncounted.iter().map(Filled::pending));
+        SocketRow::new(self.members.len(), self.needed, room).paint(&filled, self.term)
     }
 
     pub fn sockets_width(&self, room: f64) -> f64 {
         SocketRow::new(self.members.len(), self.needed, room).width
+    }
+}
+
+/// Whether another server has granted a vote that the candidate does not know of. It waits for the voter's disk, is
+/// in flight, or was lost. A recording does not reveal what a candidate knows.
+pub fn is_vote_uncounted(frame: &Frame, voter: &Server, candidate: &Server) -> bool {
+    if candidate.role != Role::Candidate || voter.id == candidate.id || frame.recorded.is_some() {
+        return false;
+    }
+    let has_granted = voter.term == candidate.term && voter.voted_for == Some(candidate.id);
+    has_granted && !candidate.votes.contains(&voter.id)
+}
+
+/// A socket with a server in it.
+struct Filled {
+    name: String,
+    is_counted: bool,
+}
+
+impl Filled {
+    fn counted(server: impl Display) -> Filled {
+        Filled { name: server.to_string(), is_counted: true }
+    }
+
+    fn pending(server: impl Display) -> Filled {
+        Filled { name: server.to_string(), is_counted: false }
     }
 }
 
@@ -217,6 +252,22 @@ impl SocketRow {
         let gaps = needed.max(members).saturating_sub(1) as f64;
         let step = STEP.min((room - HEIGHT) / gaps);
         SocketRow { gaps, step, width: step * gaps + HEIGHT }
+    }
+
+    fn paint(&self, filled: &[Filled], term: u64) -> Shape {
+        let frame = Rect::around(Point::default(), self.width, HEIGHT);
+        let mut shapes = vec![rectangle("frame", frame, HEIGHT / 2.0)];
+        for nth in 0..=self.gaps as usize {
+            let parts = match filled.get(nth) {
+                Some(Filled { name, is_counted }) => vec![
+                    circle(if *is_counted { "socket full" } else { "socket pending" }, SOCKET_RADIUS),
+                    Label::new(name, 0.0, 0.0).bold().shape(),
+                ],
+                None => vec![circle("socket", SOCKET_RADIUS)],
+            };
+            shapes.push(group("", parts).at(Point::new(self.step * (nth as f64 - self.gaps / 2.0), 0.0)));
+        }
+        group(&format!("majority {}", term_class(term)), shapes)
     }
 }
 
@@ -239,18 +290,8 @@ pub fn sockets<T: Display>(
     term: u64,
     room: f64,
 ) -> (Shape, f64) {
-    let SocketRow { gaps, step, width } = SocketRow::new(members.len(), needed, room);
-    let socket = |nth: usize| {
-        let (class, server) = match nth.checked_sub(usize::from(pending.is_some())) {
-            None => ("socket pending", pending),
-            Some(nth) if nth < members.len() => ("socket full", members.get(nth)),
-            Some(_) => ("socket", None),
-        };
-        let letter = server.map(|server| Label::new(server, 0.0, 0.0).bold().shape());
-        let shapes = std::iter::once(circle(class, 12.5)).chain(letter).collect();
-        group("", shapes).at(Point::new(step * (nth as f64 - gaps / 2.0), 0.0))
-    };
-    let frame = rectangle("frame", Rect::around(Point::default(), width, HEIGHT), HEIGHT / 2.0);
-    let shapes = std::iter::once(frame).chain((0..=gaps as usize).map(socket)).collect();
-    (group(&format!("majority {}", term_class(term)), shapes), width)
+    let filled: Vec<Filled> =
+        pending.map(Filled::pending).into_iter().chain(members.iter().map(Filled::counted)).collect();
+    let row = SocketRow::new(members.len(), needed, room);
+    (row.paint(&filled, term), row.width)
 }

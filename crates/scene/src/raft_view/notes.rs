@@ -13,6 +13,7 @@ use model::frame::{EventKind, Pin, Server};
 use super::canvas::Canvas;
 use super::logs::BOX_INSET;
 use super::removed;
+use crate::cluster::majority::is_vote_uncounted;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{Anchor, FONT, LINE, Label, bold_width};
 use crate::graphics::shape::Shape;
@@ -49,6 +50,9 @@ impl Notes {
         let mut texts: Vec<String> =
             canvas.pins.iter().filter_map(|pin| variable(canvas, server, *pin)).collect();
         texts.dedup();
+        if keeps_vote(canvas, server) {
+            texts.push(voted_for(canvas, server));
+        }
 
         // If the slot has no room, its words join the variables.
         let appends_nothing = canvas.layout.panels.logs && answers_from_cache(canvas, server);
@@ -71,6 +75,15 @@ impl Notes {
         let slot = self.unused_slot.as_ref().map(|slot| slot.area);
         self.variables.iter().map(Label::rect).chain(slot).collect()
     }
+}
+
+/// On a slide, a vote stays in its row after the step that cites it, until the candidate has counted it.
+fn keeps_vote(canvas: &Canvas, voter: &Server) -> bool {
+    let is_explained_slide = canvas.layout.playback.is_stepped() && canvas.focus.is_explained;
+    if !is_explained_slide || canvas.is_cited(Pin::VotedFor(voter.id)) {
+        return false;
+    }
+    canvas.frame.servers.iter().any(|candidate| is_vote_uncounted(canvas.frame, voter, candidate))
 }
 
 /// False for a duplicate that is caught only when it is applied, because that one does have an entry.
