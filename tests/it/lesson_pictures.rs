@@ -15,7 +15,7 @@ use scene::story_view::draw_at_rest;
 use scene::text::labels::grouped;
 use tests::{World, words};
 
-use crate::pictures::Findings;
+use crate::support::legibility::Findings;
 
 /// The English picture of a frame.
 struct Picture(Shape);

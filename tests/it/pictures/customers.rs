@@ -8,6 +8,7 @@ use scene::cluster::motion::{self, Moment};
 use scene::graphics::geometry::{fractions, length};
 
 use super::*;
+use crate::support::legibility::{attribute, layout_of, points_of, texts_of, with_class};
 
 /// The pictures of a slide at 1280 by 720 and at 1024 by 768.
 const WIDE: Point = Point::new(1_216.0, 510.0);

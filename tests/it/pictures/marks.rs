@@ -4,6 +4,7 @@ use model::frame::ProgressMarks;
 use scene::slide::presses::Presses;
 
 use super::*;
+use crate::support::legibility::with_class;
 
 /// C misses a purchase, and the next leader repairs its log.
 const REPAIR: &str = "world seed=4 customers=1 sync-ms=40 jitter-ms=100 pre-vote=off check-quorum=off

@@ -3,6 +3,7 @@
 pub mod claims;
 pub mod frame_size;
 pub mod hands;
+pub mod legibility;
 pub mod lessons;
 pub mod opening;
 pub mod random_input;
