@@ -131,7 +131,7 @@ impl World {
     }
 
     pub fn buy(&mut self) {
-        self.act(Command::Buy { client: CHEOLSU, item: Item::LegendarySword, count: None, server: None });
+        self.act(Command::buy(CHEOLSU, Item::LegendarySword));
     }
 
     pub fn retry(&mut self) {
@@ -151,8 +151,8 @@ impl World {
     }
 
     pub fn until_led(&mut self) -> ServerId {
-        let frame = self.until(|frame| leader(frame).is_some());
-        leader(&frame).expect("just seen")
+        let frame = self.until(|frame| frame.leader().is_some());
+        frame.leader().expect("just seen").id
     }
 
     pub fn until_answered(&mut self, number: u64) -> Frame {
@@ -177,13 +177,6 @@ impl World {
             .map(|line| format!("{} {}\n", line.at, words.fill(&line.text, &line.args)))
             .collect()
     }
-}
-
-/// The leader of the highest term, if any.
-pub fn leader(frame: &Frame) -> Option<ServerId> {
-    use model::frame::Role;
-    let leaders = frame.servers.iter().filter(|server| server.role == Role::Leader);
-    leaders.max_by_key(|server| server.term).map(|server| server.id)
 }
 
 /// Cheolsu's account on every running server.

@@ -57,7 +57,7 @@ fn rows(frame: &Frame) -> Vec<Row> {
     };
     let row = |server: ServerId| Row {
         server,
-        down: scene::cluster::is_down(frame, server),
+        down: frame.is_down(server),
         cells: owners(frame).iter().map(|owner| cell(server, owner)).collect(),
     };
     scene::cluster::servers_with_accounts(frame).into_iter().map(row).collect()

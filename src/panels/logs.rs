@@ -15,7 +15,6 @@ use crate::widgets::frame_memo;
 use model::frame::{Entry, Frame, LOG_COLUMNS, Progress, Server};
 use model::ids::ServerId;
 use player::Action;
-use scene::cluster::leader;
 use scene::graphics::icons;
 use scene::paint;
 use scene::selection::InspectTarget;
@@ -39,7 +38,7 @@ const COLUMNS: u64 = LOG_COLUMNS as u64;
 pub fn Logs(store: Store) -> impl IntoView {
     let first = frame_memo(store, |frame| frame.first_column.unwrap_or(newest_window_start(frame)));
     let first = Signal::from(first);
-    let ids = frame_memo(store, |frame| frame.servers.iter().map(|server| server.id).collect::<Vec<_>>());
+    let ids = frame_memo(store, |frame| frame.server_ids().collect::<Vec<_>>());
     let headings =
         (0..COLUMNS).map(|nth| view! { <Heading store index=Signal::derive(move || first.get() + nth)/> });
     follow_selection(store, first);
@@ -211,7 +210,7 @@ fn cell(store: Store, server: &Server, found: &Entry) -> Cell {
 
 /// The replication progress of this server, as tracked by the leader with the highest term.
 fn leader_progress(frame: &Frame, id: ServerId) -> Option<Progress> {
-    leader(frame)?.progress.iter().find(|progress| progress.server == id).cloned()
+    frame.leader()?.progress.iter().find(|progress| progress.server == id).cloned()
 }
 
 #[component]
@@ -221,7 +220,7 @@ fn LogRow(
     /// The index of the first column.
     first: Signal<u64>,
 ) -> impl IntoView {
-    let server = frame_memo(store, move |frame| frame.servers.iter().find(|server| server.id == id).cloned());
+    let server = frame_memo(store, move |frame| frame.server(id).cloned());
     let known = frame_memo(store, move |frame| leader_progress(frame, id));
     let with = move |nth: u64, select: fn(Store, &Server, u64) -> Option<Cell>| {
         server.with(|server| select(store, server.as_ref()?, first.get() + nth))

@@ -27,7 +27,7 @@ const COLUMNS: [Column; 7] = [
 
 #[component]
 pub fn Servers(store: Store) -> impl IntoView {
-    let ids = frame_memo(store, |frame| frame.servers.iter().map(|server| server.id).collect::<Vec<_>>());
+    let ids = frame_memo(store, |frame| frame.server_ids().collect::<Vec<_>>());
     let headings = COLUMNS.map(|(key, _)| view! { <th scope="col">{store.text(key)}</th> });
     view! {
         <section class="panel servers-table">
@@ -59,7 +59,7 @@ fn ServerRow(
     /// The server in this row.
     id: ServerId,
 ) -> impl IntoView {
-    let server = frame_memo(store, move |frame| frame.servers.iter().find(|server| server.id == id).cloned());
+    let server = frame_memo(store, move |frame| frame.server(id).cloned());
     let of = move |select: fn(Store, &Server) -> String| {
         server.with(|server| server.as_ref().map(|server| select(store, server)))
     };

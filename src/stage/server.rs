@@ -16,7 +16,6 @@ use player::Action;
 use player::host::url_params::Page;
 use scene::Scene;
 use scene::cluster::focus_target::{self, Target, neighbour};
-use scene::cluster::is_down;
 use scene::graphics::shape;
 use scene::selection::InspectTarget;
 
@@ -117,7 +116,7 @@ pub fn press(store: Store, server: ServerId, is_touch: bool) {
         Some(game) => {
             game.touch.iter().find(|(id, _)| *id == server).map(|(_, name)| Action::MakeMove(name.clone()))
         }
-        None if is_down(frame, server) => Some(Action::Command(Command::Restart { server })),
+        None if frame.is_down(server) => Some(Action::Command(Command::Restart { server })),
         None => Some(Action::Command(Command::Crash { server })),
     });
     action.into_iter().for_each(|action| store.dispatch(action));

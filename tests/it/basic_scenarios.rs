@@ -5,7 +5,7 @@ use model::command::{Command, Refusal};
 use model::frame::Answer;
 use model::shop::Item;
 
-use tests::{CHEOLSU, World, cheolsu, leader, rule};
+use tests::{CHEOLSU, World, cheolsu, rule};
 
 fn money_and_swords(world: &mut World) -> Vec<(i64, i64)> {
     let frame = world.frame();
@@ -21,7 +21,7 @@ fn a_purchase_reaches_a_majority_and_then_every_account() {
     assert_eq!(frame.clients[0].requests[0].answer, Some(Answer::Done));
     let holders = frame.servers.iter().filter(|server| server.durable_index >= 3).count();
     assert!(holders >= 3, "on {holders} disks");
-    assert_eq!(leader(&frame), Some(leading));
+    assert_eq!(frame.leader().map(|leader| leader.id), Some(leading));
     world.advance(frame.at.ms() + 2_000);
     assert_eq!(money_and_swords(&mut world), [(90_000, 1); 5]);
 }
@@ -33,13 +33,17 @@ fn after_a_crash_another_server_leads_and_nothing_is_lost() {
     world.buy();
     world.until_answered(1);
     world.act(Command::CrashLeader);
-    assert_eq!(leader(&world.frame()), None);
+    assert_eq!(world.frame().leader().map(|leader| leader.id), None);
     let second = world.until_led();
     assert_ne!(first, second);
     world.act(Command::Restart { server: first });
     let now = world.frame().at.ms();
     world.advance(now + 5_000);
-    assert_eq!(leader(&world.frame()), Some(second), "a returning server does not depose a healthy leader");
+    assert_eq!(
+        world.frame().leader().map(|leader| leader.id),
+        Some(second),
+        "a returning server does not depose a healthy leader"
+    );
     assert_eq!(money_and_swords(&mut world), [(90_000, 1); 5]);
 }
 
@@ -96,7 +100,7 @@ fn a_smaller_quorum_takes_effect_without_a_new_request() {
     let mut world = World::new(7);
     let leading = world.until_led();
     world.act(Command::Rule(rule("quorum:all")));
-    let follower = world.frame().servers.iter().map(|server| server.id).find(|id| *id != leading);
+    let follower = world.frame().server_ids().find(|id| *id != leading);
     world.act(Command::Crash { server: follower.expect("four servers follow") });
     world.buy();
     let now = world.frame().at.ms();
@@ -121,7 +125,7 @@ fn a_changed_rule_does_not_change_the_past() {
     let now = world.frame().at.ms();
     world.advance(now + 3_000);
     world.act(Command::Rule(rule("dedupe:replicated")));
-    let follower = world.frame().servers.iter().map(|server| server.id).find(|id| *id != leading);
+    let follower = world.frame().server_ids().find(|id| *id != leading);
     let server = follower.expect("four servers follow");
     world.act(Command::Crash { server });
     world.act(Command::Restart { server });
@@ -139,7 +143,7 @@ fn a_resumed_follower_does_not_campaign_against_a_living_leader() {
     let mut world = World::new(7);
     let leading = world.until_led();
     world.act(Command::Rule(rule("pre-vote:off")));
-    let follower = world.frame().servers.iter().map(|server| server.id).find(|id| *id != leading);
+    let follower = world.frame().server_ids().find(|id| *id != leading);
     let server = follower.expect("four servers follow");
     world.act(Command::PauseServer { server });
     let now = world.frame().at.ms();
@@ -147,6 +151,6 @@ fn a_resumed_follower_does_not_campaign_against_a_living_leader() {
     world.act(Command::ResumeServer { server });
     world.advance(now + 12_000);
     let frame = world.frame();
-    assert_eq!(leader(&frame), Some(leading));
+    assert_eq!(frame.leader().map(|leader| leader.id), Some(leading));
     assert!(frame.servers.iter().all(|server| server.term == 1), "{}", world.event_list());
 }

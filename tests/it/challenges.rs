@@ -43,14 +43,7 @@ fn each_reference_solution_works_and_needs_its_last_action() {
 
 #[test]
 fn a_failed_attempt_says_why() {
-    let buy = || {
-        LessonStep::Do(Command::Buy {
-            client: CHEOLSU,
-            item: Item::LegendarySword,
-            count: None,
-            server: None,
-        })
-    };
+    let buy = || LessonStep::Do(Command::buy(CHEOLSU, Item::LegendarySword));
     let look =
         LessonStep::Do(Command::View { client: CHEOLSU, server: Some("E".parse().expect("a server")) });
     let crash_after =
@@ -158,7 +151,7 @@ fn an_overdraft_fails_the_queue_challenge() {
     let challenge = lesson.challenge.as_ref().expect("it has one");
     let buy = |customer| {
         let client = ClientId::of_customer(customer);
-        let sword = Command::Buy { client, item: Item::LegendarySword, count: None, server: None };
+        let sword = Command::buy(client, Item::LegendarySword);
         [LessonStep::Do(sword), LessonStep::Later(60)]
     };
     let one_by_one: Vec<LessonStep> = (1..=20).flat_map(buy).chain([LessonStep::Later(2_000)]).collect();

@@ -15,7 +15,7 @@ use tests::CHEOLSU;
 /// Cheolsu buys a sword. Returns the request's number and its `first_outstanding` field.
 fn buy(sim: &mut Sim) -> (u64, u64) {
     let item = Item::LegendarySword;
-    let command = Command::Buy { client: CHEOLSU, item, count: None, server: None };
+    let command = Command::buy(CHEOLSU, item);
     sim.execute(&command).expect("Cheolsu can buy");
     let (_, newest) = sim.network().flights().last().expect("a message is in flight");
     let Content::Request(request) = &newest.content else { panic!("not a request: {newest:?}") };
@@ -88,7 +88,7 @@ fn a_client_whose_session_has_expired_can_buy_again_but_repeat_nothing() {
     run(&mut sim, 5_000);
     // Session time advances only with new log entries, so append one.
     let (item, client) = (Item::LegendarySword, ClientId::of_customer(2));
-    sim.execute(&Command::Buy { client, item, count: None, server: None }).expect("Yeonghui can buy");
+    sim.execute(&Command::buy(client, item)).expect("Yeonghui can buy");
     run(&mut sim, 20_000);
     buy(&mut sim);
     run(&mut sim, 5_000);

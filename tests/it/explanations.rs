@@ -106,8 +106,7 @@ fn value_problems(before: &Frame, frame: &Frame, explanation: &Explanation) -> V
     };
     let number = |name: &str| text(name).map(|text| text.parse::<u64>().expect(name));
     let named = |name: &str| text(name).map(|text| text.parse::<ServerId>().expect(name));
-    let (Some(old), Some(new)) = (server(before, explanation.server), server(frame, explanation.server))
-    else {
+    let (Some(old), Some(new)) = (before.server(explanation.server), frame.server(explanation.server)) else {
         return vec!["the server is not in the frame".to_string()];
     };
     let decision = explanation.decision.trim_start_matches("explain.decision.");
@@ -177,10 +176,6 @@ fn value_problems(before: &Frame, frame: &Frame, explanation: &Explanation) -> V
     ];
     wrong.extend(facts.into_iter().filter(|(_, is_true)| !is_true).map(|(name, _)| name));
     wrong.into_iter().map(|name| format!("{decision}: wrong {name}")).collect()
-}
-
-fn server(frame: &Frame, id: ServerId) -> Option<&Server> {
-    frame.servers.iter().find(|server| server.id == id)
 }
 
 /// The rule line as text. A skipped reason is enclosed in tildes.

@@ -14,7 +14,7 @@ use raft::Node;
 use raft::shop::{Goods, Trade};
 use search::Plan;
 use simulation::sim::{Answer, Cause, Detail, Options, Sim, TraceEvent};
-use tests::{CHEOLSU, World, leader, rule};
+use tests::{CHEOLSU, World, rule};
 
 /// Returns a cluster of five that has had a leader for two seconds.
 fn led(rules: &[&str]) -> World {
@@ -38,7 +38,7 @@ fn headlines(world: &mut World, ms: i64) -> Vec<&'static str> {
 }
 
 fn leading(world: &World) -> ServerId {
-    leader(&world.frame()).expect("it is led")
+    world.frame().leader().expect("it is led").id
 }
 
 #[test]

@@ -8,7 +8,7 @@ use model::lesson::LessonId;
 use model::shop::Item;
 use model::time::Span;
 use model::wire::{Start, ToWorker};
-use tests::{CHEOLSU, World, leader, rule};
+use tests::{CHEOLSU, World, rule};
 
 /// Returns the money and the number of swords that Cheolsu's client shows.
 fn account(world: &World) -> (i64, i64) {
@@ -20,7 +20,7 @@ fn account(world: &World) -> (i64, i64) {
 fn a_leader_can_be_crashed_at_once_whatever_the_seed() {
     for seed in 0..200 {
         let frame = World::start(Start::home(seed)).frame();
-        assert_eq!(leader(&frame), Some(ServerId::new(0)), "seed {seed}");
+        assert_eq!(frame.leader().map(|leader| leader.id), Some(ServerId::new(0)), "seed {seed}");
         assert_eq!((frame.crash_leader_refusal, frame.clients.len()), (None, 1));
     }
 }
@@ -73,7 +73,7 @@ fn a_customer_joins_when_an_action_names_them() {
         let (hash, now) = (world.hash(), world.frame().at);
         assert_eq!(world.try_act(Command::Retry { client }), Err(Refusal::NothingToRetry));
         assert_eq!(world.hash(), hash, "a refused action changes nothing");
-        world.act(Command::Buy { client, item, count: None, server: None });
+        world.act(Command::buy(client, item));
         assert_eq!(world.frame().clients[2].requests.len(), 1);
         let mut shared = World::new(2);
         shared.open(world.share());

@@ -195,7 +195,7 @@ fn a_queue_limit_keeps_the_server_alive() {
     assert!(world.machines().is_up(ServerId::SINGLE));
     let reading = world.machines().reading(world.sim.now());
     assert!(reading.answered.abs_diff(1_000) < 100 && reading.failed.abs_diff(9_000) < 400, "{reading:?}");
-    world.act(Command::Buy { client: CHEOLSU, item: Item::LegendarySword, count: None, server: None });
+    world.act(Command::buy(CHEOLSU, Item::LegendarySword));
     world.pass(3_000);
     let learned = learned(&world);
     assert!(matches!(learned[..], [Answer::Busy | Answer::Outcome(_)]), "refused, or lucky: {learned:?}");
@@ -256,7 +256,7 @@ fn a_crash_of_web_servers_loses_no_request() {
     for seed in 1..=5 {
         let mut world = World::new(web_servers(5, 150_000), seed);
         world.pass(1_000);
-        world.act(Command::Buy { client: CHEOLSU, item: Item::LegendarySword, count: None, server: None });
+        world.act(Command::buy(CHEOLSU, Item::LegendarySword));
         // Depending on the seed, the request is now in the network, at a web server or at the database.
         world.pass(u64::from(4 + seed));
         for number in 1..=4 {
@@ -276,7 +276,7 @@ fn a_crash_of_web_servers_loses_no_request() {
 #[test]
 fn without_the_database_every_request_fails_but_no_data_is_lost() {
     let mut world = World::new(web_servers(5, 100_000), 1);
-    world.act(Command::Buy { client: CHEOLSU, item: Item::LegendarySword, count: None, server: None });
+    world.act(Command::buy(CHEOLSU, Item::LegendarySword));
     world.pass(1_000);
     assert_eq!(learned(&world).len(), 1);
     world.act(Command::Crash { server: ServerId::DATABASE });
@@ -349,7 +349,7 @@ fn web_servers_that_keep_state_disagree() {
 fn a_repeated_purchase_is_applied_once() {
     let mut world = World::new(web_servers(3, 100_000), 1);
     world.act(Command::LoseAnswer { client: CHEOLSU });
-    world.act(Command::Buy { client: CHEOLSU, item: Item::LegendarySword, count: None, server: None });
+    world.act(Command::buy(CHEOLSU, Item::LegendarySword));
     world.pass(1_000);
     assert_eq!(learned(&world), []);
     world.act(Command::Retry { client: CHEOLSU });
@@ -392,7 +392,7 @@ fn random_command(round: u64) -> Command {
         7 => Command::Crash { server: ServerId::DATABASE },
         8 | 9 => Command::Restart { server: ServerId::DATABASE },
         10 => Command::WebServers { count: 1 + (dice / 12 % 4) as u8 },
-        _ => Command::Buy { client: CHEOLSU, item: Item::MagicShield, count: None, server: None },
+        _ => Command::buy(CHEOLSU, Item::MagicShield),
     }
 }
 

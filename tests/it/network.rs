@@ -10,7 +10,7 @@ use model::shop::Item;
 use model::time::{Span, Time};
 use simulation::sim::{MessageId, Options, Sim};
 
-use tests::{CHEOLSU, World, leader};
+use tests::{CHEOLSU, World};
 
 /// A frame without the messages and the event list.
 fn outcome(frame: &Frame) -> Frame {
@@ -91,12 +91,11 @@ fn without_a_heartbeat_a_follower_does_not_reset_its_timer() {
 fn without_any_heartbeats_the_followers_elect_another_leader() {
     let mut world = World::new(7);
     let first = world.until_led();
-    let others: Vec<_> =
-        world.frame().servers.iter().map(|server| server.id).filter(|id| *id != first).collect();
+    let others: Vec<_> = world.frame().server_ids().filter(|id| *id != first).collect();
     for to in others {
         world.act(Command::Cut { from: first, to, both: false });
     }
-    world.until(|frame| leader(frame).is_some_and(|leading| leading != first));
+    world.until(|frame| frame.leader().map(|leader| leader.id).is_some_and(|leading| leading != first));
 }
 
 #[test]
@@ -166,7 +165,7 @@ fn a_link_keeps_its_order_when_it_is_released() {
 /// Cheolsu orders many swords at the same time, in separate requests.
 fn rush(options: Options, swords: usize) -> Sim {
     let mut sim = Sim::new(options, Rules::default(), 7, Time::ZERO);
-    let buy = Command::Buy { client: CHEOLSU, item: Item::LegendarySword, count: None, server: None };
+    let buy = Command::buy(CHEOLSU, Item::LegendarySword);
     (0..swords).for_each(|_| drop(sim.execute(&buy)));
     sim
 }
@@ -195,7 +194,7 @@ fn messages_to_a_paused_server_wait() {
     let now = world.frame().at.ms();
     world.advance(now + 2_000);
     let frame = world.frame();
-    let inbox = frame.servers.iter().find(|found| found.id == server).map(|found| found.inbox);
+    let inbox = frame.server(server).map(|found| found.inbox);
     assert!(inbox > Some(1), "{inbox:?}");
 }
 
@@ -203,7 +202,7 @@ fn messages_to_a_paused_server_wait() {
 fn a_message_is_held_only_at_the_end_of_a_held_link() {
     let mut world = World::new(7);
     let from = world.until_led();
-    let to = world.frame().servers.iter().map(|server| server.id).find(|id| *id != from).expect("a follower");
+    let to = world.frame().server_ids().find(|id| *id != from).expect("a follower");
     world.act(Command::Hold { from, to });
     let now = world.frame().at.ms();
     world.advance(now + 1_000);

@@ -38,7 +38,7 @@ fn the_story_follows_a_purchase_a_failover_and_a_retry() {
             assert!(screen.press(Action::Command(command)));
             screen.watch_for(&words, seconds)
         };
-        let buy = Command::Buy { client: CHEOLSU, item: Item::LegendarySword, count: None, server: None };
+        let buy = Command::buy(CHEOLSU, Item::LegendarySword);
         assert_told(
             &after(buy, 13),
             &["new order, #2", "copies the order", "3 of 5", "Bought!", "heartbeats"],

@@ -21,7 +21,7 @@ use scene::slide::panels::Panels;
 use scene::story_view;
 use scene::text::explanation::pins;
 use search::{Rng, parallel_for_each};
-use tests::{World, leader, sample_size};
+use tests::{World, sample_size};
 
 use crate::support::legibility::{Findings, LANGUAGES, SCREENS, Screen, look};
 use crate::support::random_input::press_at_random;
@@ -54,7 +54,7 @@ fn a_late_vote_is_drawn_with_the_votes_that_came_in_time() {
         until A role=leader";
     let mut world = World::start(Start { at: Time::ZERO, ..Script::read(script).unwrap().run() });
     let mut steps = (0..200).map(|_| world.ask(ToWorker::Step(Stride::Line)).frame);
-    let won = steps.find(|frame| leader(frame).is_some()).expect("a leader");
+    let won = steps.find(|frame| frame.leader().is_some()).expect("a leader");
     assert_eq!(cluster::majority::Majority::of_votes(&won)[0].members.len(), 3);
 }
 
@@ -122,7 +122,7 @@ fn every_cast_is_legible_and_shows_its_receipts() {
             let server = ServerId::new(rng.below(servers.into()) as u8);
             let others = ServerId::all(servers).filter(|it| *it != server).collect();
             let command = match rng.below(8) {
-                0..=2 => Command::Buy { client, item: rng.pick(&Item::ALL), count: None, server: None },
+                0..=2 => Command::buy(client, rng.pick(&Item::ALL)),
                 3 | 4 => Command::Retry { client },
                 5 => Command::ViewStock { client, server: None },
                 6 => Command::Partition { groups: vec![vec![server], others], customers: None },

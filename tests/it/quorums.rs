@@ -11,7 +11,7 @@ use model::shop::Item;
 use model::time::{Span, Time};
 use model::wire::Start;
 use simulation::sim::{self, Cause, Options, Sim};
-use tests::{CHEOLSU, World, leader, rule};
+use tests::{CHEOLSU, World, rule};
 
 /// A cluster with this quorum rule and a leader.
 fn led(servers: u8, quorum: &str) -> World {
@@ -29,7 +29,7 @@ fn quorum(frame: &Frame) -> &Quorum {
 /// Crashes one follower after another and tries to buy a sword after each crash. Returns how many
 /// servers were up at the last purchase that succeeded.
 fn fewest_servers_that_commit(mut world: World, servers: u8) -> u8 {
-    let leading = leader(&world.frame()).expect("a leader");
+    let leading = world.frame().leader().expect("a leader").id;
     let followers: Vec<ServerId> = ServerId::all(servers).filter(|id| *id != leading).collect();
     let mut up = servers;
     for server in followers {
@@ -84,7 +84,7 @@ fn one_needs_only_the_leader() {
 fn of_the_living_needs_fewer_as_servers_go_silent() {
     let mut world = led(5, "quorum:of-the-living");
     assert_eq!(quorum(&world.frame()).copies, 3);
-    let leading = leader(&world.frame()).expect("a leader");
+    let leading = world.frame().leader().expect("a leader").id;
     for server in ServerId::all(5).filter(|id| *id != leading).take(3) {
         world.act(Command::Crash { server });
     }

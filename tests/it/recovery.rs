@@ -96,7 +96,7 @@ fn recovers(seed: u32, servers: u8) -> (bool, Sim) {
         }
         sim.advance_to(end);
     };
-    let buy = [Command::Buy { client: CHEOLSU, item: Item::LegendarySword, count: None, server: None }];
+    let buy = [Command::buy(CHEOLSU, Item::LegendarySword)];
     play(&mut sim, &[Command::TimeOut { server: ServerId::new(0) }], 2_000);
     play(&mut sim, &faults(seed, servers), 0);
     play(&mut sim, &buy, 300_000);

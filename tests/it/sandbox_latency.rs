@@ -30,7 +30,7 @@ fn far_away(world: &mut World, ping_ms: u32) {
 
 /// Makes a purchase. Returns its latency in milliseconds and the conditions that increased it.
 fn buy(world: &mut World) -> (u64, Vec<Condition>) {
-    act(world, Command::Buy { client: CHEOLSU, item: Item::LegendarySword, count: None, server: None });
+    act(world, Command::buy(CHEOLSU, Item::LegendarySword));
     pass(world, 300);
     let WhatIf { purchase, delay_causes: costly, .. } = now(world);
     let purchase = purchase.filter(|purchase| purchase.replied_at.is_some()).expect("he has his sword");
@@ -103,7 +103,7 @@ fn jitter_does_not_change_which_condition_is_blamed() {
 fn a_slowed_disk_of_the_papers_shop_can_crash_while_it_writes() {
     let mut world = World::start(Start::paper(7));
     act(&mut world, Command::SlowDisk { server: C, ms: Some(100) });
-    act(&mut world, Command::Buy { client: CHEOLSU, item: Item::LegendarySword, count: None, server: None });
+    act(&mut world, Command::buy(CHEOLSU, Item::LegendarySword));
     pass(&mut world, 50);
     assert_eq!(world.frame().servers[2].last_index, 4);
     act(&mut world, Command::Tear { server: C, index: None });

@@ -7,7 +7,7 @@ use model::wire::{FromWorker, ToWorker};
 use player::Action;
 use player::host::incoming::Request;
 use scene::cluster::message::Look;
-use scene::cluster::{leader, partition};
+use scene::cluster::partition;
 use scene::graphics::geometry::Point;
 use scene::graphics::shape::{Content, Shape};
 use scene::raft_view::{Focus, Playback, RaftLayout, Viewport, draw};
@@ -78,8 +78,8 @@ fn the_marks_equal_the_values_of_the_selected_or_else_the_newest_leader() {
     let (mut read, mut folded, mut of_old_leader) = (0, 0, 0);
     experiment(|Screen { frame, .. }, rng| {
         let selected = pick(rng, &frame.servers);
-        let owner = Some(&selected).filter(|it| it.role == Role::Leader).or(leader(frame));
-        of_old_leader += usize::from(owner != leader(frame));
+        let owner = Some(&selected).filter(|it| it.role == Role::Leader).or(frame.leader());
+        of_old_leader += usize::from(owner != frame.leader());
         let focus = Focus { selected: Some(InspectTarget::Server(selected.id)), ..Focus::default() };
         let shapes = draw(frame, &RaftLayout::new(frame, pick(rng, &[LAPTOP, PHONE])), focus, &WORDS).overlay;
         let headings = children(with_class(&shapes, "headings")[0]);

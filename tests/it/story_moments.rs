@@ -136,7 +136,7 @@ fn a_customer_who_sells_and_buys_at_once_sees_only_balances_that_he_had() {
     world.retry();
     world.until_answered(1);
     let client = ClientId::of_customer(1);
-    let shield = Command::Buy { client, item: Item::MagicShield, count: None, server: None };
+    let shield = Command::buy(client, Item::MagicShield);
     let sale = Command::Sell { client, item: Item::LegendarySword, count: None, server: None };
     for command in [sale, shield.clone(), shield] {
         world.act(command);

@@ -12,8 +12,7 @@ use search::Rng;
 use tests::{CHEOLSU, World, rule, sample_size, timed};
 
 fn eventful_run() -> Start {
-    let buy =
-        Command::Buy { client: CHEOLSU, item: model::shop::Item::LegendarySword, count: None, server: None };
+    let buy = Command::buy(CHEOLSU, model::shop::Item::LegendarySword);
     let commands =
         timed(&[(9_000, buy), (11_000, Command::CrashLeader), (12_000, Command::Retry { client: CHEOLSU })]);
     Start { seed: 11, commands, ..Start::default() }
@@ -306,7 +305,7 @@ fn a_cut_off_leader_keeps_leading_beside_the_next_one() {
     let rules = vec![rule("check-quorum:off")];
     let mut world = World::start(Start { rules, ..eventful_run() });
     let leader = world.until_led();
-    let others = world.frame().servers.iter().map(|server| server.id).filter(|id| *id != leader).collect();
+    let others = world.frame().server_ids().filter(|id| *id != leader).collect();
     world.act(Command::Partition { groups: vec![vec![leader], others], customers: None });
     world.ask(ToWorker::Seek { at: Time::from_ms(25_000) });
     let mut leaders = Vec::new();

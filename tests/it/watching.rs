@@ -119,7 +119,7 @@ impl Viewing {
 
     /// Checks that no message hides another. At an ending, the page shows none.
     fn look_at_rest(&mut self, frame: &Frame) {
-        if frame.game.as_ref().is_some_and(|game| game.ending.is_some()) {
+        if frame.has_ended() {
             return;
         }
         for form in [Form::Wide, Form::Narrow] {

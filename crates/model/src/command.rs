@@ -240,6 +240,11 @@ commands! {
 }
 
 impl Command {
+    /// An order for one item, sent to the server that the client chooses.
+    pub const fn buy(client: ClientId, item: Item) -> Command {
+        Command::Buy { client, item, count: None, server: None }
+    }
+
     /// The client that this command concerns, if any.
     pub fn client(&self) -> Option<ClientId> {
         self.clone().client_mut().copied()

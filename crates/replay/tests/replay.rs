@@ -95,10 +95,7 @@ fn a_timeline_can_be_exported() {
 fn a_diagram_that_mermaid_refuses_is_printed_with_a_warning() {
     for (purchases, is_drawn) in [(30, true), (80, false)] {
         let (client, item) = (ClientId::of_customer(1), Item::LegendarySword);
-        let buy = |nth| Timed {
-            at: Time::from_ms(5_000 + 500 * nth),
-            command: Command::Buy { client, item, count: None, server: None },
-        };
+        let buy = |nth| Timed { at: Time::from_ms(5_000 + 500 * nth), command: Command::buy(client, item) };
         let commands = (1..=purchases).map(buy).collect();
         let at = Time::from_ms(5_000 + 500 * (purchases + 1));
         let start = Start { seed: 7, commands, at, ..Start::default() };
@@ -148,7 +145,7 @@ fn a_shared_run_is_printed_with_the_verdict_on_each_promise() {
     let (client, item) = (ClientId::of_customer(1), Item::LegendarySword);
     let commands = [
         (5_000, Command::LoseAnswer { client }),
-        (5_000, Command::Buy { client, item, count: None, server: None }),
+        (5_000, Command::buy(client, item)),
         (7_000, Command::Retry { client }),
     ];
     let commands = commands.map(|(ms, command)| Timed { at: Time::from_ms(ms), command });

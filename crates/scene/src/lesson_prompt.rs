@@ -6,7 +6,6 @@ use model::lesson::LessonId;
 use model::time::Time;
 use model::words::{Args, Words, plain};
 
-use crate::cluster::leader;
 use crate::story_view::lesson_pictures::single_server::people;
 use crate::story_view::lesson_pictures::throughput;
 use crate::text::Wording;
@@ -78,7 +77,7 @@ fn has_line_after(frame: &Frame, time: Time) -> bool {
 }
 
 fn values(frame: &Frame, words: &Words) -> Args {
-    let leader = leader(frame).map(|leader| leader.id.to_string()).unwrap_or_default();
+    let leader = frame.leader().map(|leader| leader.id.to_string()).unwrap_or_default();
     let buyers = frame.load.as_ref().map_or(0, |load| load.users);
     let queue_length = frame.load.as_ref().map_or(0, people);
     let mut args = args([

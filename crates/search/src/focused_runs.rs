@@ -178,7 +178,7 @@ fn wait(world: &mut World, span: Span) {
 }
 
 fn buy(client: ClientId) -> Command {
-    Command::Buy { client, item: Item::LegendarySword, count: None, server: None }
+    Command::buy(client, Item::LegendarySword)
 }
 
 fn is_reading(client: &Client) -> bool {

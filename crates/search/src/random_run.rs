@@ -162,7 +162,7 @@ fn serve_customer(world: &mut World) -> Option<String> {
     let client = ClientId::of_customer(1);
     // Enough to ask each server three times.
     world.execute(Command::Option { name: "tries".into(), value: 30 });
-    world.execute(Command::Buy { client, item: Item::LegendarySword, count: None, server: None });
+    world.execute(Command::buy(client, Item::LegendarySword));
     world.execute(Command::View { client, server: None });
     loop {
         world.advance_before(world.sim.now() + world.sim.options().heartbeat);

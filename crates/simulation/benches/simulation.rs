@@ -65,7 +65,7 @@ mod minute {
             for (turn, ms) in (0..MINUTE_MS).step_by(250).enumerate() {
                 run_to(&mut world, Time::from_ms(ms));
                 let command = match turn % 2 {
-                    0 => Command::Buy { client, item, count: None, server: None },
+                    0 => Command::buy(client, item),
                     _ => Command::Sell { client, item, count: None, server: None },
                 };
                 world.0.execute(&command).expect("a client can always send a request");

@@ -74,7 +74,7 @@ const SCRIPTS: [&[Shot]; LessonId::ALL.len()] = [
     }],
     &[Shot {
         moves: &["at-once"],
-        until: has_ended,
+        until: Frame::has_ended,
         figures: &[
             (Server(1), 36.0, 62.0, 0.84),
             (Cheolsu, 72.0, 36.0, 0.66),
@@ -101,7 +101,11 @@ const SCRIPTS: [&[Shot]; LessonId::ALL.len()] = [
         figures: &[(Server(0), 105.0, 52.0, 0.68), (Copies, 105.0, 104.0, 1.0)],
     }],
     &[Shot { moves: &[], until: |_| true, figures: &[(Log, 25.0, 62.0, 1.25)] }],
-    &[Shot { moves: &["twice"], until: has_ended, figures: &[(Picture(110.0, 74.0), 0.0, 0.0, 0.43)] }],
+    &[Shot {
+        moves: &["twice"],
+        until: Frame::has_ended,
+        figures: &[(Picture(110.0, 74.0), 0.0, 0.0, 0.43)],
+    }],
     &[Shot {
         moves: &["catch"],
         until: |_| true,
@@ -119,7 +123,7 @@ const SCRIPTS: [&[Shot]; LessonId::ALL.len()] = [
     }],
     &[Shot {
         moves: &["join", "join", "join", "scrap"],
-        until: has_ended,
+        until: Frame::has_ended,
         figures: &[
             (Server(3), 22.0, 62.0, 0.54),
             (Server(4), 61.0, 62.0, 0.54),
@@ -133,10 +137,6 @@ const SCRIPTS: [&[Shot]; LessonId::ALL.len()] = [
         figures: &[(Server(0), 32.0, 72.0, 0.7), (Yeonghui, 62.0, 32.0, 0.68), (Server(1), 163.0, 72.0, 0.7)],
     }],
 ];
-
-fn has_ended(frame: &Frame) -> bool {
-    frame.game.as_ref().is_some_and(|game| game.ending.is_some())
-}
 
 /// A lesson's thumbnail as an inline `<svg>` element.
 pub fn picture(lesson: LessonId) -> Result<Markup> {
@@ -252,7 +252,7 @@ fn without_words(mut shape: Shape) -> Option<Shape> {
 
 /// Draws the purchases in the leader's log, with a line after the last committed one.
 fn log(frame: &Frame) -> Vec<Shape> {
-    let Some(leader) = scene::cluster::leader(frame) else { return Vec::new() };
+    let Some(leader) = frame.leader() else { return Vec::new() };
     let sold = leader.log.iter().filter(|entry| entry.item.is_some());
     let entry = |(nth, entry): (usize, &Entry)| {
         Tile::of(leader, entry).square(28.0).at(Point::new(32.0 * nth as f64, 0.0))

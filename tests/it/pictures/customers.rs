@@ -102,7 +102,7 @@ fn no_lane_of_any_customer_crosses_a_text() {
         let mut world = World::start(Start { servers: Some(servers), options, ..Start::default() });
         world.until_led();
         for client in (1..=customers).map(ClientId::of_customer) {
-            world.act(Command::Buy { client, item: Item::MagicShield, count: None, server: None });
+            world.act(Command::buy(client, Item::MagicShield));
         }
 
         // Put a copy of each request on every lane of its customer.

@@ -17,15 +17,14 @@ use super::screen::{Screen, visit};
 
 pub static WORDS: LazyLock<Words> = LazyLock::new(|| words("en"));
 
-pub const BUY: Action =
-    Action::Command(Command::Buy { client: CHEOLSU, item: Item::LegendarySword, count: None, server: None });
+pub const BUY: Action = Action::Command(Command::buy(CHEOLSU, Item::LegendarySword));
 
 pub fn id(letter: char) -> ServerId {
     letter.to_string().parse().expect("a server")
 }
 
 pub fn server(frame: &Frame, letter: char) -> &Server {
-    frame.servers.iter().find(|server| server.id == id(letter)).expect("the cluster has it")
+    frame.server(id(letter)).expect("the cluster has it")
 }
 
 pub fn terms(frame: &Frame, letter: char) -> Vec<u64> {

@@ -159,14 +159,14 @@ pub fn layout_of(frame: &Frame, form: Form) -> Layout {
     if frame.lesson.is_some() || remote_region(frame).is_some() || Subject::of(frame).is_some() {
         return arrange();
     }
-    let cast = format!("{form:?} {clients:?} {:?}", Vec::from_iter(frame.servers.iter().map(|it| it.id)));
+    let cast = format!("{form:?} {clients:?} {:?}", Vec::from_iter(frame.server_ids()));
     KEPT.with_borrow_mut(|kept| kept.entry(cast).or_insert_with(arrange).clone())
 }
 
 /// The same for the Raft view, which the page also keeps until one of these inputs changes.
 fn raft_layout_of(frame: &Frame, viewport: Viewport) -> RaftLayout {
     thread_local! { static KEPT: RefCell<BTreeMap<String, RaftLayout>> = const { RefCell::new(BTreeMap::new()) }; }
-    let servers = Vec::from_iter(frame.servers.iter().map(|server| server.id));
+    let servers = Vec::from_iter(frame.server_ids());
     let clients = Vec::from_iter(frame.clients.iter().map(|client| client.id));
     let inputs = format!("{viewport:?} {} {servers:?} {clients:?}", viewport.panels_for(frame));
     KEPT.with_borrow_mut(|kept| {
@@ -404,7 +404,7 @@ fn false_count(frame: &Frame, texts: &[&Text]) -> Option<String> {
         reason.parts.iter().find(|(_, is_value)| *is_value)?.0.split(' ').next()?.parse().ok()?;
     let mut shown =
         cluster::majority::Majority::of_votes(frame).into_iter().find(|it| it.server == explanation.server);
-    let server = frame.servers.iter().find(|server| server.id == explanation.server)?;
+    let server = frame.server(explanation.server)?;
     if !explanation.grounds[nth].text.contains("votes") {
         let index = pins(frame)
             .find_map(|pin| if let Pin::Entry { index, .. } = pin { Some(index) } else { None })?;

@@ -54,7 +54,7 @@ pub fn click(rng: &mut Rng, frame: &Frame) -> Command {
     let down = frame.servers.iter().find(|one| one.role == Role::Down).map_or(server, |one| one.id);
     let pair = BTreeSet::from([server, other]);
     match rng.below(16) {
-        0..4 => Command::Buy { client: CHEOLSU, item: Item::LegendarySword, count: None, server: None },
+        0..4 => Command::buy(CHEOLSU, Item::LegendarySword),
         4..6 => Command::Retry { client: CHEOLSU },
         6..8 => Command::CrashLeader,
         8 => Command::Crash { server },

@@ -8,7 +8,7 @@ use raft::{Entry, Node, Note};
 
 use super::crashes::Crashes;
 use super::entries::entry;
-use simulation::sim::{Detail, Sim, TraceEvent};
+use simulation::sim::{Sim, TraceEvent};
 
 /// Part of a run's checkpoints, so it is correct after seeking and undo.
 #[derive(Clone, Debug, Default)]
@@ -69,10 +69,7 @@ impl ChangeTracker {
     pub fn see(&mut self, sim: &Sim, event: &TraceEvent) -> Vec<Change> {
         self.crashes.see(event);
         let mut changes = Vec::new();
-        let notes = event.details.iter().filter_map(|detail| match detail {
-            Detail::Noted { server, note } if server.is_in_a_cluster() => Some((*server, note)),
-            _ => None,
-        });
+        let notes = event.notes().filter(|(server, _)| server.is_in_a_cluster());
         for (server, note) in notes.clone() {
             if let Note::CountsVote { from, is_pre_vote: false, .. } = note
                 && sim.node(server).is_some_and(|node| node.members().contains(*from))

@@ -204,7 +204,7 @@ mod tests {
     #[test]
     fn checkpoints_of_a_long_run_hold_few_copies_of_the_log() {
         let (client, item) = (ClientId::of_customer(1), Item::MagicShield);
-        let buy = Command::Buy { client, item, count: None, server: None };
+        let buy = Command::buy(client, item);
         let commands =
             (1..=1_500).map(|nth| Timed { at: Time::from_ms(5_000 + nth * 300), command: buy.clone() });
         let mut driver = Driver::of(&Start { seed: 7, commands: commands.collect(), ..Start::default() });

@@ -159,6 +159,42 @@ pub struct Frame {
 }
 
 impl Frame {
+    pub fn server(&self, id: ServerId) -> Option<&Server> {
+        self.servers.iter().find(|server| server.id == id)
+    }
+
+    pub fn client(&self, id: ClientId) -> Option<&Client> {
+        self.clients.iter().find(|client| client.id == id)
+    }
+
+    /// The servers of the cluster. The machines of lessons 1 and 2 are in `hosts`.
+    pub fn server_ids(&self) -> impl Iterator<Item = ServerId> + Clone {
+        self.servers.iter().map(|server| server.id)
+    }
+
+    /// The leader of the highest term.
+    pub fn leader(&self) -> Option<&Server> {
+        let leaders = self.servers.iter().filter(|server| server.role == Role::Leader);
+        leaders.max_by_key(|server| server.term)
+    }
+
+    /// True if this server or machine is down.
+    pub fn is_down(&self, id: ServerId) -> bool {
+        self.servers.iter().any(|server| server.id == id && server.role == Role::Down)
+            || self.hosts.iter().any(|host| host.id == id && !host.up)
+    }
+
+    /// True if messages from `from` to `to` are lost.
+    pub fn is_cut(&self, from: ServerId, to: ServerId) -> bool {
+        let (from, to) = (Endpoint::Server(from), Endpoint::Server(to));
+        self.links.iter().any(|link| link.cut && link.from == from && link.to == to)
+    }
+
+    /// Whether a lesson's game has reached one of its endings.
+    pub fn has_ended(&self) -> bool {
+        self.game.as_ref().is_some_and(|game| game.ending.is_some())
+    }
+
     /// The server that the large button crashes while there is no leader.
     pub fn crashed_instead_of_leader(&self) -> Option<ServerId> {
         self.crash_leader_refusal?;

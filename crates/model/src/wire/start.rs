@@ -104,12 +104,7 @@ impl Start {
     /// The home page's run if the URL sets up its own. A is elected at the start, and the first purchase is
     /// prepared.
     pub fn home(seed: u32) -> Start {
-        let buy = Command::Buy {
-            client: ClientId::of_customer(1),
-            item: Item::LegendarySword,
-            count: None,
-            server: None,
-        };
+        let buy = Command::buy(ClientId::of_customer(1), Item::LegendarySword);
         Start {
             seed,
             // With the default of three tries, Cheolsu could give up during an election.

@@ -11,7 +11,6 @@ use model::words::{Words, plain, word};
 
 use super::letters;
 use crate::cluster::customer::Mood;
-use crate::cluster::leader;
 use crate::text::labels::{self, args};
 
 #[derive(Clone, Debug, PartialEq)]
@@ -31,7 +30,7 @@ pub struct Receipt {
 pub fn receipt(chain: &Chain, frame: &Frame, words: &Words) -> Option<Receipt> {
     let Stop { wrong, correct } = chain.stops.last()?;
     let harm = |client: &&Client| {
-        let same = correct.clients.iter().find(|other| other.id == client.id);
+        let same = correct.client(client.id);
         (
             client.account.has_violation,
             same.is_none_or(|same| told(same, &[], words) != told(client, &[], words)),
@@ -39,7 +38,7 @@ pub fn receipt(chain: &Chain, frame: &Frame, words: &Words) -> Option<Receipt> {
     };
     let id =
         wrong.clients.iter().rev().filter(|client| !told(client, &[], words).is_empty()).max_by_key(harm)?.id;
-    let client = frame.clients.iter().find(|client| client.id == id)?;
+    let client = frame.client(id)?;
     let promise = chain.promise;
     let lost = lost(frame, client).filter(|_| promise == PromiseId::DoneIsKept).unwrap_or_default();
     let mut told = told(client, &lost, words);
@@ -59,7 +58,7 @@ pub fn receipt(chain: &Chain, frame: &Frame, words: &Words) -> Option<Receipt> {
 
 /// The confirmed requests that the leader's log lacks. `None` if the frame does not tell.
 fn lost<'a>(frame: &Frame, client: &'a Client) -> Option<Vec<&'a Request>> {
-    let leader = leader(frame).filter(|leader| leader.log.len() as u64 == leader.last_index)?;
+    let leader = frame.leader().filter(|leader| leader.log.len() as u64 == leader.last_index)?;
     let is_missing = |request: &&Request| {
         let id = (Some(client.id), Some(request.number));
         request.answer == Some(Answer::Done)
@@ -120,7 +119,7 @@ fn numbers(requests: &[&Request]) -> String {
 /// read it.
 fn has(frame: &Frame, client: &Client, lost: &[&Request], words: &Words) -> Vec<String> {
     let mut lines = account(client.account.money, &client.account.items, words);
-    let Some(leader) = leader(frame) else { return lines };
+    let Some(leader) = frame.leader() else { return lines };
     if !lost.is_empty() {
         // With other purchases in it, the account may hold more than on the correct side, and hide the loss.
         lines.retain(|_| client.requests.len() == lost.len());

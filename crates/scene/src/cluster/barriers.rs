@@ -5,7 +5,7 @@ use model::frame::{Frame, Packet};
 use model::ids::Endpoint;
 
 use crate::cluster::queries::is_isolated;
-use crate::cluster::{LinkKind, LinkShape, PacketShape, is_cut, message, motion};
+use crate::cluster::{LinkKind, LinkShape, PacketShape, message, motion};
 use crate::graphics::geometry::{Point, along, fractions};
 
 /// How much of its route the message of a server that is cut off covers. That is just enough to see it leave.
@@ -39,7 +39,7 @@ pub(crate) fn stopped(shape: PacketShape, frame: &Frame, links: &[LinkShape]) ->
 /// Outlines and walls stand between servers. A customer's message is lost for other reasons.
 fn is_blocked(packet: &Packet, frame: &Frame) -> bool {
     match (packet.from, packet.to) {
-        (Endpoint::Server(from), Endpoint::Server(to)) => packet.cut && is_cut(frame, from, to),
+        (Endpoint::Server(from), Endpoint::Server(to)) => packet.cut && frame.is_cut(from, to),
         _ => false,
     }
 }

@@ -7,7 +7,6 @@ use model::words::Words;
 
 use super::coasts;
 use super::layout::Layout;
-use super::queries::leader;
 use crate::graphics::geometry::{Point, Rect, Route};
 use crate::graphics::label::Label;
 use crate::graphics::ring::{Ring, direction};
@@ -34,7 +33,7 @@ enum Outline {
 
 pub fn floors(frame: &Frame, layout: &Layout) -> Vec<Floor> {
     let can_decide = frame.quorum.as_ref().is_some_and(|quorum| quorum.stuck.is_none());
-    let term = leader(frame).filter(|_| can_decide).map(|leader| leader.term);
+    let term = frame.leader().filter(|_| can_decide).map(|leader| leader.term);
     if let Some(ring) = layout.ring {
         return vec![Floor { outline: Outline::Disc(ring), term }];
     }

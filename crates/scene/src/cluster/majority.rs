@@ -10,7 +10,7 @@ use model::lesson::{LessonFocus, LessonId};
 use model::sort::SortFew;
 use model::words::{Words, plain};
 
-use super::queries::{all_accept_writes, leader};
+use super::queries::all_accept_writes;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{FONT, Label, bold_width};
 use crate::graphics::shape::{Shape, circle, group, rectangle, term_class};
@@ -135,7 +135,7 @@ impl Majority {
     /// The decision that the Story view counts: an election, or else the newest purchase until the step after
     /// its commit. The lesson on majorities keeps the count, because its endings are about it.
     pub fn of_story(frame: &Frame) -> Option<Majority> {
-        let leader = leader(frame);
+        let leader = frame.leader();
         let is_current = |votes: &Majority| leader.is_none_or(|leader| leader.term <= votes.term);
         let copies = || {
             let (leader, index, copies) = Majority::of_newest_purchase(frame)?;
@@ -159,7 +159,7 @@ impl Majority {
         if frame.focuses_on(LessonFocus::UpdateQueue) {
             return None;
         }
-        let leader = leader(frame)?;
+        let leader = frame.leader()?;
         let index = leader.log.iter().rfind(|entry| entry.item.is_some())?.index;
         if let Some(holders) = deciding_copies(frame, leader.id, index) {
             return Some((leader, index, Majority::new(frame, leader, Subject::Copies(index), holders)?));

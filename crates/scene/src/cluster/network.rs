@@ -8,7 +8,7 @@ use super::layout::{Lane, Layout};
 use super::message::{self, Look};
 use super::partition::{self, Wall};
 use super::piles::Shift;
-use super::queries::{is_cut, is_down, is_isolated};
+use super::queries::is_isolated;
 use super::twins::Twin;
 use crate::graphics::geometry::{Point, Route, rounded};
 use crate::graphics::shape::Shape;
@@ -146,15 +146,15 @@ fn needs_own_mark(frame: &Frame, fault: &frame::Link, wall: Option<&Wall>) -> bo
     if wall.is_some_and(|wall| wall.is_between(lower, higher)) {
         return false;
     }
-    [lower, higher].into_iter().all(|id| !is_isolated(frame, id) && !is_down(frame, id))
+    [lower, higher].into_iter().all(|id| !is_isolated(frame, id) && !frame.is_down(id))
 }
 
 fn faulty_link(frame: &Frame, fault: &frame::Link, layout: &Layout, style: LinkStyle) -> Option<LinkShape> {
     let between = servers_of(fault);
     if style.has_scissors
         && let Some((lower, higher)) = between
-        && is_cut(frame, lower, higher)
-        && is_cut(frame, higher, lower)
+        && frame.is_cut(lower, higher)
+        && frame.is_cut(higher, lower)
     {
         return LinkShape::undirected(LinkKind::Severed, lower, higher, layout);
     }
@@ -174,9 +174,9 @@ fn servers_of(link: &frame::Link) -> Option<(ServerId, ServerId)> {
 
 /// The pairs of servers that can communicate in at least one direction.
 fn working_links<'a>(frame: &'a Frame, layout: &'a Layout) -> impl Iterator<Item = LinkShape> + 'a {
-    let ids = frame.servers.iter().map(|server| server.id);
+    let ids = frame.server_ids();
     let pairs = ids.clone().flat_map(move |a| ids.clone().filter(move |b| a < *b).map(move |b| (a, b)));
     pairs
-        .filter(|(a, b)| !(is_cut(frame, *a, *b) && is_cut(frame, *b, *a)))
+        .filter(|(a, b)| !(frame.is_cut(*a, *b) && frame.is_cut(*b, *a)))
         .filter_map(|(a, b)| LinkShape::undirected(LinkKind::Working, a, b, layout))
 }

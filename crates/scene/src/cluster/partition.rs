@@ -6,7 +6,6 @@ use model::ids::{Endpoint, ServerId};
 use model::sort::SortFew;
 
 use super::layout::{Layout, far_servers};
-use super::queries::{is_cut, is_down};
 use crate::graphics::geometry::Route;
 
 /// How far the wall reaches beyond the ring.
@@ -28,8 +27,8 @@ impl Wall {
 /// one.
 pub fn groups(frame: &Frame) -> Vec<Vec<ServerId>> {
     let mut groups: Vec<Vec<ServerId>> = Vec::new();
-    for id in frame.servers.iter().map(|server| server.id) {
-        let is_linked = |other: &ServerId| !is_cut(frame, id, *other) || !is_cut(frame, *other, id);
+    for id in frame.server_ids() {
+        let is_linked = |other: &ServerId| !frame.is_cut(id, *other) || !frame.is_cut(*other, id);
         let joined = groups.extract_if(.., |group| group.iter().any(is_linked));
         let mut group: Vec<ServerId> = joined.flatten().chain([id]).collect();
         group.sort_few_by_key(|item| *item);
@@ -47,14 +46,14 @@ pub fn cut_off(frame: &Frame) -> Vec<ServerId> {
     }
 
     let rest = groups(frame).into_iter().max_by_key(Vec::len).unwrap_or_default();
-    frame.servers.iter().map(|server| server.id).filter(|id| !rest.contains(id)).collect()
+    frame.server_ids().filter(|id| !rest.contains(id)).collect()
 }
 
 /// The groups that "Split network" begins with: the present ones, or else the largest minority around the leader.
 pub fn suggested_groups(frame: &Frame) -> Vec<Vec<ServerId>> {
     let groups = groups(frame);
     let [all] = groups.as_slice() else { return groups };
-    let first = all.iter().position(|id| super::leader(frame).is_some_and(|leader| leader.id == *id));
+    let first = all.iter().position(|id| frame.leader().is_some_and(|leader| leader.id == *id));
     let mut minority = all.clone();
     minority.rotate_left(first.unwrap_or(0));
     let majority = minority.split_off(((all.len() - 1) / 2).max(1));
@@ -69,9 +68,9 @@ pub fn wall(frame: &Frame, layout: &Layout) -> Option<Wall> {
     // Between two regions, the cable itself is drawn as cut.
     if layout.regions.is_some() {
         let far = far_servers(frame);
-        let near = frame.servers.iter().map(|server| server.id).filter(|id| !far.contains(id));
+        let near = frame.server_ids().filter(|id| !far.contains(id));
         let mut pairs = near.flat_map(|one| far.iter().map(move |other| (one, *other)));
-        let is_apart = pairs.all(|(one, other)| is_cut(frame, one, other) && is_cut(frame, other, one));
+        let is_apart = pairs.all(|(one, other)| frame.is_cut(one, other) && frame.is_cut(other, one));
         return is_apart.then(|| Wall { routes: Vec::new(), sides: vec![far.to_vec()] });
     }
     spokes(frame, layout).or_else(|| chord(frame, layout))
@@ -82,7 +81,7 @@ pub fn wall(frame: &Frame, layout: &Layout) -> Option<Wall> {
 fn spokes(frame: &Frame, layout: &Layout) -> Option<Wall> {
     let sides = Some(groups(frame)).filter(|all| all.iter().filter(|group| group.len() > 1).count() > 2)?;
     let mut wall = Wall { routes: Vec::new(), sides };
-    let ids = frame.servers.iter().map(|server| server.id);
+    let ids = frame.server_ids();
     for (one, next) in ids.clone().zip(ids.cycle().skip(1)) {
         if wall.is_between(one, next) {
             let gap = layout.at(Endpoint::Server(one))?.middle(layout.at(Endpoint::Server(next))?);
@@ -96,20 +95,20 @@ fn spokes(frame: &Frame, layout: &Layout) -> Option<Wall> {
 /// The wall between two groups of servers that cannot reach each other. `None` if there are no such
 /// groups, if one of them is a single server or is down, or if a group's servers are not adjacent on the ring.
 fn chord(frame: &Frame, layout: &Layout) -> Option<Wall> {
-    let ids: Vec<ServerId> = frame.servers.iter().map(|server| server.id).collect();
+    let ids: Vec<ServerId> = frame.server_ids().collect();
     let count = ids.len();
     let is_apart = |(first, last): &(usize, usize)| {
         let (part, others) = (&ids[*first..*last], ids[..*first].iter().chain(&ids[*last..]));
         others.clone().count() > 1
             && others
                 .flat_map(|a| part.iter().map(move |b| (*a, *b)))
-                .all(|(a, b)| is_cut(frame, a, b) && is_cut(frame, b, a))
+                .all(|(a, b)| frame.is_cut(a, b) && frame.is_cut(b, a))
     };
     // Try only ranges that exclude the first server, so that none has to wrap around the ring.
     let mut parts = (1..count).flat_map(|first| (first + 2..=count).map(move |last| (first, last)));
     let (first, last) = parts.find(is_apart)?;
     let mut others = ids[..first].iter().chain(&ids[last..]);
-    if ids[first..last].iter().all(|id| is_down(frame, *id)) || others.all(|id| is_down(frame, *id)) {
+    if ids[first..last].iter().all(|id| frame.is_down(*id)) || others.all(|id| frame.is_down(*id)) {
         return None;
     }
     let at = |nth: usize| layout.at(Endpoint::Server(ids[nth % count]));

@@ -1,4 +1,4 @@
-//! Queries about the cluster in a frame: which server leads, which are down, and which links are cut.
+//! Queries about the cluster in a frame: who keeps the accounts, who is isolated, and which links are held.
 //! They need no layout, so the panels use them too.
 
 use model::frame::{self, Frame, HostKind, Role};
@@ -17,18 +17,6 @@ pub fn is_free_play(frame: &Frame) -> bool {
     frame.game.is_none() && frame.recorded.is_none()
 }
 
-/// The leader of the highest term.
-pub fn leader(frame: &Frame) -> Option<&frame::Server> {
-    let leaders = frame.servers.iter().filter(|server| server.role == Role::Leader);
-    leaders.max_by_key(|server| server.term)
-}
-
-/// True if this server or machine is down.
-pub fn is_down(frame: &Frame, id: ServerId) -> bool {
-    frame.servers.iter().any(|server| server.id == id && server.role == Role::Down)
-        || frame.hosts.iter().any(|host| host.id == id && !host.up)
-}
-
 /// The servers that keep the accounts: every server of a cluster; otherwise the single server or
 /// the database. Under the wrong rule `web-state=in-web-servers`, each web server keeps its own.
 pub fn servers_with_accounts(frame: &Frame) -> Vec<ServerId> {
@@ -39,7 +27,7 @@ pub fn servers_with_accounts(frame: &Frame) -> Vec<ServerId> {
         HostKind::Database => !in_web_servers,
     };
     let machines = frame.hosts.iter().filter(keeps).map(|host| host.id);
-    frame.servers.iter().map(|server| server.id).chain(machines).collect()
+    frame.server_ids().chain(machines).collect()
 }
 
 /// The server with the newest state: the one that has applied the most entries, or the only machine
@@ -49,7 +37,7 @@ pub fn newest(frame: &Frame) -> Option<ServerId> {
     let up = frame.servers.iter().filter(|server| server.role != Role::Down);
     let server = up.max_by_key(|server| server.applied).map(|server| server.id);
     let sole_holder = || match servers_with_accounts(frame).as_slice() {
-        [keeper] if !is_down(frame, *keeper) => Some(*keeper),
+        [keeper] if !frame.is_down(*keeper) => Some(*keeper),
         _ => None,
     };
     server.or_else(sole_holder)
@@ -57,14 +45,8 @@ pub fn newest(frame: &Frame) -> Option<ServerId> {
 
 /// True if a server is cut off from all others.
 pub fn is_isolated(frame: &Frame, id: ServerId) -> bool {
-    let mut others = frame.servers.iter().map(|server| server.id).filter(|other| *other != id).peekable();
-    others.peek().is_some() && others.all(|other| is_cut(frame, id, other) && is_cut(frame, other, id))
-}
-
-/// True if messages from `from` to `to` are lost.
-pub fn is_cut(frame: &Frame, from: ServerId, to: ServerId) -> bool {
-    let (from, to) = (Endpoint::Server(from), Endpoint::Server(to));
-    frame.links.iter().any(|link| link.cut && link.from == from && link.to == to)
+    let mut others = frame.server_ids().filter(|other| *other != id).peekable();
+    others.peek().is_some() && others.all(|other| frame.is_cut(id, other) && frame.is_cut(other, id))
 }
 
 /// True if messages from `from` to `to` are delayed until the link is released.

@@ -4,7 +4,6 @@ use model::frame::{Frame, MessageKind};
 use model::ids::Endpoint::{self, Client, Server};
 
 use super::layout::{Lane, Layout};
-use super::queries::is_down;
 use super::smooth_path;
 use crate::graphics::arrow::{Arrow, ArrowKind};
 
@@ -26,7 +25,7 @@ pub fn miss(frame: &Frame) -> Option<(Endpoint, Endpoint)> {
             frame.packets.iter().any(|packet| [packet.from, packet.to].contains(&Client(client.id)));
         client.requests.iter().any(|request| request.waiting)
             && !is_talking
-            && is_down(frame, client.believed_leader)
+            && frame.is_down(client.believed_leader)
     })?;
     Some((Client(client.id), Server(client.believed_leader)))
 }

@@ -11,7 +11,7 @@ use crate::text::labels;
 pub fn sentence(frame: &Frame, words: &Words) -> Option<String> {
     let quorum = frame.quorum.as_ref()?;
     let commit = quorum.commit.as_ref()?;
-    let leader = frame.servers.iter().find(|server| server.id == commit.leader)?;
+    let leader = frame.server(commit.leader)?;
     let key = match commit.older_term {
         Some(_) => "commit-rule.waits",
         None if commit.held_upto < leader.commit_index => "commit-rule.behind",

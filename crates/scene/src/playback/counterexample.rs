@@ -21,12 +21,7 @@ pub fn is_violation_shown(counterexample: &Counterexample, now: Time, right: Opt
 
 /// A shop that has stopped serving looks like any other until somebody orders, so Cheolsu does after the violation.
 pub fn with_customer(mut found: Counterexample) -> Counterexample {
-    let buy = Command::Buy {
-        client: ClientId::of_customer(1),
-        item: Item::LegendarySword,
-        count: None,
-        server: None,
-    };
+    let buy = Command::buy(ClientId::of_customer(1), Item::LegendarySword);
     let at = (found.at + Span::from_ms(1)).round_up_to_ms();
     if found.promise == PromiseId::ServesAgain && found.start.commands.last().is_some_and(|last| last.at < at)
     {

@@ -10,7 +10,7 @@ use model::words::{Words, plain};
 
 use super::columns::Columns;
 use super::layout::RaftLayout;
-use crate::cluster::{leader, partition};
+use crate::cluster::partition;
 use crate::graphics::geometry::{Point, Rect};
 use crate::selection::InspectTarget;
 use crate::text::explanation;
@@ -63,7 +63,7 @@ pub struct Canvas<'a> {
 impl<'a> Canvas<'a> {
     pub fn new(frame: &'a Frame, layout: &'a RaftLayout, focus: Focus, words: &'a Words) -> Canvas<'a> {
         let acting = acting_server(frame);
-        let deciding_leader = acting.filter(|server| server.role == Role::Leader).or_else(|| leader(frame));
+        let deciding_leader = acting.filter(|server| server.role == Role::Leader).or_else(|| frame.leader());
 
         let pins = if focus.is_explained { explanation::pins(frame).collect() } else { Vec::new() };
         let cited_positions: Vec<_> =
@@ -118,12 +118,12 @@ impl<'a> Canvas<'a> {
     /// The leader whose matchIndex and nextIndex the rows show. Selecting a leader shows its own.
     pub fn marked_leader(&self) -> Option<&'a Server> {
         if let Some(id) = self.selected_server()
-            && let Some(selected) = self.frame.servers.iter().find(|server| server.id == id)
+            && let Some(selected) = self.frame.server(id)
             && selected.role == Role::Leader
         {
             return Some(selected);
         }
-        if self.layout.playback.is_live() { leader(self.frame) } else { self.deciding_leader }
+        if self.layout.playback.is_live() { self.frame.leader() } else { self.deciding_leader }
     }
 
     /// What that leader knows of a follower.
@@ -167,7 +167,7 @@ fn acting_server(frame: &Frame) -> Option<&Server> {
         Some(explanation) => explanation.server,
         None => step.line.server?,
     };
-    frame.servers.iter().find(|server| server.id == id)
+    frame.server(id)
 }
 
 fn progress_of(leader: &Server, follower: ServerId) -> Option<&Progress> {

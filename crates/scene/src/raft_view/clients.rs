@@ -70,7 +70,7 @@ fn unseated_label(canvas: &Canvas) -> Option<Label> {
 
 fn lay_out(canvas: &Canvas, id: ClientId, seat: Seat) -> Portrait {
     // A customer is no client until he has sent a request.
-    let client = canvas.frame.clients.iter().find(|client| client.id == id);
+    let client = canvas.frame.client(id);
     let mood = client.map_or(Mood::Calm, |client| Mood::of(canvas.frame, client));
 
     let scale_percent = (seat.face.height / (FIGURE_HEIGHT / 100.0)).floor();

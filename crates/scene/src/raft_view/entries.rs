@@ -2,7 +2,7 @@
 
 use model::frame::{ChangeKind, Entry, Frame, MessageKind, Packet, Server};
 
-use crate::cluster::{is_refused, leader};
+use crate::cluster::is_refused;
 
 /// The entry at this index if it is an *order*: a trade that the shop has not refused.
 pub fn order<'a>(frame: &Frame, server: &'a Server, index: u64) -> Option<&'a Entry> {
@@ -18,7 +18,7 @@ pub fn order_number(frame: &Frame, index: u64) -> Option<u64> {
 
 /// The entry with which the others at this index are compared: the leader's, or else that of the first server with one.
 pub fn reference(frame: &Frame, index: u64) -> Option<&Entry> {
-    leader(frame).into_iter().chain(&frame.servers).find_map(|server| server.entry(index))
+    frame.leader().into_iter().chain(&frame.servers).find_map(|server| server.entry(index))
 }
 
 /// The first index at which a server's entry has another term than the [`reference()`].

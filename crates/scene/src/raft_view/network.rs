@@ -7,7 +7,7 @@ use super::canvas::Canvas;
 use super::scissors::{self, Scissors};
 use super::{paths, remote};
 use crate::cluster::partition::{self, Wall};
-use crate::cluster::{self, Floor, LinkKind, LinkShape, LinkStyle, floor, is_cut};
+use crate::cluster::{self, Floor, LinkKind, LinkShape, LinkStyle, floor};
 use crate::graphics::shape::{Shape, path, path_shape};
 
 /// Empty in a picture without the ring.
@@ -68,7 +68,7 @@ fn hidden_cuts(canvas: &Canvas, shown: &[LinkShape], wall: Option<&Wall>) -> Vec
         let higher = selected.max(server.id);
         let has_link = shown.iter().any(|link| link.between == Some((lower, higher)));
         let has_wall = wall.is_some_and(|wall| wall.is_between(lower, higher));
-        if is_cut(canvas.frame, lower, higher) && !has_link && !has_wall {
+        if canvas.frame.is_cut(lower, higher) && !has_link && !has_wall {
             cuts.extend(LinkShape::undirected(LinkKind::Severed, lower, higher, &canvas.layout.stage));
         }
     }

@@ -208,7 +208,7 @@ fn head_center(canvas: &Canvas, cache: Rect, inset: f64) -> Option<Point> {
 
 /// The short text of a cached reply, such as "bought".
 pub fn reply(frame: &Frame, saved: &SavedAnswer, words: &Words) -> String {
-    let client = frame.clients.iter().find(|client| client.id == saved.client);
+    let client = frame.client(saved.client);
     let request =
         client.and_then(|client| client.requests.iter().find(|request| request.number == saved.number));
     let name = reply_name(saved.answer, request.map(|request| request.kind));

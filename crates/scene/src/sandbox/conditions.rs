@@ -10,7 +10,6 @@ use model::time::Span;
 use model::words::{Words, plain};
 
 use crate::cluster::layout::remote_region;
-use crate::cluster::leader;
 use crate::text::labels::{args, server_list};
 
 /// An editable word. The sentence templates contain its name in braces.
@@ -94,7 +93,7 @@ impl<'a> Conditions<'a> {
         let server = faulty
             .map(|server| server.id)
             .or(chosen)
-            .or(leader(frame).map(|leader| leader.id))
+            .or(frame.leader().map(|leader| leader.id))
             .unwrap_or(first.id);
         let usual =
             || chosen_servers.region.clone().unwrap_or_else(|| last(frame, 2.min(frame.servers.len() - 1)));
@@ -237,7 +236,7 @@ impl<'a> Conditions<'a> {
     }
 
     fn speed(&self) -> DiskSpeed {
-        let server = self.frame.servers.iter().find(|server| server.id == self.server);
+        let server = self.frame.server(self.server);
         server.map_or(DiskSpeed::Usual, |server| server.disk_speed)
     }
 
@@ -259,7 +258,7 @@ fn last(frame: &Frame, count: usize) -> Vec<ServerId> {
 }
 
 fn buy() -> Command {
-    Command::Buy { client: ClientId::of_customer(1), item: Item::LegendarySword, count: None, server: None }
+    Command::buy(ClientId::of_customer(1), Item::LegendarySword)
 }
 
 fn set_disk(server: ServerId, speed: DiskSpeed) -> Command {

@@ -7,7 +7,7 @@ use model::time::{Span, Time};
 use model::words::{Words, plain};
 
 use crate::cluster::message::{Look, symbol};
-use crate::cluster::{is_cut, is_held, partition, will_wait};
+use crate::cluster::{is_held, partition, will_wait};
 use crate::graphics::shape::{Shape, circle, group, term_class};
 use crate::text::labels::{self, args};
 
@@ -194,7 +194,7 @@ fn heartbeats(frame: &Frame, leader: &Server, words: &Words) -> Row {
         symbol: group(&term_class(leader.term), vec![circle("pulse", 8.0)]),
         route: words.fill("queue.to-all", &server),
         content: words.text("queue.heartbeats").to_string(),
-        status: share("queue.some-lost", is_cut)
+        status: share("queue.some-lost", Frame::is_cut)
             .or_else(|| share("queue.some-held", is_held))
             .unwrap_or_default(),
         fate: Fate::Arrives,

@@ -8,8 +8,8 @@ use model::shop;
 use model::words::{Args, Words, plain};
 
 use super::isolation::{cut_off, reconnect};
+use crate::cluster::focus_target;
 use crate::cluster::layout::Layout;
-use crate::cluster::{focus_target, is_down};
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::ring::REACH;
 use crate::text::labels::args;
@@ -52,7 +52,7 @@ impl MenuAction {
 /// The menu of a server or a machine. Empty if the frame does not contain it.
 pub fn items(frame: &Frame, id: ServerId) -> Vec<MenuAction> {
     let mut items = crash_or_restart(frame, id);
-    if let Some(server) = frame.servers.iter().find(|server| server.id == id) {
+    if let Some(server) = frame.server(id) {
         items.extend(of_server(frame, server));
     }
     items
@@ -63,7 +63,7 @@ fn crash_or_restart(frame: &Frame, server: ServerId) -> Vec<MenuAction> {
     if !focus_target::ids(frame).contains(&server) {
         return Vec::new();
     }
-    let down = is_down(frame, server);
+    let down = frame.is_down(server);
     let (no_crash, no_restart) = match down {
         true => (Some(Refusal::AlreadyDown.key()), None),
         false => (None, Some(Refusal::NotDown.key())),
@@ -95,7 +95,7 @@ fn of_server(frame: &Frame, server: &Server) -> Vec<MenuAction> {
 
 /// The membership changes for a server: replace it, or remove it from the cluster.
 pub fn membership(frame: &Frame, id: ServerId) -> Vec<MenuAction> {
-    let Some(server) = frame.servers.iter().find(|server| server.id == id) else { return Vec::new() };
+    let Some(server) = frame.server(id) else { return Vec::new() };
     let transfer = MenuAction::new("button.transfer-leadership", Command::TransferLeadership { server: id });
     let last = (frame.servers.len() == 1).then(|| Refusal::LastServer.key());
     vec![

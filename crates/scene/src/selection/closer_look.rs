@@ -9,13 +9,13 @@ use model::words::{Words, plain};
 
 use super::actions::{MenuAction, membership};
 use super::server::describe_role;
-use super::{Button, InspectTarget, Inspection, Row, Viewer, chip, disk, find_server, link};
+use super::{Button, InspectTarget, Inspection, Row, Viewer, chip, disk, link};
 use crate::cluster::servers_with_accounts;
 use crate::text::labels::{self, args};
 use crate::text::machines;
 
 pub(super) fn inspect(frame: &Frame, id: ServerId, viewer: Viewer, words: &Words) -> Option<Inspection> {
-    let Some(server) = find_server(frame, id) else {
+    let Some(server) = frame.server(id) else {
         return frame.hosts.iter().find(|host| host.id == id).map(|host| machine(frame, host, words));
     };
     Some(Inspection {

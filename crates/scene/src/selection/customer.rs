@@ -13,7 +13,7 @@ const REQUESTS_MAX: usize = 3;
 
 /// A customer is not in the frame before his first action.
 pub(super) fn inspect(frame: &Frame, id: ClientId, words: &Words) -> Inspection {
-    let client = frame.clients.iter().find(|client| client.id == id);
+    let client = frame.client(id);
     let is_losing = client.is_some_and(|client| client.loses_next_answer);
     let no_retry = client.map_or(Some(Refusal::NothingToRetry), |client| client.retry_refusal);
     let main = [

@@ -39,7 +39,7 @@ pub struct Row {
 
 /// The view of a server's disk. `None` if the frame does not include that disk.
 pub fn disk_view(frame: &Frame, id: ServerId, words: &Words) -> Option<DiskView> {
-    let server = frame.servers.iter().find(|server| server.id == id)?;
+    let server = frame.server(id)?;
     let disk = server.disk.as_ref()?;
     let without_log = frame.rules.log == LogRule::InPlace;
     Some(DiskView {

@@ -5,12 +5,10 @@ use model::command::Command;
 use model::frame::{Frame, Link};
 use model::ids::{Endpoint, ServerId};
 
-use crate::cluster::is_cut;
-
 /// Empty if the server is cut off already.
 pub fn cut_off(frame: &Frame, id: ServerId) -> Vec<Command> {
-    let others = frame.servers.iter().map(|server| server.id).filter(|other| *other != id);
-    let linked = others.filter(|other| !is_cut(frame, id, *other) || !is_cut(frame, *other, id));
+    let others = frame.server_ids().filter(|other| *other != id);
+    let linked = others.filter(|other| !frame.is_cut(id, *other) || !frame.is_cut(*other, id));
     let cuts: Vec<Command> = linked.map(|to| Command::Cut { from: id, to, both: true }).collect();
     let groups = groups_without(frame, id);
     if !cuts.is_empty() && explain_other_cuts(&groups, frame, id) { vec![partition(groups)] } else { cuts }
@@ -20,7 +18,7 @@ pub fn cut_off(frame: &Frame, id: ServerId) -> Vec<Command> {
 pub fn reconnect(frame: &Frame, id: ServerId) -> Vec<Command> {
     let mut groups = groups_without(frame, id);
     let Some(largest) = groups.first_mut() else { return Vec::new() };
-    let apart = largest.iter().filter(|other| is_cut(frame, id, **other) || is_cut(frame, **other, id));
+    let apart = largest.iter().filter(|other| frame.is_cut(id, **other) || frame.is_cut(**other, id));
     let heals: Vec<Command> = apart.map(|&to| Command::Heal { from: id, to, both: true }).collect();
     largest.push(id);
     largest.sort();
@@ -47,11 +45,11 @@ fn other_links(frame: &Frame, id: ServerId) -> impl Iterator<Item = &Link> {
 
 /// Whether, apart from this server's, exactly the links between these groups are cut.
 fn explain_other_cuts(groups: &[Vec<ServerId>], frame: &Frame, id: ServerId) -> bool {
-    let others = || frame.servers.iter().map(|server| server.id).filter(move |other| *other != id);
+    let others = || frame.server_ids().filter(move |other| *other != id);
     let are_apart = |one, other| !groups.iter().any(|group| group.contains(&one) && group.contains(&other));
     let cuts_customer = |link: &Link| link.cut && matches!(link.from, Endpoint::Client(_));
     !frame.links.iter().any(cuts_customer)
-        && others().all(|from| others().all(|to| is_cut(frame, from, to) == are_apart(from, to)))
+        && others().all(|from| others().all(|to| frame.is_cut(from, to) == are_apart(from, to)))
 }
 
 fn groups_without(frame: &Frame, id: ServerId) -> Vec<Vec<ServerId>> {
@@ -68,8 +66,8 @@ fn group_of(frame: &Frame, id: ServerId) -> Vec<ServerId> {
     let mut next = 0;
     while let Some(member) = group.get(next).copied() {
         next += 1;
-        for other in frame.servers.iter().map(|server| server.id) {
-            if !group.contains(&other) && !is_cut(frame, member, other) && !is_cut(frame, other, member) {
+        for other in frame.server_ids() {
+            if !group.contains(&other) && !frame.is_cut(member, other) && !frame.is_cut(other, member) {
                 group.push(other);
             }
         }

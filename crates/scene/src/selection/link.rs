@@ -6,13 +6,13 @@ use model::ids::{Endpoint, ServerId};
 use model::words::{Words, plain};
 
 use super::actions::MenuAction;
-use super::{Button, Inspection, Row, find_server};
-use crate::cluster::{is_cut, is_held};
+use super::{Button, Inspection, Row};
+use crate::cluster::is_held;
 use crate::text::labels::args;
 
 pub(super) fn inspect(frame: &Frame, one: ServerId, other: ServerId, words: &Words) -> Option<Inspection> {
-    find_server(frame, one).and(find_server(frame, other))?;
-    let both = match is_cut(frame, one, other) && is_cut(frame, other, one) {
+    frame.server(one).and(frame.server(other))?;
+    let both = match frame.is_cut(one, other) && frame.is_cut(other, one) {
         true => MenuAction::new("button.heal", Command::Heal { from: one, to: other, both: true }),
         false => MenuAction::new("button.cut", Command::Cut { from: one, to: other, both: true }),
     };
@@ -34,7 +34,7 @@ fn direction(frame: &Frame, from: ServerId, to: ServerId, words: &Words) -> Row 
         let button = Button::of(MenuAction::new(name, command), words);
         Button { label: words.text(label).to_string(), name: Some(button.label), ..button }
     };
-    let (is_cut, is_held) = (is_cut(frame, from, to), is_held(frame, from, to));
+    let (is_cut, is_held) = (frame.is_cut(from, to), is_held(frame, from, to));
     let cut = match is_cut {
         false => button("inspect.cut", "button.cut-way", Command::Cut { from, to, both: false }),
         true => button("inspect.repair", "button.heal-way", Command::Heal { from, to, both: false }),

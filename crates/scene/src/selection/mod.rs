@@ -185,10 +185,6 @@ fn last_wait(frame: &Frame, words: &Words) -> Option<String> {
     Some(format!("{}: {number} {unit}", words.fill("what-if.wait-time", &name)))
 }
 
-fn find_server(frame: &Frame, id: ServerId) -> Option<&Server> {
-    frame.servers.iter().find(|server| server.id == id)
-}
-
 fn chip(server: &Server) -> Option<(ServerId, String)> {
     Some((server.id, format!("server-chip {} {}", server.role.name(), term_class(server.term))))
 }

@@ -7,8 +7,8 @@ use model::ids::{Endpoint, ServerId};
 use model::words::{Words, plain};
 
 use super::actions::{direct_requests, items};
-use super::{Button, InspectTarget, Inspection, Value, Viewer, chip, find_server};
-use crate::cluster::{focus_target, leader};
+use super::{Button, InspectTarget, Inspection, Value, Viewer, chip};
+use crate::cluster::focus_target;
 use crate::raft_view::reply_caches::reply;
 use crate::text::explanation::pins;
 use crate::text::labels::{self, args};
@@ -18,7 +18,7 @@ const REPLIES_MAX: usize = 2;
 pub(super) fn inspect(frame: &Frame, id: ServerId, viewer: Viewer, words: &Words) -> Option<Inspection> {
     let (main, minor) = menu(frame, id, viewer, words);
     let mut found = Inspection { title: labels::title(id, words), main, minor, ..Inspection::default() };
-    let Some(server) = find_server(frame, id) else {
+    let Some(server) = frame.server(id) else {
         return focus_target::ids(frame).contains(&id).then_some(found);
     };
     found.chip = chip(server);
@@ -128,7 +128,7 @@ fn progress_note(frame: &Frame, server: &Server, words: &Words) -> Option<String
     if server.role == Role::Leader {
         return server.progress.iter().any(is_ahead).then(|| words.text("inspect.sends-ahead").to_string());
     }
-    let leader = leader(frame)?;
+    let leader = frame.leader()?;
     let progress = leader.progress.iter().find(|progress| progress.server == server.id)?;
     let record = record(leader.id, progress, words);
     Some(if is_ahead(progress) { format!("{record} {}", words.text("inspect.sends-ahead")) } else { record })

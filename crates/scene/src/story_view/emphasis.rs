@@ -8,7 +8,7 @@ use super::Center;
 use super::episode_notes::Note;
 use crate::cluster::customer::ClientShape;
 use crate::cluster::layout::{Lane, Layout, Seat};
-use crate::cluster::{PacketShape, ServerShape, Speech, ViewShape, leader, smooth_path};
+use crate::cluster::{PacketShape, ServerShape, Speech, ViewShape, smooth_path};
 use crate::graphics::arrow::{Arrow, ArrowKind};
 use crate::graphics::geometry::{Point, Route, along, fractions, length, rounded};
 use crate::graphics::shape::group;
@@ -45,7 +45,7 @@ impl<'a> Emphasis<'a> {
         let is_first_purchase = episode.question == Question::Arrival
             && !episode.lines.is_empty()
             && frame.clients.first().is_some_and(|cheolsu| !cheolsu.requests.is_empty())
-            && leader(frame).is_some()
+            && frame.leader().is_some()
             && episode.takeaway.is_none();
         // Both runs of a comparison stay whole, so that they can be compared.
         let is_compared = layout.form.is_comparison();
@@ -207,11 +207,9 @@ fn involved(episode: &Episode, frame: &Frame, notes: &[Note]) -> Option<Vec<Serv
             None
         }
         Fact::Orders { server, .. } => Some(vec![server]),
-        Fact::Resends { client, .. } => {
-            Some(vec![frame.clients.iter().find(|it| it.id == client)?.believed_leader])
-        }
+        Fact::Resends { client, .. } => Some(vec![frame.client(client)?.believed_leader]),
         Fact::Detour { down, leader } => Some(vec![down, leader]),
-        Fact::LosesReply { .. } => Some(vec![leader(frame)?.id]),
+        Fact::LosesReply { .. } => Some(vec![frame.leader()?.id]),
         Fact::Commits { .. } => notes.iter().find_map(Note::counted),
         _ => None,
     }

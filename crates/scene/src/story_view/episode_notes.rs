@@ -11,7 +11,6 @@ use super::evidence::{self, Caption};
 use super::goods::Shelf;
 use crate::cluster::ServerShape;
 use crate::cluster::layout::{Form, Lane, Layout, Seat};
-use crate::cluster::leader;
 use crate::cluster::majority::{self, Majority, Subject};
 use crate::cluster::message::{receipt, request_number};
 use crate::graphics::geometry::{Point, Rect, along};
@@ -124,7 +123,7 @@ fn counts(frame: &Frame, layout: &Layout, occupied: Occupied) -> Vec<Note> {
         counts.retain(|it| it.subject == Subject::Votes);
         // In a larger ring, messages pass through the middle.
         let has_room = layout.has_room_inside() && frame.servers.len() <= 5;
-        if counts.len() > 1 && has_room && leader(frame).is_none() {
+        if counts.len() > 1 && has_room && frame.leader().is_none() {
             return vec![evidence::tally(counts, layout)];
         }
         counts = Vec::from_iter(Majority::of_story(frame));
@@ -166,7 +165,7 @@ fn has_room_for_names(frame: &Frame, layout: &Layout) -> bool {
         && frame.servers.len() == 5
         && frame.clients.len() == 1
         && layout.form != Form::Low
-        && leader(frame).is_some_and(|leader| leader.id == frame.servers[0].id)
+        && frame.leader().is_some_and(|leader| leader.id == frame.servers[0].id)
 }
 
 fn log_and_cache(strip: &Strip, episode: &Episode, layout: &Layout) -> Vec<Note> {
@@ -187,7 +186,7 @@ fn customers_receipt(episode: &Episode, frame: &Frame, layout: &Layout) -> Optio
     let is_under_way = frame.packets.iter().any(|it| [it.from, it.to].contains(&Endpoint::Client(client.id)));
     let is_answered = matches!(episode.takeaway, Some(Takeaway::SavedReceipt | Takeaway::Done))
         && !is_under_way
-        || super::has_ended(frame);
+        || frame.has_ended();
     let is_hand_full = client.account.items.values().filter(|count| **count > 0).count() > 1;
     let has_count = client.account.items.values().any(|count| *count > 1);
     match *fact {
@@ -247,7 +246,7 @@ fn cut_off(notes: &[Note], occupied: Occupied, layout: &Layout) -> Option<Note> 
 /// Their places suit a cluster that the first server leads, as at the arrival.
 fn heartbeats_and_timer(frame: &Frame, layout: &Layout) -> Option<[Note; 2]> {
     let [first, second, third, ..] = frame.servers.as_slice() else { return None };
-    leader(frame).filter(|leader| leader.id == first.id && third.timer.is_some())?;
+    frame.leader().filter(|leader| leader.id == first.id && third.timer.is_some())?;
     let path = layout.path(Endpoint::Server(first.id), Endpoint::Server(second.id), Lane::Inner)?;
     let (at, is_small) = (name_of_way(&path, layout), layout.form.is_small());
     let (spot, pointer) = spot(layout, third.id, layout.spot_beside(layout.at(Endpoint::Server(third.id))?))?;

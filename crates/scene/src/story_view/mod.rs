@@ -21,10 +21,6 @@ pub use center::Center;
 use operation_timeline::OperationTimeline;
 pub use strip::Strip;
 
-fn has_ended(frame: &Frame) -> bool {
-    frame.game.as_ref().is_some_and(|game| game.ending.is_some())
-}
-
 /// Builds the scene for a frame at which the run rests.
 pub fn draw_at_rest(frame: &Frame, layout: &Layout) -> Scene {
     let scene = draw(frame, layout);

@@ -8,7 +8,7 @@ use model::words::Words;
 use crate::cluster::is_refused;
 use crate::cluster::layout::{Layout, STRIP_STEP};
 use crate::cluster::message::{receipt, request_number};
-use crate::cluster::queries::{is_isolated, leader};
+use crate::cluster::queries::is_isolated;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::Label;
 use crate::graphics::shape::{Shape, group, path_shape, rounded_square, translate};
@@ -99,7 +99,7 @@ pub(super) fn strips(frame: &Frame, layout: &Layout) -> Vec<Strip> {
         let sold =
             server.log.iter().filter(|entry| entry.item.is_some() && !is_refused(frame, server, entry));
         let own = sold.map(|entry| Some((Tile::of(server, entry), Mark::of(frame, server, entry))));
-        let leaders = leader(frame).into_iter().flat_map(|leader| &leader.log);
+        let leaders = frame.leader().into_iter().flat_map(|leader| &leader.log);
         let missing = leaders.filter(|entry| {
             entry.item.is_some() && entry.index > server.last_index && !is_refused(frame, server, entry)
         });
@@ -208,7 +208,7 @@ fn name_place(layout: &Layout, strip: Rect, receipt: Point, scale: f64) -> Optio
 /// The last purchase that a server has deleted. It stays drawn while it is the newest line, and at an ending.
 fn deleted(frame: &Frame, server: ServerId) -> Option<Tile> {
     let lines = frame.episode.as_ref()?.lines.iter().rev();
-    lines.take(if super::has_ended(frame) { usize::MAX } else { 1 }).find_map(|line| match &line.fact {
+    lines.take(if frame.has_ended() { usize::MAX } else { 1 }).find_map(|line| match &line.fact {
         Fact::Deletes { servers, term, trades, .. } if servers.contains(&server) => {
             Some(match trades.last() {
                 Some(trade) => Tile {

@@ -225,7 +225,7 @@ mod tests {
     fn simultaneous_commands_share_a_sentence() {
         let [a, b, c] = [0, 1, 2].map(ServerId::new);
         let client = ClientId::of_customer(1);
-        let buy = Command::Buy { client, item: Item::LegendarySword, count: None, server: None };
+        let buy = Command::buy(client, Item::LegendarySword);
         let commands = [
             (0, Command::Crash { server: a }),
             (0, Command::Crash { server: b }),

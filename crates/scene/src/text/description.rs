@@ -105,7 +105,7 @@ pub(crate) fn describe_server(frame: &Frame, server: &Server, detail: Detail, wo
         Detail::Entries => entries(server, words),
     });
     if detail == Detail::Entries
-        && let Some(leader) = crate::cluster::leader(frame)
+        && let Some(leader) = frame.leader()
         && let Some(progress) = leader.progress.iter().find(|progress| progress.server == server.id)
     {
         sentences.push(crate::selection::server::record(leader.id, progress, words));

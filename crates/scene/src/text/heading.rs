@@ -52,7 +52,7 @@ pub fn heading(frame: &Frame, context: &Context, words: &Words) -> Wording {
 
 /// Whether a question slide has played its prepared run to the end.
 pub fn is_replay_over(frame: &Frame) -> bool {
-    frame.at >= frame.end && frame.game.as_ref().is_some_and(|game| game.ending.is_some())
+    frame.at >= frame.end && frame.has_ended()
 }
 
 fn of_game(frame: &Frame, context: &Context, words: &Words) -> Option<Wording> {

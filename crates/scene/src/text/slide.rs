@@ -63,7 +63,7 @@ impl Caption {
 /// At the end of a term, names the servers that have the most of its winner's log.
 fn copies(frame: &Frame, words: &Words) -> Option<String> {
     let id = frame.step.as_ref()?.line.server?;
-    let winner = frame.servers.iter().find(|server| server.id == id)?;
+    let winner = frame.server(id)?;
     winner.log.iter().rev().find_map(|entry| {
         let holders = frame.servers.iter().filter(|it| it.id != id && it.entry(entry.index) == Some(entry));
         let holders = holders.map(|it| it.id.to_string()).collect::<Vec<_>>().join(", ");

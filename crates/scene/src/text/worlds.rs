@@ -14,7 +14,6 @@ use super::episode::{EpisodeView, LineView};
 use super::labels::args;
 use super::promises::worst;
 use crate::cluster::customer::Mood;
-use crate::cluster::leader;
 
 const LINES_MAX: usize = 3;
 
@@ -54,7 +53,7 @@ pub fn lines(own: &Frame, other: &Frame, words: &Words) -> Vec<(Time, LineView)>
 /// A fact about the present that lasts long enough to be read, unlike the headline of a step.
 fn state(frame: &Frame) -> Option<Fact> {
     let waiting = frame.clients.iter().find(|client| client.requests.iter().any(|request| request.waiting));
-    match (waiting, leader(frame)) {
+    match (waiting, frame.leader()) {
         (Some(client), _) => Some(Fact::Waiting { client: client.id }),
         (None, None) => frame.has_cluster().then_some(Fact::NoLeader),
         (None, Some(_)) => None,

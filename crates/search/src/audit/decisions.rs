@@ -4,7 +4,7 @@ use model::ids::{Index, ServerId, Term};
 use model::rules::{PreVote, Reads};
 use raft::{Entry, Node, Note, Payload};
 use simulation::promise::{is_majority, members_in_log};
-use simulation::sim::{Detail, Sim, TraceEvent};
+use simulation::sim::{Sim, TraceEvent};
 
 use super::{Audit, Checked, ROUNDING_US, ensure};
 
@@ -18,9 +18,7 @@ impl Audit {
     ) -> Checked {
         // The server has halted or left in this event.
         let Some(node) = sim.node(id) else { return Ok(()) };
-        let has_note = |is_it: fn(&Note) -> bool| {
-            event.details.iter().any(|detail| matches!(detail, Detail::Noted { note, .. } if is_it(note)))
-        };
+        let has_note = |is_it: fn(&Note) -> bool| event.notes().any(|(_, note)| is_it(note));
         let timer_set = sim.server(id).election_timer().map(|timer| timer.set);
         let clock = sim.server(id).clock.reading(event.at);
         let has_leases = sim.rules().reads == Reads::Lease;

@@ -9,7 +9,7 @@ use model::rules::CheckQuorum;
 use model::sorted::SortedSet;
 use model::time::{Span, Time};
 use raft::{Change, Node, Note};
-use simulation::sim::{Cause, Detail, Sim, TraceEvent};
+use simulation::sim::{Cause, Sim, TraceEvent};
 
 use super::{Audit, Checked, ensure};
 
@@ -40,10 +40,9 @@ impl Audit {
         let term = self.terms.entry(node.term()).or_default();
         let record = &mut term.leader_record;
         record.see(sim, event, node);
-        for detail in &event.details {
-            let Detail::Noted { server, note } = detail else { continue };
+        for (server, note) in event.notes() {
             match *note {
-                _ if *server != id => {}
+                _ if server != id => {}
                 Note::Leads { .. } => record.listens_since = event.at,
                 Note::MakesWay { .. } => record.listens_since = event.at + timeouts(SILENT_TIMEOUTS),
                 Note::ChangesMembers { change, .. } => {

@@ -131,8 +131,7 @@ fn may_change(event: &TraceEvent, id: ServerId) -> bool {
         | Cause::SyncReported { server } => server == id,
         _ => false,
     };
-    is_subject
-        || event.details.iter().any(|detail| matches!(detail, Detail::Noted { server, .. } if *server == id))
+    is_subject || event.notes().any(|(server, _)| server == id)
 }
 
 #[cfg(test)]

@@ -53,10 +53,7 @@ mod tests {
         let rules = Rules { log: LogRule::InPlace, ..Rules::default() };
         let mut sim = Sim::new(Options { servers: 1, ..Options::default() }, rules, 1, Time::ZERO);
         let server = until_served(&mut sim);
-        execute(
-            &mut sim,
-            Command::Buy { client: CHEOLSU, item: Item::LegendarySword, count: None, server: None },
-        );
+        execute(&mut sim, Command::buy(CHEOLSU, Item::LegendarySword));
         let first_step = |detail: &Detail| {
             matches!(detail, Detail::Noted { note: Note::OverwritesInPlace { step: 1, .. }, .. })
         };

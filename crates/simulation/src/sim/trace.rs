@@ -25,6 +25,16 @@ pub struct TraceEvent {
     pub details: Vec<Detail>,
 }
 
+impl TraceEvent {
+    /// The notes among the details, each with the server that made it.
+    pub fn notes(&self) -> impl Iterator<Item = (ServerId, &Note)> + Clone {
+        self.details.iter().filter_map(|detail| match detail {
+            Detail::Noted { server, note } => Some((*server, note)),
+            _ => None,
+        })
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Cause {
     /// A command from the user, a lesson or a host page.

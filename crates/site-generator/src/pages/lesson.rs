@@ -77,7 +77,7 @@ impl LessonArticle<'_> {
         else {
             bail!("a chapter of {} is too long for a link", self.lesson.id);
         };
-        let has_ended = done.frame.game.as_ref().is_some_and(|game| game.ending.is_some());
+        let has_ended = done.frame.has_ended();
         let Some(Wording { sentence: ending, .. }) = prompt(&done.frame, self.words).filter(|_| has_ended)
         else {
             bail!("a chapter of {} has no ending", self.lesson.id);

@@ -112,10 +112,7 @@ impl Context<'_> {
 
     /// The notes that the server made in this event.
     fn notes(&self) -> impl Iterator<Item = &Note> {
-        self.event.details.iter().filter_map(|detail| match detail {
-            Detail::Noted { server, note } if *server == self.server => Some(note),
-            _ => None,
-        })
+        self.event.notes().filter(|(server, _)| *server == self.server).map(|(_, note)| note)
     }
 
     fn find<T>(&self, pick: impl Fn(&Note) -> Option<T>) -> Option<T> {

@@ -124,7 +124,7 @@ impl Layout {
 
     /// Like `seating`, but with the ordinary picture of a cluster even where a lesson has its own.
     pub fn without_lesson_picture(frame: &Frame, clients: &[ClientId], form: Form) -> Layout {
-        let ids: Vec<ServerId> = frame.servers.iter().map(|server| server.id).collect();
+        let ids: Vec<ServerId> = frame.server_ids().collect();
         // A recording does not reveal what its entries hold.
         let has_strips = frame.recorded.is_none();
         Layout::of_cluster(form, &ids, far_servers(frame), clients, has_strips)

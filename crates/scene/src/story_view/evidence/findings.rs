@@ -6,14 +6,12 @@ use model::rules::Dedupe;
 use model::words::{Arg, plain, word};
 
 use super::{Caption, Evidence, SETS};
-use crate::cluster::leader;
-use crate::cluster::queries::is_cut;
 use crate::text::labels::args;
 
 const ALARM: &str = "alarm";
 
 pub(super) fn of(frame: &Frame, episode: &Episode) -> Option<Evidence> {
-    let leader = leader(frame)?;
+    let leader = frame.leader()?;
     [two_winners, overlap, election, retry, terms, orders]
         .into_iter()
         .find_map(|find| find(frame, episode, leader))
@@ -121,7 +119,7 @@ fn retry(frame: &Frame, episode: &Episode, leader: &Server) -> Option<Evidence> 
     let (&Fact::ChargesAgain { client } | &Fact::FindsInCache { client, .. }) = episode.newest_fact()? else {
         return None;
     };
-    let number = frame.clients.iter().find(|it| it.id == client)?.requests.first()?.number;
+    let number = frame.client(client)?.requests.first()?.number;
     let mut evidence =
         Evidence { captions: vec![caption("again", "", [("number", plain(number))])], ..Evidence::default() };
     if episode.newest_fact()?.is_violation() {
@@ -219,7 +217,7 @@ fn members(frame: &Frame, episode: &Episode) -> Option<Evidence> {
 
 /// The only cut link, and what the server that could not hear the leader has done about it.
 fn cut_link(frame: &Frame, episode: &Episode) -> Option<Evidence> {
-    let ends = servers(frame, |one| frame.servers.iter().any(|other| is_cut(frame, one.id, other.id)));
+    let ends = servers(frame, |one| frame.servers.iter().any(|other| frame.is_cut(one.id, other.id)));
     let [one, other] = ends[..] else { return None };
     let (deaf, has_campaigned) = facts(episode).find_map(|it| match *it {
         Fact::PreVote { server } => Some((server, false)),
@@ -234,7 +232,7 @@ fn cut_link(frame: &Frame, episode: &Episode) -> Option<Evidence> {
         (true, true) => {
             [caption("raised-term", "", [named(deaf)]), caption("deposed", ALARM, [named(first_leader)])]
         }
-        (false, false) if leader(frame)?.id == first_leader => {
+        (false, false) if frame.leader()?.id == first_leader => {
             [caption("kept-term", "", [named(deaf)]), caption("still-leads", "", [named(first_leader)])]
         }
         _ => return None,

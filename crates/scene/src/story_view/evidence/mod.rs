@@ -67,7 +67,7 @@ pub(super) fn tally(mut counts: Vec<Majority>, layout: &Layout) -> Note {
 impl Evidence {
     /// `None` unless a game on the ring has just ended.
     pub fn of(frame: &Frame, layout: &Layout) -> Option<Evidence> {
-        let episode = frame.episode.as_ref().filter(|_| super::has_ended(frame) && layout.ring.is_some())?;
+        let episode = frame.episode.as_ref().filter(|_| frame.has_ended() && layout.ring.is_some())?;
         let age = frame.at.since(episode.lines.last()?.at);
         let cause = findings::cause(frame, episode).filter(|_| age <= CAUSE_LASTS);
         cause.or_else(|| findings::of(frame, episode).filter(|_| age <= LASTS))

@@ -116,7 +116,7 @@ fn with_followers(frame: &Frame, large: ServerId, (at, scale): (Point, f64), is_
             (Point::new(400.0, 355.0), [(172.0, 26.0), (238.0, 26.0), (304.0, 26.0), (370.0, 26.0)], 0.65)
         }
     };
-    let others = frame.servers.iter().map(|server| server.id).filter(|id| *id != large);
+    let others = frame.server_ids().filter(|id| *id != large);
     let others = others.zip(places).map(|(id, (x, y))| (id, Point::new(x, y), small));
     Arrangement { size, servers: std::iter::once((large, at, scale)).chain(others).collect() }
 }

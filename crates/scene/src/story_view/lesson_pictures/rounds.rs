@@ -11,7 +11,7 @@ use super::lane::{self, Look, Winding};
 use super::parts::{SMALL_FONT, Tone, alarm, bar, counted, label, text};
 use super::{Picture, Shared};
 use crate::Scene;
-use crate::cluster::{is_down, is_refused, leader};
+use crate::cluster::is_refused;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{Anchor, FONT, Label};
 use crate::graphics::shape::{Shape, group, path_shape, rounded_square, units};
@@ -140,13 +140,13 @@ fn pending(client: &Client) -> Option<&Request> {
 /// The server that the lane leads to: the leader, unless customers still wait at one that has crashed.
 pub(super) fn queue_holder(frame: &Frame) -> ServerId {
     let waiting = frame.clients.iter().filter(|client| pending(client).is_some());
-    let crashed = waiting.map(|client| client.believed_leader).find(|id| is_down(frame, *id));
-    crashed.or(leader(frame).map(|leader| leader.id)).unwrap_or(frame.servers[0].id)
+    let crashed = waiting.map(|client| client.believed_leader).find(|id| frame.is_down(*id));
+    crashed.or(frame.leader().map(|leader| leader.id)).unwrap_or(frame.servers[0].id)
 }
 
 /// The number of waiting orders that went down with this server: those that are in no log and on no way to one.
 fn lost_orders(frame: &Frame, server: ServerId) -> usize {
-    let logs = frame.servers.iter().filter(|it| !is_down(frame, it.id)).flat_map(|it| &it.log);
+    let logs = frame.servers.iter().filter(|it| !frame.is_down(it.id)).flat_map(|it| &it.log);
     let copies = logs.chain(frame.packets.iter().flat_map(|packet| &packet.rpc.entries));
     let saved: Vec<(ClientId, u64)> = copies.filter_map(|entry| entry.client.zip(entry.number)).collect();
     let is_lost = |client: &&Client| {
@@ -206,10 +206,10 @@ impl Rounds {
     pub fn draw(shared: Shared, server: ServerId) -> Option<Scene> {
         let frame = shared.frame;
         let plan = plan(shared.is_wide());
-        let holder = frame.servers.iter().find(|it| it.id == server)?;
-        let running = frame.servers.iter().filter(|it| !is_down(frame, it.id));
+        let holder = frame.server(server)?;
+        let running = frame.servers.iter().filter(|it| !frame.is_down(it.id));
         let writer =
-            leader(frame).or(running.max_by_key(|it| (it.last_term, it.last_index))).unwrap_or(holder);
+            frame.leader().or(running.max_by_key(|it| (it.last_term, it.last_index))).unwrap_or(holder);
         let trades = writer.log.iter().filter(|entry| entry.item.is_some());
         let mut log: Vec<Logged> = trades.map(|entry| Logged::of(frame, writer, entry)).collect();
         log.drain(..log.len().saturating_sub(SLOTS));
@@ -217,7 +217,7 @@ impl Rounds {
         let length = holder.queue as usize;
         let requests = || frame.clients.iter().filter_map(pending);
         let queue = match length {
-            _ if is_down(frame, server) => Queue::Lost(lost_orders(frame, server)),
+            _ if frame.is_down(server) => Queue::Lost(lost_orders(frame, server)),
             1.. if requests().all(|request| request.answer == Some(Answer::Accepted)) => {
                 Queue::Accepted(length)
             }

@@ -6,7 +6,6 @@ use model::words::{Words, plain};
 
 use super::parts::{below, label};
 use super::rows::{Columns, Grid, Row};
-use crate::cluster::leader;
 use crate::graphics::geometry::Point;
 use crate::graphics::label::{Anchor, Label, wrap};
 use crate::graphics::shape::Shape;
@@ -37,7 +36,7 @@ enum Kind {
 /// The most important comes first. Each row has at most one.
 pub(super) fn of(frame: &Frame, rows: &[Row], grid: &Grid) -> Vec<RowNote> {
     let leader =
-        leader(frame).and_then(|it| Some((rows.iter().position(|row| row.server == it.id)?, it.term)));
+        frame.leader().and_then(|it| Some((rows.iter().position(|row| row.server == it.id)?, it.term)));
     let mut found = vec![(rows.iter().position(|row| row.deleted.is_some()), Kind::Overwritten)];
     if grid.columns != Columns::Purchases {
         found.extend(leader.map(|(row, term)| (Some(row), Kind::Leads { term })));

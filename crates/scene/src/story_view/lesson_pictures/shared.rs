@@ -9,7 +9,7 @@ use crate::cluster::barriers;
 use crate::cluster::customer::ClientShape;
 use crate::cluster::layout::Layout;
 use crate::cluster::message::Look;
-use crate::cluster::{PacketShape, ServerShape, leader, links, packet_shape};
+use crate::cluster::{PacketShape, ServerShape, links, packet_shape};
 use crate::graphics::geometry::Point;
 use crate::story_view::{customers, servers};
 
@@ -30,7 +30,7 @@ impl Shared<'_> {
 
     /// Timers matter only in an election, and the lane shows the queue.
     pub fn servers(self) -> impl Iterator<Item = ServerShape> {
-        let has_election = self.frame.servers.len() > 1 && leader(self.frame).is_none();
+        let has_election = self.frame.servers.len() > 1 && self.frame.leader().is_none();
         servers(self.frame, self.layout).into_iter().map(move |server| ServerShape {
             timer: if has_election { server.timer } else { None },
             queue: 0,

@@ -239,7 +239,7 @@ impl SingleDisk {
         let misses_sword = cheolsu.mood == Mood::Shocked && is_half;
         cheolsu.speech = misses_sword.then_some(Speech::Slogan("say.where-is-my-sword"));
         // A lesson's ending is about what has happened to the account, and its owner is shown it.
-        if crate::story_view::has_ended(frame) {
+        if frame.has_ended() {
             cheolsu.is_unsure = false;
             if cheolsu.mood == Mood::Waiting {
                 let has_item = cheolsu.account.items.values().any(|count| *count > 0);

@@ -121,7 +121,7 @@ impl Workers {
     pub fn draw(shared: Shared, server: ServerId) -> Option<Scene> {
         let frame = shared.frame;
         let client = frame.clients.first()?;
-        let term = frame.servers.iter().find(|it| it.id == server)?.term;
+        let term = frame.server(server)?.term;
         let requests: Vec<&Request> = client.requests.iter().take(2).rev().collect();
         // The server knows the outcome before the customer does.
         let answer = |request: &Request| {

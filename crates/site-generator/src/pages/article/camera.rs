@@ -71,7 +71,7 @@ impl Camera {
 
     pub(super) fn draw(&mut self, whole: &Frame) -> Scene {
         let frame = self.simplified(whole);
-        let ids: Vec<_> = frame.servers.iter().map(|server| server.id).collect();
+        let ids: Vec<_> = frame.server_ids().collect();
         let layout = match self.layout.take() {
             Some((same, layout)) if same == ids => layout,
             _ => self.arrange(&frame),
