@@ -42,7 +42,7 @@ pub fn Choice(
 pub fn Customer(store: Store) -> impl IntoView {
     // Yeonghui appears as soon as she acts.
     let count = frame_memo(store, |frame| frame.clients.len() as u8);
-    let option = move |id: ClientId| (id.to_string(), store.words().name(&id.owner().name()));
+    let option = move |id: ClientId| (id.to_string(), store.words().customer(id));
     let options =
         Signal::derive(move || (1..=count.get().max(2)).map(ClientId::of_customer).map(option).collect());
     let value = Signal::derive(move || store.client.get().to_string());

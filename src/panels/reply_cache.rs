@@ -80,7 +80,7 @@ fn AnswerRow(
     servers: Vec<ServerId>,
 ) -> impl IntoView {
     let (client, number) = row_key;
-    let who = store.words().name(&client.owner().name());
+    let who = store.words().customer(client);
     let name =
         store.fill("table.kept-answer", &labels::args([("who", plain(who)), ("number", plain(number))]));
     let cell = move |server: ServerId| {

@@ -72,7 +72,7 @@ fn RequestRow(
     row: Memo<Option<Row>>,
 ) -> impl IntoView {
     let (client, number) = row_key;
-    let who = store.words().name(&client.owner().name());
+    let who = store.words().customer(client);
     let name =
         store.fill("table.kept-answer", &labels::args([("who", plain(who)), ("number", plain(number))]));
     let of = move |select: fn(&Row, Store) -> String| {

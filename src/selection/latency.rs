@@ -25,7 +25,7 @@ pub fn LatencyChart(store: Store) -> impl IntoView {
         move |select: fn(&Latency) -> String| move || latency.with(|latency| latency.as_ref().map(select));
     let name = move || {
         let client = latency.with(|latency| Some(latency.as_ref()?.client))?;
-        let name = store.words().name(&client.owner().name());
+        let name = store.words().customer(client);
         Some(store.fill("what-if.wait-time", &args([("name", plain(name))])))
     };
     let verdict = localized_memo(store, latency::verdict);

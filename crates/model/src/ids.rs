@@ -117,6 +117,11 @@ impl ClientId {
     pub const fn owner(self) -> Owner {
         Owner::Customer((self.0 - FIRST_CLIENT + 1) as u8)
     }
+
+    /// The text key of the customer's name.
+    pub fn name_key(self) -> String {
+        format!("name.{}", self.owner().name())
+    }
 }
 
 impl fmt::Display for ClientId {

@@ -35,7 +35,7 @@ pub fn Customers(store: Store, layout: Memo<RaftLayout>) -> impl IntoView {
                 id=format!("customer-{id}")
                 class="over-customer"
                 style:inset=move || inset(id, |seat| seat.area)
-                aria-label=store.words().name(&id.owner().name())
+                aria-label=store.words().customer(id)
                 aria-expanded=move || (store.selected.get() == Some(target)).to_string()
                 on:click=move |_| toggle(store, target)
             ></button>

@@ -61,7 +61,7 @@ fn delay(run: &Shrunk) -> Option<Reason> {
         Delay::Request(client) => ("waits", client),
         Delay::Balance(client) => ("stale", client),
     };
-    let customer = Arg::Word(format!("name.{}", client.owner().name()));
+    let customer = Arg::Word(client.name_key());
     Some(reason(
         name,
         [("customer", customer), ("at", plain(run.at)), ("by", plain(run.at - DELAY_THRESHOLD))],

@@ -16,6 +16,8 @@ use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use unic_langid::LanguageIdentifier;
 
+use crate::ids::ClientId;
+
 /// The key of the language's own code, such as `en`.
 pub const CODE: &str = "code";
 
@@ -99,6 +101,11 @@ impl Words {
         }
         filled.push_str(rest);
         filled
+    }
+
+    /// The display name of the customer who uses this client.
+    pub fn customer(&self, client: ClientId) -> String {
+        self.name(&client.owner().name())
     }
 
     /// The display name of an owner such as `Cheolsu`, `customer-3` or `shop`. Customers after the

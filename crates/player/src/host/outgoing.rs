@@ -300,7 +300,7 @@ impl Entry {
 fn arguments(entry: &frame::Entry) -> Args {
     let named = [
         ("term", Some(plain(entry.term))),
-        ("name", entry.client.map(|client| word(format!("name.{}", client.owner().name())))),
+        ("name", entry.client.map(|client| word(client.name_key()))),
         ("count", entry.count.map(plain)),
         ("item", entry.item.map(|item| word(format!("item.{}", item.name())))),
     ];

@@ -79,7 +79,7 @@ fn lay_out(canvas: &Canvas, id: ClientId, seat: Seat) -> Portrait {
 
     let mut labels = Vec::new();
     if let Some(line) = seat.name {
-        labels.push(label_in(line, seat, canvas.words.name(&id.owner().name())).bold());
+        labels.push(label_in(line, seat, canvas.words.customer(id)).bold());
         if let Some(status) = client.and_then(|client| fitting_status(canvas, client, line.width)) {
             let next_line = Rect { top: line.top + LINE, ..line };
             let label = label_in(next_line, seat, status);

@@ -39,7 +39,7 @@ fn rows(frame: &Frame, server: &Server, viewer: Viewer, words: &Words) -> Vec<Ro
         "button.view-stock-here",
         Command::ViewStock { client: viewer.client, server: Some(id) },
     );
-    let customer = words.name(&viewer.client.owner().name());
+    let customer = words.customer(viewer.client);
     let rows = [
         (
             words.text("inspect.process"),

@@ -29,7 +29,7 @@ pub(super) fn inspect(frame: &Frame, id: ClientId, words: &Words) -> Inspection 
         ),
     ];
     let mut found = Inspection {
-        title: words.name(&id.owner().name()),
+        title: words.customer(id),
         state: if is_losing { words.text("inspect.loses-reply").to_string() } else { String::new() },
         main: Button::all(main, words),
         minor: Button::all(

@@ -131,7 +131,7 @@ fn fields(packet: &Packet, words: &Words) -> Vec<(&'static str, String)> {
 fn entries(packet: &Packet, words: &Words) -> String {
     let line = |entry: &Entry| {
         let content = match (entry.kind, entry.client, entry.number) {
-            (_, Some(client), Some(number)) => format!("{} #{number}", words.name(&client.owner().name())),
+            (_, Some(client), Some(number)) => format!("{} #{number}", words.customer(client)),
             (EntryKind::Open, ..) => words.text("raft.open").to_string(),
             (EntryKind::Members, ..) => words.text("raft.config").to_string(),
             _ => words.text("raft.no-op").to_string(),

@@ -181,7 +181,7 @@ pub fn inspect(frame: &Frame, target: InspectTarget, viewer: Viewer, words: &Wor
 /// Such as "Cheolsu's last wait: 63 ms", so that a change shows its cost where the chart is out of sight.
 fn last_wait(frame: &Frame, words: &Words) -> Option<String> {
     let Latency { client, number, unit, .. } = latency(frame, words)?;
-    let name = args([("name", plain(words.name(&client.owner().name())))]);
+    let name = args([("name", plain(words.customer(client)))]);
     Some(format!("{}: {number} {unit}", words.fill("what-if.wait-time", &name)))
 }
 

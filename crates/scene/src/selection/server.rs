@@ -149,12 +149,7 @@ fn cache(frame: &Frame, id: ServerId, words: &Words) -> Option<String> {
     let mut saved: Vec<_> = frame.answers.iter().filter(|saved| saved.server == id).collect();
     saved.sort_by_key(|saved| Reverse((saved.index, saved.number)));
     let replies = saved.into_iter().take(REPLIES_MAX).map(|saved| {
-        format!(
-            "{} #{} {}",
-            words.name(&saved.client.owner().name()),
-            saved.number,
-            reply(frame, saved, words)
-        )
+        format!("{} #{} {}", words.customer(saved.client), saved.number, reply(frame, saved, words))
     });
     let list = replies.collect::<Vec<_>>().join(", ");
     (!list.is_empty()).then(|| words.fill("inspect.cache", &args([("list", plain(list))])))

@@ -91,7 +91,7 @@ fn caption(operation: &Operation, compares_durations: bool, words: &Words) -> St
     };
     let duration = time_short(Time::ZERO + operation.ends.since(operation.begins), words);
     let values = args([
-        ("name", word(format!("name.{}", operation.client.owner().name()))),
+        ("name", word(operation.client.name_key())),
         ("server", plain(operation.server)),
         ("count", plain(swords)),
         ("time", plain(duration)),

@@ -207,7 +207,7 @@ fn sentence(step: &CommandGroup, words: &Words) -> String {
         args.insert("goods".to_string(), plain(goods));
     }
     if let Some(client) = step.client {
-        args.insert("client".to_string(), word(format!("name.{}", client.owner().name())));
+        args.insert("client".to_string(), word(client.name_key()));
     }
     if let Some(other) = step.other {
         args.insert("server".to_string(), plain(other));

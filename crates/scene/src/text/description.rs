@@ -1,7 +1,7 @@
 //! Describes the picture of a frame for those who cannot see it: a sentence or two for each server and each customer.
 
 use model::frame::{Client, DETAILED_CLIENTS_MAX, Entry, Frame, Link, Role, Server};
-use model::ids::{ClientId, Endpoint, ServerId};
+use model::ids::{Endpoint, ServerId};
 use model::words::{Words, plain, word};
 
 use super::labels::{args, entry, money, role};
@@ -61,7 +61,7 @@ pub(crate) fn describe_network(frame: &Frame, words: &Words) -> Vec<String> {
         .then(|| words.fill("described.split", &args([("groups", plain(sides.join("; ")))])));
     let end = |end| match end {
         Endpoint::Server(id) => plain(id),
-        Endpoint::Client(id) => plain(name(id, words)),
+        Endpoint::Client(id) => plain(words.customer(id)),
     };
     let of_link = |link: &Link| {
         if let (Endpoint::Server(from), Endpoint::Server(to)) = (link.from, link.to) {
@@ -112,7 +112,7 @@ pub(crate) fn describe_server(frame: &Frame, server: &Server, detail: Detail, wo
     }
     let saved = frame.answers.iter().filter(|saved| saved.server == server.id);
     if let Some(newest) = saved.max_by_key(|saved| (saved.index, saved.number)) {
-        let values = args([("name", plain(name(newest.client, words))), ("number", plain(newest.number))]);
+        let values = args([("name", plain(words.customer(newest.client))), ("number", plain(newest.number))]);
         sentences.push(words.fill("described.cache", &values));
     }
     sentences.join(" ")
@@ -179,8 +179,4 @@ fn of_customer(client: &Client, words: &Words) -> String {
         text = format!("{text} {}", words.text("described.waits"));
     }
     text
-}
-
-fn name(client: ClientId, words: &Words) -> String {
-    words.name(&client.owner().name())
 }

@@ -43,7 +43,7 @@ pub fn place(endpoint_name: Endpoint, words: &Words) -> String {
     match endpoint_name {
         Endpoint::Server(id) if id.is_in_a_cluster() => id.to_string(),
         Endpoint::Server(id) => words.text(&format!("machine.{id}")).to_string(),
-        Endpoint::Client(id) => words.name(&id.owner().name()),
+        Endpoint::Client(id) => words.customer(id),
     }
 }
 
@@ -108,7 +108,7 @@ pub fn request_status(request: &Request, words: &Words) -> String {
 /// The content of a log entry: "Cheolsu: buys 1 Legendary Sword (#1)".
 pub fn entry(entry: &Entry, words: &Words) -> String {
     let args = args([
-        ("who", plain(entry.client.map(|id| words.name(&id.owner().name())).unwrap_or_default())),
+        ("who", plain(entry.client.map(|id| words.customer(id)).unwrap_or_default())),
         ("number", plain(entry.number.unwrap_or(0))),
         ("count", plain(entry.count.unwrap_or(1))),
         ("item", word(entry.item.map_or(String::new(), |item| format!("item.{}", item.name())))),

@@ -161,7 +161,7 @@ fn machine(server: ServerId) -> Arg {
 
 /// The name of the client's customer.
 pub(super) fn name(client: ClientId) -> Arg {
-    word(format!("name.{}", client.owner().name()))
+    word(client.name_key())
 }
 
 fn most_important(details: &[Detail]) -> Option<EventText> {
