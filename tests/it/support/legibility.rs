@@ -9,7 +9,7 @@ use model::words::Words;
 use scene::cluster::layout::{Form, Layout, remote_region, seated_customers};
 use scene::cluster::{self, PacketShape, message};
 use scene::graphics::geometry::{Point, Rect, along};
-use scene::graphics::label::{FONT, text_width};
+use scene::graphics::label::{FONT, bold_width, regular_width};
 use scene::graphics::shape::{Content, Shape};
 use scene::raft_view::{self, Focus, Playback, RaftLayout, Viewport};
 use scene::slide::panels::Panels;
@@ -135,7 +135,7 @@ fn collect(
         (Content::Text(content), Ok(size)) => {
             let has = |class| attribute("class").contains(class);
             let [x, y] = ["x", "y"].map(|name| attribute(name).parse::<f64>().expect("a number"));
-            let width = text_width(content, size, has("bold"));
+            let width = if has("bold") { bold_width(content, size) } else { regular_width(content, size) };
             let shift = width / 2.0 * (f64::from(has("starts")) - f64::from(has("ends")));
             let at = moved(origin, scale, angle, x + shift, y - 0.36 * size);
             texts.push(Text {

@@ -4,7 +4,7 @@ use model::words::{Words, plain};
 
 use super::Speech;
 use crate::graphics::geometry::{Point, Rect};
-use crate::graphics::label::{FONT, Label, text_width};
+use crate::graphics::label::{FONT, Label, bold_width};
 use crate::graphics::shape::{Shape, path_shape, rectangle, units};
 use crate::text::labels::{args, grouped, money};
 use crate::text::machines::duration;
@@ -48,7 +48,7 @@ pub fn side_bubble(text: &str, side: f64) -> Vec<Shape> {
 
 /// Draws a tight bubble without a tail around the origin. Also returns its size.
 pub fn tag(text: &str) -> (Vec<Shape>, Point) {
-    let size = Point::new(text_width(text, FONT, true) + 12.0, 24.0);
+    let size = Point::new(bold_width(text, FONT) + 12.0, 24.0);
     let said = Shape::new("text").class("said").with("y", 6).with_text(text);
     (vec![rectangle("bubble", Rect::around(Point::default(), size.x, size.y), 9.0), said], size)
 }
@@ -59,5 +59,5 @@ fn bubble_with(point: Shape, text: &str) -> Vec<Shape> {
 }
 
 pub fn bubble_half_width(text: &str) -> f64 {
-    text_width(text, FONT, true) / 2.0 + 13.0
+    bold_width(text, FONT) / 2.0 + 13.0
 }

@@ -80,13 +80,14 @@ impl Label {
     }
 
     /// Bold if `is_important`, and grey otherwise.
-    pub fn stress(self, is_important: bool) -> Label {
+    pub fn bold_or_faint(self, is_important: bool) -> Label {
         if is_important { self.bold() } else { self.faint() }
     }
 
     pub fn width(&self) -> f64 {
         let remark = self.remark.as_ref().map_or(0.0, |remark| REMARK_GAP + regular_width(remark, self.size));
-        text_width(&self.text, self.size, self.is_bold) + remark
+        let width_of = if self.is_bold { bold_width } else { regular_width };
+        width_of(&self.text, self.size) + remark
     }
 
     pub fn rect(&self) -> Rect {
@@ -125,11 +126,6 @@ pub fn regular_width(text: &str, size: f64) -> f64 {
 
 pub fn bold_width(text: &str, size: f64) -> f64 {
     regular_width(text, size) * BOLD_FACTOR
-}
-
-/// For a text whose weight is known only at run time.
-pub fn text_width(text: &str, size: f64, is_bold: bool) -> f64 {
-    if is_bold { bold_width(text, size) } else { regular_width(text, size) }
 }
 
 /// Relative to the type size.

@@ -306,7 +306,7 @@ impl Note {
 
     pub fn paint(&self, words: &Words) -> Shape {
         let name = |key, x, y| Label::new(words.text(key), x, y).bold().shape();
-        let remark = |key, x, y| Label::new(words.text(key), x, y + LINE).stress(false).shape();
+        let remark = |key, x, y| Label::new(words.text(key), x, y + LINE).faint().shape();
         let pointer = |points: &[Point]| path_shape("pointer", &line(points));
         let shapes = match *self {
             Note::Count { ref majority, spot, pointer: ref points } => {
@@ -345,7 +345,7 @@ impl Note {
                     (false, true) => {
                         vec![
                             name(at.y - LINE / 2.0),
-                            line("part.cache-more", at.y + LINE / 2.0).stress(false).shape(),
+                            line("part.cache-more", at.y + LINE / 2.0).faint().shape(),
                         ]
                     }
                 }

@@ -118,7 +118,7 @@ impl PriceList {
 
     pub fn paint(&self, words: &Words) -> Shape {
         let Point { x, y } = self.corner;
-        let heading = Label::new(words.text("goods.prices"), x, y).anchor(Anchor::End).stress(false);
+        let heading = Label::new(words.text("goods.prices"), x, y).anchor(Anchor::End).faint();
         let mut shapes = vec![heading.shape()];
         for (nth, (item, won)) in Item::ALL.into_iter().zip(self.won).enumerate() {
             let y = y + self.step * (nth + 1) as f64;

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::episode::LineView;
 use super::headline::{headline, of_line};
-use crate::graphics::label::text_width;
+use crate::graphics::label::{bold_width, regular_width};
 
 /// Encloses the bold values in the text of a reason.
 const BOLD: char = '*';
@@ -31,9 +31,15 @@ impl RuleLine {
     /// line in smaller type, so that the picture below it stays in place.
     pub fn widths(&self) -> [f64; 2] {
         let width = |reason: &Reason| {
-            reason.parts.iter().map(|(text, is_bold)| text_width(text, 1.0, *is_bold)).sum()
+            reason
+                .parts
+                .iter()
+                .map(
+                    |(text, is_bold)| if *is_bold { bold_width(text, 1.0) } else { regular_width(text, 1.0) },
+                )
+                .sum()
         };
-        [text_width(&self.decision, 1.0, true), self.reasons.iter().map(width).fold(1.0, f64::max)]
+        [bold_width(&self.decision, 1.0), self.reasons.iter().map(width).fold(1.0, f64::max)]
     }
 
     /// The decision and each reason that the server checked, as plain text.

@@ -18,7 +18,7 @@ use scene::export::pptx::Heading;
 use scene::export::svg;
 use scene::graphics::geometry::Point;
 use scene::graphics::inline_styles::light;
-use scene::graphics::label::{text_width, wrap};
+use scene::graphics::label::{bold_width, regular_width, wrap};
 use scene::graphics::qr;
 use scene::graphics::shape::{Shape, group, translate};
 use scene::rulebook::note::{RuleNote, named_note, unnamed_note};
@@ -124,7 +124,7 @@ pub fn place(
 /// Marks up a question with line breaks between sentences, provided that each sentence fits on one line.
 fn question(text: &str) -> Markup {
     let sentences = sentences(text);
-    match sentences.iter().all(|sentence| text_width(sentence, 1.0, true) <= 21.0) {
+    match sentences.iter().all(|sentence| bold_width(sentence, 1.0) <= 21.0) {
         true => super::sentence_spans(&sentences),
         false => html! { (text) },
     }
@@ -283,7 +283,7 @@ impl Slide<'_> {
         let drawing = question_picture::picture(frame, &scene, self.words);
         shapes.push(drawing.with("x", 40).with("y", top).with("width", 760).with("height", 1060.0 - top));
         let answers = self.answer_texts();
-        let widest = answers.iter().map(|answer| text_width(answer, 1.0, true)).fold(0.0, f64::max);
+        let widest = answers.iter().map(|answer| bold_width(answer, 1.0)).fold(0.0, f64::max);
         let size = (ANSWER_WIDTH / widest).clamp(SMALLEST_ANSWER, 56.0);
         for (nth, answer) in answers.iter().enumerate() {
             let y = 400.0 + 132.0 * nth as f64;
@@ -366,7 +366,7 @@ fn join_link(site: Option<&str>, path: &str) -> Option<Shape> {
     let (host, folder) = url.split_at(url.find('/').unwrap_or(url.len()));
     let path = format!("/{path}");
     let lines: Vec<&str> = [host, folder, &path].into_iter().filter(|line| !line.is_empty()).collect();
-    let widest = lines.iter().map(|line| text_width(line, 1.0, true)).fold(0.0, f64::max);
+    let widest = lines.iter().map(|line| bold_width(line, 1.0)).fold(0.0, f64::max);
     let size = (190.0 / widest).min(17.0);
     // Align the last line with the bottom of the QR code, excluding its quiet zone.
     let lines = lines.iter().rev().enumerate().map(|(nth, line)| {
@@ -427,7 +427,7 @@ mod tests {
                     slide.topic()
                 );
                 for line in slide.text("slide.why").lines() {
-                    assert!(text_width(line, 24.0, false) <= 1_216.0, "{line}");
+                    assert!(regular_width(line, 24.0) <= 1_216.0, "{line}");
                 }
             }
         }

@@ -3,7 +3,7 @@
 use model::escape::Escaped;
 
 use super::Heading;
-use crate::graphics::label::{text_width, wrap};
+use crate::graphics::label::{bold_width, regular_width, wrap};
 use crate::text::explanation::Reason;
 
 const WIDTH: f64 = 1_280.0;
@@ -101,7 +101,10 @@ fn paragraphs(
     let texts: Vec<String> =
         lines.iter().map(|line| line.parts.iter().map(|(text, _)| text.as_str()).collect()).collect();
     let width = |line: &Reason| -> f64 {
-        line.parts.iter().map(|(text, is_bold)| text_width(text, 1.0, *is_bold)).sum()
+        line.parts
+            .iter()
+            .map(|(text, is_bold)| if *is_bold { bold_width(text, 1.0) } else { regular_width(text, 1.0) })
+            .sum()
     };
     let widest = lines.iter().map(width).fold(1.0, f64::max);
     let size = (TEXT_WIDTH / widest).floor().clamp(smallest, largest);

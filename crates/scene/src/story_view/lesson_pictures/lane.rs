@@ -111,7 +111,7 @@ pub fn tile(look: Look, side: f64) -> Shape {
 pub fn key(look: Look, orders: u32, at: Point, words: &Words) -> Shape {
     let text = label(counted("pile", orders, words), Point::new(at.x + 27.0, at.y));
     let sample = group("", vec![tile(look, 22.0)]).at(Point::new(at.x + 11.0, at.y));
-    group("key", vec![sample, text.anchor(Anchor::Start).stress(false).shape()])
+    group("key", vec![sample, text.anchor(Anchor::Start).faint().shape()])
 }
 
 /// Dots that run along a path. The more users send them, the denser they are.

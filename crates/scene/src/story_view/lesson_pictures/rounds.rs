@@ -381,7 +381,8 @@ impl Rounds {
             rounds => counted("rounds", rounds, words),
         };
         let figure = |text: String, x, anchor| {
-            let label = Label::new(text, x, plan.time.center().y).anchor(anchor).stress(!commits.is_empty());
+            let label =
+                Label::new(text, x, plan.time.center().y).anchor(anchor).bold_or_faint(!commits.is_empty());
             label.size(if commits.is_empty() { plan.font } else { plan.font + 3.0 }).shape()
         };
         let mut shapes = vec![

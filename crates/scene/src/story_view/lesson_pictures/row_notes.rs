@@ -98,7 +98,7 @@ impl Kind {
         match self {
             Kind::NeverCommitted | Kind::Overwritten => label.bold().class("alarm"),
             Kind::CheolsusSword | Kind::HeldBack => label.bold(),
-            Kind::NoSword | Kind::Leads { .. } => label.stress(false),
+            Kind::NoSword | Kind::Leads { .. } => label.faint(),
         }
     }
 }

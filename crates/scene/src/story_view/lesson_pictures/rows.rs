@@ -500,7 +500,7 @@ impl Rows {
     fn indexes(&self, words: &Words) -> Vec<Shape> {
         let plan = self.grid.plan;
         let heading = |text: String, x: f64| {
-            label(text, Point::new(x, plan.corner.y - plan.font)).size(plan.font).stress(false)
+            label(text, Point::new(x, plan.corner.y - plan.font)).size(plan.font).faint()
         };
         let name = heading(words.text("raft.index").to_string(), plan.corner.x - 2.0).anchor(Anchor::End);
         let longest = self.rows.iter().map(|row| row.snapshot + row.entries.len()).max().unwrap_or(0);
@@ -519,7 +519,7 @@ impl Rows {
         let plan = self.grid.plan;
         let number = |column: usize| {
             let at = Point::new(self.grid.cell(0, column).x, plan.corner.y - 0.65 * plan.font);
-            label(self.grid.hidden + column + 1, at).size(plan.font).stress(false).shape()
+            label(self.grid.hidden + column + 1, at).size(plan.font).faint().shape()
         };
         (0..self.grid.count).filter(has_purchase).map(number).collect()
     }
@@ -532,7 +532,7 @@ impl Rows {
         if plan == &WIDE {
             let [above, below] =
                 [-11.0, 11.0].map(|y| Point::new(plan.lane - 24.0, plan.y(last - 1) - 20.0 + y));
-            let said = label(counted("up-to", purchases as u32, words), below).size(plan.font).stress(false);
+            let said = label(counted("up-to", purchases as u32, words), below).size(plan.font).faint();
             return vec![name(above).anchor(Anchor::End).shape(), said.anchor(Anchor::End).shape()];
         }
         let at = Point::new(self.grid.edge(self.rows[last].length()) + 40.0, plan.y(last));

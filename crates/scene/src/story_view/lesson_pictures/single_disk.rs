@@ -358,7 +358,7 @@ impl SingleDisk {
         let money = vec![label(labels::money(values.money, words), money).size(plan.figures).bold().shape()];
         let nothing = label(words.text("client.owns-nothing"), items).size(FONT.max(0.66 * plan.figures));
         let items = match values.items.is_empty() {
-            true => vec![if self.is_half { alarm(nothing) } else { nothing.stress(false) }.shape()],
+            true => vec![if self.is_half { alarm(nothing) } else { nothing.faint() }.shape()],
             false => self.items(&values.items, items, cells[1].width),
         };
         let cell = |nth: usize, name, content: Vec<Shape>| {
@@ -367,7 +367,7 @@ impl SingleDisk {
                 1 if self.is_half => "value wrong",
                 _ => "value",
             };
-            let title = label(text(name, words), cells[nth].at(0.5, 0.23)).size(plan.font).stress(false);
+            let title = label(text(name, words), cells[nth].at(0.5, 0.23)).size(plan.font).faint();
             group("", [vec![rectangle(class, cells[nth], 14.0), title.shape()], content].concat())
         };
         [cell(0, "balance", money), cell(1, "items", items)]
@@ -439,7 +439,7 @@ impl SingleDisk {
             let name = Label::new(name, way[0].x - RIDER / 2.0 - 3.0, self.plan.gap()).size(self.plan.font);
             let mut shapes = vec![
                 Arrow { kind, path: way.to_vec() }.shape(),
-                name.anchor(Anchor::End).stress(is_begun[nth]).shape(),
+                name.anchor(Anchor::End).bold_or_faint(is_begun[nth]).shape(),
             ];
             shapes.extend((riding == Some(nth)).then(|| rider("down", way, nth, memory)));
             group("", shapes)
@@ -472,7 +472,7 @@ impl SingleDisk {
         let mut shapes = Vec::from(ways.map(|way| Arrow { kind, path: way.to_vec() }.shape()));
         shapes.extend([
             label(text("after-crash", words), below(at, -0.45)).size(self.plan.font).class("alarm").shape(),
-            label(text(name, words), below(at, 0.5)).size(self.plan.font).stress(is_done).shape(),
+            label(text(name, words), below(at, 0.5)).size(self.plan.font).bold_or_faint(is_done).shape(),
         ]);
         // Without a sword on disk, there is none to carry up.
         let carried = if values.items.is_empty() { 0..1 } else { 0..2 };

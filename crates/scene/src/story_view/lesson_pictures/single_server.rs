@@ -339,11 +339,10 @@ impl SingleServer {
             label(text("server", words), plan.title).bold().shape(),
             bar(Tone::Room, plan.memory),
             bar(if is_filling { Tone::Jammed } else { Tone::Now }, used),
-            if is_filling { alarm(memory) } else { memory.stress(false) }.shape(),
+            if is_filling { alarm(memory) } else { memory.faint() }.shape(),
         ];
-        let line = |(nth, line)| {
-            label(line, below(plan.title, f64::from(nth))).size(plan.font).stress(false).shape()
-        };
+        let line =
+            |(nth, line)| label(line, below(plan.title, f64::from(nth))).size(plan.font).faint().shape();
         shapes.extend((1..).zip(self.capacity(words).lines()).map(line));
         shapes
     }
@@ -370,7 +369,7 @@ impl SingleServer {
             let x = area.left + step * (nth as f64 + 0.5);
             let toned = |text: String, y| {
                 let label = Label::new(text, x, y).size(font);
-                if tone == Tone::Jammed { alarm(label) } else { label.stress(tone == Tone::Now) }
+                if tone == Tone::Jammed { alarm(label) } else { label.bold_or_faint(tone == Tone::Now) }
             };
             let height = column.wait_us.map_or(0.0, |us| (area.height * us as f64 / longest as f64).max(3.0));
             let top = area.bottom() - height;

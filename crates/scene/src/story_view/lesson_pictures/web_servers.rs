@@ -347,7 +347,7 @@ impl WebServers {
                         .anchor(Anchor::End)
                 }
             };
-            labels.push(if is_bottleneck || !web.up { alarm(count) } else { count.stress(false) });
+            labels.push(if is_bottleneck || !web.up { alarm(count) } else { count.faint() });
         }
         // A second line has room only above a free row.
         if is_bottleneck && nth + 1 == self.webs.len() && nth + 1 < ROWS {
@@ -389,9 +389,9 @@ impl WebServers {
         };
         [
             label(counted("web-servers", count, words), plan.web_title).bold(),
-            label(counted(webs, count, words), below(plan.web_title, 1.0)).size(plan.font).stress(false),
+            label(counted(webs, count, words), below(plan.web_title, 1.0)).size(plan.font).faint(),
             of_database("database", 0.0).bold(),
-            of_database(database, 1.0).size(plan.font).stress(false),
+            of_database(database, 1.0).size(plan.font).faint(),
         ]
     }
 
@@ -413,9 +413,9 @@ impl WebServers {
         }
         vec![
             number(self.orders_per_second, 12.0, 205.0).size(34.0).anchor(Anchor::Start),
-            Label::new(orders_unit, 12.0, 233.0).anchor(Anchor::Start).stress(false),
+            Label::new(orders_unit, 12.0, 233.0).anchor(Anchor::Start).faint(),
             sales(622.0, 28.0).size(34.0),
-            Label::new(sales_unit, 622.0, 56.0).stress(false),
+            Label::new(sales_unit, 622.0, 56.0).faint(),
         ]
     }
 }

@@ -216,8 +216,7 @@ impl Workers {
             }
         };
         let Some(order) = &self.orders[nth] else {
-            let task =
-                label(text("checks-balance", words), Point::new(first.x, at.y)).anchor(anchor).stress(false);
+            let task = label(text("checks-balance", words), Point::new(first.x, at.y)).anchor(anchor).faint();
             let place = rounded_square("place", at, plan.tile / 2.0, 0.24 * plan.tile);
             return std::iter::once(place).chain(self.is_concurrent.then(|| task.shape())).collect();
         };
