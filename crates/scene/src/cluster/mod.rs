@@ -30,7 +30,7 @@ pub use network::{
     LinkKind, LinkShape, LinkStyle, PacketShape, links, packet_path, packet_shape, smooth_path, styled_links,
     travelled_part,
 };
-pub use queries::{is_free_play, is_held, newest, servers_with_accounts, will_wait};
+pub use queries::{is_held, is_outside_lesson, newest, servers_with_accounts, will_wait};
 pub use server::{Face, Gaze, ServerShape, is_refused, server_shape};
 pub use speech::Speech;
 

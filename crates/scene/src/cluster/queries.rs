@@ -13,7 +13,7 @@ pub fn all_accept_writes(frame: &Frame) -> bool {
 
 /// True outside a lesson's game, which shows only what it has introduced so far, and outside a recording,
 /// which reveals neither reply caches nor all votes.
-pub fn is_free_play(frame: &Frame) -> bool {
+pub fn is_outside_lesson(frame: &Frame) -> bool {
     frame.game.is_none() && frame.recorded.is_none()
 }
 

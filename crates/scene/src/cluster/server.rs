@@ -7,7 +7,7 @@ use model::rules::TermRule;
 use model::time::Span;
 
 use super::layout::Layout;
-use super::queries::{all_accept_writes, is_free_play, is_isolated};
+use super::queries::{all_accept_writes, is_isolated, is_outside_lesson};
 use super::speech::{Speech, disputed_balance};
 use crate::graphics::geometry::Point;
 use crate::graphics::tile::Tile;
@@ -69,7 +69,7 @@ impl ServerShape {
             has_vote: server.has_vote,
             paused: server.paused,
             term: server.term,
-            is_lone: frame.servers.len() == 1 && !is_free_play(frame),
+            is_lone: frame.servers.len() == 1 && !is_outside_lesson(frame),
             queue: server.queue,
             inbox: server.inbox,
             entries_total: server.last_index,
@@ -107,7 +107,7 @@ impl ServerShape {
     pub fn with_eyes(frame: &Frame, server: &frame::Server, layout: &Layout) -> Option<ServerShape> {
         let at = layout.at(Endpoint::Server(server.id))?;
         let is_comparison = layout.form.is_comparison();
-        let is_lesson = !is_free_play(frame);
+        let is_lesson = !is_outside_lesson(frame);
         let balance = if is_running(server) { disputed_balance(frame, server, is_comparison) } else { None };
 
         Some(ServerShape {

@@ -75,8 +75,8 @@ pub(super) fn price_list(frame: &Frame, layout: &Layout) -> Option<PriceList> {
     let wealth = customer.account.money + owned.sum::<i64>();
     let step = if layout.form.is_small() { 24.0 } else { 32.0 };
     let list = PriceList { corner: Point::new(layout.width - 6.0, 16.0), step, won };
-    let is_told = frame.game.is_some() && !layout.form.is_comparison();
-    (is_told && (won[0]..2 * won[0]).contains(&wealth)).then_some(list)
+    let is_lone_lesson_picture = frame.game.is_some() && !layout.form.is_comparison();
+    (is_lone_lesson_picture && (won[0]..2 * won[0]).contains(&wealth)).then_some(list)
 }
 
 impl Shelf {

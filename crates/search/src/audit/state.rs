@@ -116,8 +116,9 @@ fn check_disk(sim: &Sim, node: &Node, disk: &Disk) -> Checked {
     let last = stored.records.last().map_or(start, |record| record.entry.id);
     let in_memory = (log.start(), log.entries_from(Index(0)).len(), log.last());
     ensure((start, stored.records.len(), last) == in_memory, "the log is written to disk")?;
-    let is_told = sim.options().sync_report == Span::ZERO && sim.server(node.config().id).backlog_len() == 0;
-    ensure(!is_told || log.durable() == last.index, "an entry on disk counts as durable")
+    let knows_of_every_sync =
+        sim.options().sync_report == Span::ZERO && sim.server(node.config().id).backlog_len() == 0;
+    ensure(!knows_of_every_sync || log.durable() == last.index, "an entry on disk counts as durable")
 }
 
 /// `None` if the disk has no such record, or a snapshot has replaced it.
