@@ -13,7 +13,7 @@ use model::words::plain;
 use scene::cluster::layout::Layout;
 use scene::graphics::geometry::Rect;
 use scene::graphics::shape::units;
-use scene::story_view::lesson_pictures::Subject;
+use scene::story_view::lesson_pictures::LessonPictureKind;
 use scene::story_view::lesson_pictures::bet::{self, QUEUE_POSITIONS};
 use scene::story_view::lesson_pictures::rows::{Chooser, servers_with_purchases};
 use scene::text::labels::args;
@@ -24,7 +24,7 @@ pub fn LessonInput(store: Store, layout: Memo<Layout>) -> impl IntoView {
     let slider = frame_memo(store, |frame| frame.game.as_ref()?.slider.clone());
     let line_slider = move || {
         let slider = slider.get()?;
-        let has_rows = layout.read().lesson_picture == Some(Subject::Rows);
+        let has_rows = layout.read().lesson_picture == Some(LessonPictureKind::Rows);
         has_rows.then(|| view! { <LineSlider store layout slider/> })
     };
     view! {

@@ -12,7 +12,7 @@ use scene::graphics::geometry::Point;
 use scene::graphics::shape::{Content, Shape};
 use scene::raft_view::{Focus, Playback, RaftLayout, Viewport, draw};
 use scene::sandbox::past_actions::listed;
-use scene::sandbox::queue::{Fate, Queue, Row, Subject};
+use scene::sandbox::queue::{Fate, Queue, Row, RowId};
 use scene::selection::InspectTarget;
 use scene::slide::panels::Panels;
 use search::Rng;
@@ -146,7 +146,7 @@ fn no_selection_moves_a_server_a_heading_or_a_tile() {
 fn while_only_heartbeats_travel_the_list_does_not_change() {
     let mut screen = Screen::free_play(1);
     let first = Queue::moving(&screen.frame, Look::Numbers, &WORDS);
-    assert_eq!(Vec::from_iter(first.rows.iter().map(|row| row.subject)), [Subject::Heartbeats(id('C'))]);
+    assert_eq!(Vec::from_iter(first.rows.iter().map(|row| row.row_id)), [RowId::Heartbeats(id('C'))]);
     for _ in 0..100 {
         screen.tick();
         assert_eq!(Queue::moving(&screen.frame, Look::Numbers, &WORDS), first);
@@ -166,7 +166,7 @@ fn dropped_and_delayed_rows_keep_their_places_until_time_moves() {
         screen.push(Action::Commands(vec![command])).unwrap();
         queue = standing(&screen.frame, &queue);
     }
-    assert!(queue.rows.iter().map(|row| row.subject).eq(before.rows.iter().map(|row| row.subject)));
+    assert!(queue.rows.iter().map(|row| row.row_id).eq(before.rows.iter().map(|row| row.row_id)));
     assert_eq!([0, 1, 2].map(|nth| queue.rows[nth].fate), [Fate::Dropped, Fate::Late, Fate::Arrives]);
     screen.press(Action::Step);
     assert!(standing(&screen.frame, &queue).rows.iter().all(|row| row.fate != Fate::Dropped));

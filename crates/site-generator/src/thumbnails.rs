@@ -35,10 +35,10 @@ struct Shot {
 }
 
 /// The subject of a figure, its x and y position, and its scale.
-type Figure = (Subject, f64, f64, f64);
+type Figure = (Motif, f64, f64, f64);
 
 #[derive(Clone, Copy)]
-enum Subject {
+enum Motif {
     Server(u8),
     /// The lesson's own picture without its words, from this far left and top, and as much of it as fits.
     Picture(f64, f64),
@@ -52,7 +52,7 @@ enum Subject {
     Log,
 }
 
-use Subject::{Cheolsu, Copies, Log, Picture, Question, Server, Yeonghui};
+use Motif::{Cheolsu, Copies, Log, Picture, Question, Server, Yeonghui};
 
 /// The script of each thumbnail, in lesson order.
 const SCRIPTS: [&[Shot]; LessonId::ALL.len()] = [
@@ -200,12 +200,12 @@ impl Run {
     }
 }
 
-fn draw_figure(frame: &Frame, (subject, x, y, scale): &Figure) -> Option<Shape> {
+fn draw_figure(frame: &Frame, (motif, x, y, scale): &Figure) -> Option<Shape> {
     let words = Words::default();
     let clients: Vec<_> = frame.clients.iter().map(|client| client.id).collect();
     // The plain ring gives the servers their piles of purchases.
     let scene = draw(frame, &Layout::new(Form::Narrow, frame.servers.len() as u8, &clients));
-    let (class, shapes) = match subject {
+    let (class, shapes) = match motif {
         Server(nth) => {
             let mut server = scene.servers.get(usize::from(*nth))?.clone();
             (server.scale, server.speech, server.is_isolated, server.shown_term) = (1.0, None, false, None);
@@ -226,7 +226,7 @@ fn draw_figure(frame: &Frame, (subject, x, y, scale): &Figure) -> Option<Shape> 
             ("cropped".to_string(), vec![group("", shapes).at(Point::new(-left, -top))])
         }
         Cheolsu | Yeonghui => {
-            let client = scene.clients.get(usize::from(matches!(subject, Yeonghui)))?;
+            let client = scene.clients.get(usize::from(matches!(motif, Yeonghui)))?;
             ("client".to_string(), vec![face(client.id, client.mood, 1.0)])
         }
         Question => {

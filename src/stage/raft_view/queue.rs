@@ -15,7 +15,7 @@ use model::command::Command;
 use model::words::plain;
 use player::Action;
 use scene::cluster::message::Look;
-use scene::sandbox::queue::{Fate, Queue, Row, Subject, remark};
+use scene::sandbox::queue::{Fate, Queue, Row, RowId, remark};
 use scene::selection::InspectTarget;
 use scene::text::labels::args;
 
@@ -37,17 +37,17 @@ pub fn MessageQueue(store: Store, place: NodeRef<Div>) -> impl IntoView {
             Queue::standing(&frame, previous.unwrap_or(&Queue::default()), look, &words)
         }
     });
-    let subjects = Memo::new(move |_| queue.read().rows.iter().map(|row| row.subject).collect::<Vec<_>>());
+    let row_ids = Memo::new(move |_| queue.read().rows.iter().map(|row| row.row_id).collect::<Vec<_>>());
     let input = QueueInput::new(store, queue);
     let remark = frame_memo(store, move |frame| remark(frame, &store.words()));
     // A finger that moves up or down scrolls the page.
     let drag = if matches_media("(any-pointer: coarse)") { "queue.hint-swipe" } else { "queue.hint-drag" };
     let hint = ["queue.hint-press", drag, "queue.hint-waits"].map(|key| store.text(key)).join("\n");
     let foot = Memo::new(move |_| {
-        remark.get().or_else(|| (subjects.read().len() <= ROWS_WITH_HINT).then(|| hint.clone()))
+        remark.get().or_else(|| (row_ids.read().len() <= ROWS_WITH_HINT).then(|| hint.clone()))
     });
     let count = Memo::new(move |_| queue.read().count.filter(|count| *count > 0));
-    let is_empty = Memo::new(move |_| subjects.read().is_empty());
+    let is_empty = Memo::new(move |_| row_ids.read().is_empty());
     view! {
         <div class="queue" class:empty=is_empty node_ref=place>
             <p class="named" aria-hidden="true">
@@ -65,7 +65,7 @@ pub fn MessageQueue(store: Store, place: NodeRef<Div>) -> impl IntoView {
                 on:focusout=move |event| input.focus_out(&event)
                 on:keydown=move |event| input.on_key(store, &event)
             >
-                <For each=move || subjects.get() key=|subject| *subject children=move |subject| view! { <Item store queue subject input/> }/>
+                <For each=move || row_ids.get() key=|row_id| *row_id children=move |row_id| view! { <Item store queue row_id input/> }/>
             </ul>
             <p class="foot" prop:textContent=move || foot.get().unwrap_or_default()></p>
         </div>
@@ -73,8 +73,8 @@ pub fn MessageQueue(store: Store, place: NodeRef<Div>) -> impl IntoView {
 }
 
 #[component]
-fn Item(store: Store, queue: Memo<Queue>, subject: Subject, input: QueueInput) -> impl IntoView {
-    let row = Memo::new(move |_| queue.read().rows.iter().find(|row| row.subject == subject).cloned());
+fn Item(store: Store, queue: Memo<Queue>, row_id: RowId, input: QueueInput) -> impl IntoView {
+    let row = Memo::new(move |_| queue.read().rows.iter().find(|row| row.row_id == row_id).cloned());
     let text =
         move |of: fn(&Row) -> &str| move || row.read().as_ref().map(of).unwrap_or_default().to_string();
     let id = Memo::new(move |_| row.read().as_ref()?.message());
@@ -110,7 +110,7 @@ fn Item(store: Store, queue: Memo<Queue>, subject: Subject, input: QueueInput) -
                 aria-description=move || row.read().as_ref().map(Row::description)
                 aria-haspopup=move || id.get().map(|_| "dialog")
                 disabled=move || row.read().as_ref().is_some_and(|row| row.fate == Fate::Dropped)
-                tabindex=move || if input.tab_stop.get() == Some(subject) { "0" } else { "-1" }
+                tabindex=move || if input.tab_stop.get() == Some(row_id) { "0" } else { "-1" }
                 on:click=select
             >
                 <svg class="symbol" viewBox="-16 -16 32 32" aria-hidden="true">

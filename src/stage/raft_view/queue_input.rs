@@ -10,7 +10,7 @@ use crate::store::Store;
 use crate::store::types::Aim;
 use crate::widgets::around_target;
 use crate::widgets::focus::{elements, focus, is_focus_lost, move_among};
-use scene::sandbox::queue::{Fate, Queue, Subject};
+use scene::sandbox::queue::{Fate, Queue, RowId};
 
 /// A mouse that has not moved for this long is only lying there, and time goes on.
 const MOUSE_RESTS: Duration = Duration::from_secs(3);
@@ -25,7 +25,7 @@ pub struct QueueInput {
     /// The position of the row that had the focus last, among those that are not dropped.
     position: RwSignal<usize>,
     /// The Tab key reaches only this row.
-    pub tab_stop: Memo<Option<Subject>>,
+    pub tab_stop: Memo<Option<RowId>>,
 }
 
 impl QueueInput {
@@ -35,7 +35,7 @@ impl QueueInput {
             let queue = queue.read();
             let row =
                 queue.rows.iter().filter(|row| row.fate != Fate::Dropped).take(position.get() + 1).last();
-            row.filter(|_| store.selected.read().is_none()).map(|row| row.subject)
+            row.filter(|_| store.selected.read().is_none()).map(|row| row.row_id)
         });
         let input = QueueInput {
             pointed: RwSignal::new(None),

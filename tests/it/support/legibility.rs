@@ -13,7 +13,9 @@ use scene::graphics::label::{FONT, bold_width, regular_width};
 use scene::graphics::shape::{Content, Shape};
 use scene::raft_view::{self, Focus, Playback, RaftLayout, Viewport};
 use scene::slide::panels::Panels;
-use scene::story_view::{self, episode_notes::Note, goods::is_about_last_sword, lesson_pictures::Subject};
+use scene::story_view::{
+    self, episode_notes::Note, goods::is_about_last_sword, lesson_pictures::LessonPictureKind,
+};
 use scene::text::explanation::{pins, rule_line};
 use scene::text::worlds;
 use scene::{Scene, paint};
@@ -156,7 +158,7 @@ pub fn layout_of(frame: &Frame, form: Form) -> Layout {
     thread_local! { static KEPT: RefCell<BTreeMap<String, Layout>> = const { RefCell::new(BTreeMap::new()) }; }
     let clients = if form.is_comparison() { worlds::customer(frame) } else { seated_customers(frame) };
     let arrange = || Layout::seating(frame, &clients, form);
-    if frame.lesson.is_some() || remote_region(frame).is_some() || Subject::of(frame).is_some() {
+    if frame.lesson.is_some() || remote_region(frame).is_some() || LessonPictureKind::of(frame).is_some() {
         return arrange();
     }
     let cast = format!("{form:?} {clients:?} {:?}", Vec::from_iter(frame.server_ids()));

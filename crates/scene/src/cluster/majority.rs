@@ -22,20 +22,20 @@ pub const HEIGHT: f64 = 36.0;
 const SOCKET_RADIUS: f64 = 12.5;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Subject {
+pub enum Counted {
     PreVotes,
     Votes,
     /// The copies of the entry at this index.
     Copies(u64),
 }
 
-impl Subject {
+impl Counted {
     /// Its part of a text key.
     const fn name(self) -> &'static str {
         match self {
-            Subject::PreVotes => "pre-votes",
-            Subject::Votes => "votes",
-            Subject::Copies(_) => "copies",
+            Counted::PreVotes => "pre-votes",
+            Counted::Votes => "votes",
+            Counted::Copies(_) => "copies",
         }
     }
 }
@@ -44,7 +44,7 @@ impl Subject {
 pub struct Majority {
     /// The server that counts.
     pub server: ServerId,
-    pub subject: Subject,
+    pub counted: Counted,
     /// The counting server comes first, if it is among them.
     pub members: Vec<ServerId>,
     pub needed: usize,
@@ -62,23 +62,23 @@ pub struct Majority {
 }
 
 impl Majority {
-    fn new(frame: &Frame, server: &Server, subject: Subject, mut members: Vec<ServerId>) -> Option<Majority> {
+    fn new(frame: &Frame, server: &Server, counted: Counted, mut members: Vec<ServerId>) -> Option<Majority> {
         let quorum = frame.quorum.as_ref().filter(|_| frame.voters() > 1 && !all_accept_writes(frame))?;
         let needed: usize =
-            if matches!(subject, Subject::Copies(_)) { quorum.copies } else { quorum.votes }.into();
+            if matches!(counted, Counted::Copies(_)) { quorum.copies } else { quorum.votes }.into();
         members.sort_few_by_key(|member| (*member != server.id, *member));
         let term = server.term;
         let is_old =
-            matches!(subject, Subject::Copies(index) if server.entry(index).is_none_or(|it| it.term < term));
+            matches!(counted, Counted::Copies(index) if server.entry(index).is_none_or(|it| it.term < term));
         let names_need =
             frame.game.as_ref().is_none_or(|game| game.lesson != LessonId::MajorityQuorum) && !is_old;
         let is_own_pending = server.has_vote && !members.contains(&server.id) && members.len() < needed;
         let (of, is_committed) =
-            (frame.voters(), matches!(subject, Subject::Copies(index) if index <= server.commit_index));
+            (frame.voters(), matches!(counted, Counted::Copies(index) if index <= server.commit_index));
         let uncounted = frame.servers.iter().filter(|voter| is_vote_uncounted(frame, voter, server));
         Some(Majority {
             server: server.id,
-            subject,
+            counted,
             members,
             needed,
             of,
@@ -99,9 +99,9 @@ impl Majority {
                 _ => None,
             });
             match server.role {
-                Role::PreCandidate => Majority::new(frame, server, Subject::PreVotes, server.votes.clone()),
-                Role::Candidate => Majority::new(frame, server, Subject::Votes, server.votes.clone()),
-                Role::Leader => Majority::new(frame, server, Subject::Votes, won?),
+                Role::PreCandidate => Majority::new(frame, server, Counted::PreVotes, server.votes.clone()),
+                Role::Candidate => Majority::new(frame, server, Counted::Votes, server.votes.clone()),
+                Role::Leader => Majority::new(frame, server, Counted::Votes, won?),
                 _ => None,
             }
         };
@@ -129,7 +129,7 @@ impl Majority {
         };
         let known: Vec<_> = commit.map_or_else(of_deposed, |commit| commit.match_indexes.clone());
         let members = known.into_iter().filter(|(_, upto)| *upto >= index).map(|(server, _)| server);
-        Majority::new(frame, leader, Subject::Copies(index), members.collect())
+        Majority::new(frame, leader, Counted::Copies(index), members.collect())
     }
 
     /// The decision that the Story view counts: an election, or else the newest purchase until the step after
@@ -162,7 +162,7 @@ impl Majority {
         let leader = frame.leader()?;
         let index = leader.log.iter().rfind(|entry| entry.item.is_some())?.index;
         if let Some(holders) = deciding_copies(frame, leader.id, index) {
-            return Some((leader, index, Majority::new(frame, leader, Subject::Copies(index), holders)?));
+            return Some((leader, index, Majority::new(frame, leader, Counted::Copies(index), holders)?));
         }
         let mut copies = Majority::of_copies(frame, leader, index)?;
         copies.members.truncate(copies.needed);
@@ -171,30 +171,30 @@ impl Majority {
 
     /// The caption, and a shorter one for a narrow place.
     pub fn captions(&self, words: &Words) -> [String; 2] {
-        let subject = self.subject.name();
+        let counted = self.counted.name();
         let (verb, count) = match self.members.len() {
             have if have < self.needed && self.names_need => ("needs", self.needed),
-            0 if matches!(self.subject, Subject::Copies(_)) => ("awaits", 0),
+            0 if matches!(self.counted, Counted::Copies(_)) => ("awaits", 0),
             have => ("has", have),
         };
         let values = args([("server", plain(self.server)), ("count", plain(count))]);
-        [format!("majority.{verb}-{subject}"), format!("majority.{subject}")]
+        [format!("majority.{verb}-{counted}"), format!("majority.{counted}")]
             .map(|key| words.fill(&key, &values))
     }
 
     /// The caption of a count that stands beside its server, and so need not name it. It leaves out how many are
     /// needed if that would make it wider than `room`.
     pub fn caption_beside(&self, room: f64, words: &Words) -> String {
-        let subject = self.subject.name();
+        let counted = self.counted.name();
         let key = match self.members.len() < self.needed && self.names_need {
             _ if self.is_committed => "count.committed".to_string(),
-            true => format!("count.needs-{subject}"),
-            false => format!("count.{subject}"),
+            true => format!("count.needs-{counted}"),
+            false => format!("count.{counted}"),
         };
         let (count, needed) = (plain(self.members.len()), plain(self.needed));
         let values = args([("count", count), ("needed", needed), ("of", plain(self.of))]);
         let whole = Some(words.fill(&key, &values)).filter(|text| bold_width(text, FONT) <= room);
-        whole.unwrap_or_else(|| words.fill(&format!("count.{subject}"), &values))
+        whole.unwrap_or_else(|| words.fill(&format!("count.{counted}"), &values))
     }
 
     /// The sockets around the origin. They overlap if they would be wider than `room`.

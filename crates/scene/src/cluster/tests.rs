@@ -364,8 +364,8 @@ fn followers_look_at_the_leader_and_crashed_servers_have_no_timer() {
 
 #[test]
 fn the_sockets_count_an_election_or_else_the_newest_purchase() {
-    use majority::Subject::{Copies, Votes};
-    let counted = |frame: &Frame| Majority::of_story(frame).map(|it| (it.subject, it.members));
+    use majority::Counted::{Copies, Votes};
+    let counted = |frame: &Frame| Majority::of_story(frame).map(|it| (it.counted, it.members));
     let mut frame = in_lesson();
     assert_eq!(counted(&frame), Some((Votes, vec![id(3)])));
     frame.servers[3].role = Role::Follower;

@@ -15,7 +15,7 @@ use model::sort::SortFew;
 use model::words::plain;
 
 use super::canvas::Canvas;
-use crate::cluster::majority::{self, Majority, Subject};
+use crate::cluster::majority::{self, Counted, Majority};
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{Anchor, FONT, LINE, Label, bold_width};
 use crate::graphics::shape::{Shape, group};
@@ -240,7 +240,7 @@ fn tallies(canvas: &Canvas, counts: &[Majority], corner: Rect) -> Vec<Part> {
 /// Such as "B: 1 vote, needs 3", or else "B: 1/3", at the top right of an area.
 fn tally(canvas: &Canvas, count: &Majority, area: Rect) -> Option<Part> {
     let counted = count.members.len();
-    let is_of_copies = matches!(count.subject, Subject::Copies(_));
+    let is_of_copies = matches!(count.counted, Counted::Copies(_));
     let prefix = if is_of_copies { String::new() } else { format!("{}: ", count.server) };
 
     let in_words = if is_of_copies && counted > count.needed {

@@ -21,7 +21,7 @@ pub struct Queue {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Subject {
+pub enum RowId {
     Message(u64),
     /// The heartbeats of this leader, and their replies.
     Heartbeats(ServerId),
@@ -29,7 +29,7 @@ pub enum Subject {
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
-    pub subject: Subject,
+    pub row_id: RowId,
     /// Its accessible name.
     pub name: String,
     pub symbol: Shape,
@@ -51,8 +51,8 @@ impl Row {
 
     /// The message in flight that it stands for, if it is exactly one.
     pub fn message(&self) -> Option<u64> {
-        match self.subject {
-            Subject::Message(id) if self.fate != Fate::Dropped => Some(id),
+        match self.row_id {
+            RowId::Message(id) if self.fate != Fate::Dropped => Some(id),
             _ => None,
         }
     }
@@ -99,7 +99,7 @@ impl Queue {
         let tolerance_us = if is_just_delayed || !frame.dropped.is_empty() { 1_000 } else { 0 };
         if previous.stands_at.is_some_and(|at| (at.us() - frame.at.us()).abs() <= tolerance_us) {
             let is_dropped =
-                |row: &&Row| matches!(row.subject, Subject::Message(id) if frame.dropped.contains(&id));
+                |row: &&Row| matches!(row.row_id, RowId::Message(id) if frame.dropped.contains(&id));
             let status = words.text("queue.dropped");
             rows.extend(previous.rows.iter().filter(is_dropped).map(|row| Row {
                 name: format!("{status}: {}", row.route),
@@ -108,7 +108,7 @@ impl Queue {
                 ..row.clone()
             }));
             rows.sort_few_by_key(|row| {
-                previous.rows.iter().position(|old| old.subject == row.subject).unwrap_or(usize::MAX)
+                previous.rows.iter().position(|old| old.row_id == row.row_id).unwrap_or(usize::MAX)
             });
         }
         Queue { rows, count: Some(frame.packets.len() + frame.omitted_packets), stands_at: Some(frame.at) }
@@ -150,7 +150,7 @@ fn row(frame: &Frame, packet: &Packet, look: Look, words: &Words) -> Row {
         if packet.kind == MessageKind::Append { look } else { Look::Numbers },
     );
     Row {
-        subject: Subject::Message(packet.id),
+        row_id: RowId::Message(packet.id),
         name: labels::packet(packet, words),
         symbol: group(&packet.term.map_or("gen-none".to_string(), term_class), shapes),
         route: format!("{} → {}", labels::place(packet.from, words), labels::place(packet.to, words)),
@@ -189,7 +189,7 @@ fn heartbeats(frame: &Frame, leader: &Server, words: &Words) -> Row {
     };
     let server = args([("server", plain(leader.id))]);
     Row {
-        subject: Subject::Heartbeats(leader.id),
+        row_id: RowId::Heartbeats(leader.id),
         name: words.fill("queue.heartbeats-of", &server),
         symbol: group(&term_class(leader.term), vec![circle("pulse", 8.0)]),
         route: words.fill("queue.to-all", &server),

@@ -11,7 +11,7 @@ use super::evidence::{self, Caption};
 use super::goods::Shelf;
 use crate::cluster::ServerShape;
 use crate::cluster::layout::{Form, Lane, Layout, Seat};
-use crate::cluster::majority::{self, Majority, Subject};
+use crate::cluster::majority::{self, Counted, Majority};
 use crate::cluster::message::{receipt, request_number};
 use crate::graphics::geometry::{Point, Rect, along};
 use crate::graphics::label::{Anchor, LINE, Label};
@@ -120,7 +120,7 @@ fn counts(frame: &Frame, layout: &Layout, occupied: Occupied) -> Vec<Note> {
         beside(one.server).zip(beside(other.server)).is_none_or(|(a, b)| one != other && a.overlaps(&b))
     };
     if counts.is_empty() || counts.iter().any(|one| counts.iter().any(|other| collides(one, other))) {
-        counts.retain(|it| it.subject == Subject::Votes);
+        counts.retain(|it| it.counted == Counted::Votes);
         // In a larger ring, messages pass through the middle.
         let has_room = layout.has_room_inside() && frame.servers.len() <= 5;
         if counts.len() > 1 && has_room && frame.leader().is_none() {
@@ -129,10 +129,10 @@ fn counts(frame: &Frame, layout: &Layout, occupied: Occupied) -> Vec<Note> {
         counts = Vec::from_iter(Majority::of_story(frame));
     }
     // A comparison has no line for a pre-vote.
-    counts.retain(|it| it.subject != Subject::PreVotes || !layout.form.is_comparison());
+    counts.retain(|it| it.counted != Counted::PreVotes || !layout.form.is_comparison());
     let count = |majority: Majority| {
         // The place beside a leader belongs to its reply cache, so copies are counted inside the ring.
-        if matches!(majority.subject, Subject::Copies(_)) && layout.has_room_inside() {
+        if matches!(majority.counted, Counted::Copies(_)) && layout.has_room_inside() {
             return Some(Note::Count {
                 majority,
                 spot: layout.spot_inside(layout.middle),
@@ -297,7 +297,7 @@ impl Note {
     /// The servers whose copies this note counts.
     pub(super) fn counted(&self) -> Option<Vec<ServerId>> {
         match self {
-            Note::Count { majority, .. } if matches!(majority.subject, Subject::Copies(_)) => {
+            Note::Count { majority, .. } if matches!(majority.counted, Counted::Copies(_)) => {
                 Some(majority.members.clone())
             }
             _ => None,

@@ -6,11 +6,11 @@ use model::ids::{ClientId, Endpoint};
 
 use super::{Form, Layout, PlacedServer};
 use crate::graphics::geometry::Point;
-use crate::story_view::lesson_pictures::{Arrangement, Subject};
+use crate::story_view::lesson_pictures::{Arrangement, LessonPictureKind};
 
 impl Layout {
     /// These pictures have fixed places, for a wide screen or for a phone.
-    pub fn of_lesson_picture(frame: &Frame, subject: Subject, form: Form) -> Layout {
+    pub fn of_lesson_picture(frame: &Frame, subject: LessonPictureKind, form: Form) -> Layout {
         let is_wide = !form.is_small();
         let Arrangement { size, servers } = subject.arrangement(frame, is_wide);
         let servers = servers.into_iter().map(|(id, at, scale)| PlacedServer { id, at, scale }).collect();
@@ -26,7 +26,7 @@ impl Layout {
     /// Some pictures show one large server from inside. Its messages follow the wires that are drawn, without detours.
     pub(super) fn has_straight_wires(&self, endpoint: Endpoint) -> bool {
         match self.lesson_picture {
-            Some(Subject::Workers { server } | Subject::Rounds { server }) => {
+            Some(LessonPictureKind::Workers { server } | LessonPictureKind::Rounds { server }) => {
                 endpoint == Endpoint::Server(server)
             }
             _ => false,

@@ -41,7 +41,7 @@ use model::ids::{ClientId, Endpoint, ServerId};
 use super::coasts;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::ring::Ring;
-use crate::story_view::lesson_pictures::Subject;
+use crate::story_view::lesson_pictures::LessonPictureKind;
 use detours::Connection;
 pub use form::Form;
 pub use places::STRIP_STEP;
@@ -86,7 +86,7 @@ pub struct Layout {
     /// The floors of two regions, the remote one first.
     pub regions: Option<[Rect; 2]>,
     /// Present if a lesson's own picture takes the place of the ring.
-    pub lesson_picture: Option<Subject>,
+    pub lesson_picture: Option<LessonPictureKind>,
 
     /// The type size of the term in the centre of the ring, if it is shown.
     pub(crate) term_size: Option<f64>,
@@ -114,7 +114,7 @@ impl Layout {
 
     /// Like `of`, but with these customers.
     pub fn seating(frame: &Frame, clients: &[ClientId], form: Form) -> Layout {
-        if let Some(subject) = Subject::of(frame)
+        if let Some(subject) = LessonPictureKind::of(frame)
             && (subject.can_be_compared() || !form.is_comparison())
         {
             return Layout::of_lesson_picture(frame, subject, form);

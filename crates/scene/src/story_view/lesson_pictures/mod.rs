@@ -36,7 +36,7 @@ use workers::Workers;
 
 /// The kinds of picture that replace the ring.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Subject {
+pub enum LessonPictureKind {
     SingleServer,
     WebServers,
     /// The memory and the disk of a cluster's only server.
@@ -65,21 +65,27 @@ pub struct Arrangement {
     pub servers: Vec<(ServerId, Point, f64)>,
 }
 
-impl Subject {
+impl LessonPictureKind {
     /// `None` for the ordinary picture of a cluster.
-    pub fn of(frame: &Frame) -> Option<Subject> {
+    pub fn of(frame: &Frame) -> Option<LessonPictureKind> {
         if let Some(load) = &frame.load {
-            return Some(if load.web_servers == 0 { Subject::SingleServer } else { Subject::WebServers });
+            return Some(if load.web_servers == 0 {
+                LessonPictureKind::SingleServer
+            } else {
+                LessonPictureKind::WebServers
+            });
         }
         if frame.focuses_on(LessonFocus::StageLogs) && frame.servers.len() == 5 {
-            return Some(Subject::Rows);
+            return Some(LessonPictureKind::Rows);
         }
         let is_queue_lesson = frame.lesson == Some(LessonId::UpdateQueue) && frame.servers.len() == 5;
         match (frame.servers.as_slice(), frame.clients.len()) {
-            ([server], 1) if server.disk.is_some() => Some(Subject::SingleDisk),
-            (_, 1) if is_queue_lesson => Some(Subject::Workers { server: rounds::queue_holder(frame) }),
+            ([server], 1) if server.disk.is_some() => Some(LessonPictureKind::SingleDisk),
+            (_, 1) if is_queue_lesson => {
+                Some(LessonPictureKind::Workers { server: rounds::queue_holder(frame) })
+            }
             (_, customers) if is_queue_lesson && customers > DETAILED_CLIENTS_MAX => {
-                Some(Subject::Rounds { server: rounds::queue_holder(frame) })
+                Some(LessonPictureKind::Rounds { server: rounds::queue_holder(frame) })
             }
             _ => None,
         }
@@ -87,19 +93,22 @@ impl Subject {
 
     /// Whether the picture tells a comparison better than the ring does.
     pub(crate) fn can_be_compared(self) -> bool {
-        !matches!(self, Subject::Rows | Subject::Workers { .. } | Subject::Rounds { .. })
+        !matches!(
+            self,
+            LessonPictureKind::Rows | LessonPictureKind::Workers { .. } | LessonPictureKind::Rounds { .. }
+        )
     }
 
     pub(crate) fn arrangement(self, frame: &Frame, is_wide: bool) -> Arrangement {
         match self {
-            Subject::SingleServer => single_server::arrangement(is_wide),
-            Subject::WebServers => web_servers::arrangement(frame, is_wide),
-            Subject::SingleDisk => single_disk::arrangement(frame, is_wide),
-            Subject::Rows | Subject::Logs { .. } => rows::arrangement(frame, is_wide),
-            Subject::Workers { server } => {
+            LessonPictureKind::SingleServer => single_server::arrangement(is_wide),
+            LessonPictureKind::WebServers => web_servers::arrangement(frame, is_wide),
+            LessonPictureKind::SingleDisk => single_disk::arrangement(frame, is_wide),
+            LessonPictureKind::Rows | LessonPictureKind::Logs { .. } => rows::arrangement(frame, is_wide),
+            LessonPictureKind::Workers { server } => {
                 with_followers(frame, server, workers::leader_place(is_wide), is_wide)
             }
-            Subject::Rounds { server } => {
+            LessonPictureKind::Rounds { server } => {
                 with_followers(frame, server, rounds::leader_place(is_wide), is_wide)
             }
         }
@@ -186,14 +195,14 @@ impl LessonPicture {
 pub(super) fn draw(frame: &Frame, layout: &Layout) -> Option<Scene> {
     let shared = Shared { frame, layout };
     match layout.lesson_picture? {
-        Subject::SingleServer => SingleServer::draw(shared),
-        Subject::WebServers => WebServers::draw(shared),
-        Subject::SingleDisk => SingleDisk::draw(shared),
-        Subject::Rows => Rows::draw(shared),
-        Subject::Logs { columns, marks_preceding } => {
+        LessonPictureKind::SingleServer => SingleServer::draw(shared),
+        LessonPictureKind::WebServers => WebServers::draw(shared),
+        LessonPictureKind::SingleDisk => SingleDisk::draw(shared),
+        LessonPictureKind::Rows => Rows::draw(shared),
+        LessonPictureKind::Logs { columns, marks_preceding } => {
             Some(Rows::draw_indexed(shared, columns, marks_preceding))
         }
-        Subject::Workers { server } => Workers::draw(shared, server),
-        Subject::Rounds { server } => Rounds::draw(shared, server),
+        LessonPictureKind::Workers { server } => Workers::draw(shared, server),
+        LessonPictureKind::Rounds { server } => Rounds::draw(shared, server),
     }
 }

@@ -3,7 +3,7 @@
 use model::frame::{Frame, Packet};
 use model::ids::{Endpoint, ServerId};
 
-use super::{LessonPicture, Picture, Subject};
+use super::{LessonPicture, LessonPictureKind, Picture};
 use crate::Scene;
 use crate::cluster::barriers;
 use crate::cluster::customer::ClientShape;
@@ -49,7 +49,7 @@ impl Shared<'_> {
         if self.frame.load.is_some() && self.frame.game.is_some() {
             return Vec::new();
         }
-        let look = if matches!(self.layout.lesson_picture, Some(Subject::Rounds { .. })) {
+        let look = if matches!(self.layout.lesson_picture, Some(LessonPictureKind::Rounds { .. })) {
             Look::Batches
         } else {
             Look::Items
@@ -81,7 +81,9 @@ impl Shared<'_> {
     }
 
     fn wires(self) -> Option<Vec<[Point; 2]>> {
-        let (Subject::Workers { server } | Subject::Rounds { server }) = self.layout.lesson_picture? else {
+        let (LessonPictureKind::Workers { server } | LessonPictureKind::Rounds { server }) =
+            self.layout.lesson_picture?
+        else {
             return None;
         };
         let at = |id| self.layout.at(Endpoint::Server(id));

@@ -12,7 +12,7 @@ use model::ids::ServerId;
 use model::words::Words;
 use scene::Scene;
 use scene::cluster::layout::{Form, Layout};
-use scene::cluster::majority::{Majority, Subject};
+use scene::cluster::majority::{Counted, Majority};
 use scene::cluster::{LinkKind, Speech};
 use scene::story_view::episode_notes::Note;
 use scene::story_view::{self, lesson_pictures};
@@ -83,7 +83,7 @@ impl Camera {
             scene.center = None;
         }
         scene.notes.retain(|note| match note {
-            Note::Count { majority, .. } => majority.subject == Subject::Votes && self.shows(Part::Ballots),
+            Note::Count { majority, .. } => majority.counted == Counted::Votes && self.shows(Part::Ballots),
             Note::CutOff(_) => true,
             Note::LostReceipt { .. } | Note::SavedReceipt { .. } => self.shows(Part::Receipts),
             _ => false,
@@ -124,9 +124,11 @@ impl Camera {
     fn arrange(&self, frame: &Frame) -> Layout {
         match self.logs {
             Some((_, columns)) => {
-                let subject =
-                    lesson_pictures::Subject::Logs { columns, marks_preceding: self.shows(Part::Preceding) };
-                Layout::of_lesson_picture(frame, subject, Form::Narrow)
+                let counted = lesson_pictures::LessonPictureKind::Logs {
+                    columns,
+                    marks_preceding: self.shows(Part::Preceding),
+                };
+                Layout::of_lesson_picture(frame, counted, Form::Narrow)
             }
             None => Layout::of(frame, Form::Narrow),
         }
