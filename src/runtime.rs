@@ -24,7 +24,7 @@ use model::ids::ClientId;
 use model::time::Time;
 use player::host::url_params::Page;
 use player::{Effect, Input, Mode, NoticeKind, Player};
-use scene::selection::InspectTarget;
+use scene::selection::Selection;
 
 /// The page keeps only the newest lines of the event list.
 const LINES_MAX: usize = 1_000;
@@ -166,7 +166,7 @@ fn forget_run(store: Store) {
     store
         .selected
         .write()
-        .take_if(|selected| *selected != InspectTarget::Setup || store.page.get_untracked() != Page::Sandbox);
+        .take_if(|selected| *selected != Selection::Setup || store.page.get_untracked() != Page::Sandbox);
     store.shared.set(None);
     store.open_condition.set(None);
     store.condition_targets.set(Default::default());

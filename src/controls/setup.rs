@@ -9,7 +9,7 @@ use crate::widgets::focus::focus_without_scroll;
 use crate::widgets::{Icon, around_target, frame_memo};
 use model::rules::PAPER;
 use player::Action;
-use scene::selection::InspectTarget;
+use scene::selection::Selection;
 
 #[component]
 pub fn PaperSwitch(store: Store) -> impl IntoView {
@@ -53,7 +53,7 @@ pub fn MakeSlide(store: Store) -> impl IntoView {
 #[component]
 pub fn PanelButton(
     store: Store,
-    target: InspectTarget,
+    target: Selection,
     id: &'static str,
     icon: &'static str,
     key: &'static str,

@@ -12,7 +12,7 @@ use crate::controls::shortcuts::is_needed_by_target;
 use crate::slides::clicker::{self, must_keep_focus};
 use crate::store::Store;
 use crate::widgets::around_target;
-use scene::selection::InspectTarget;
+use scene::selection::Selection;
 
 /// The elements that need the keyboard for as long as they have the focus.
 const FIELDS: &str = "select, textarea, input:not([type=range], [type=checkbox], [type=radio])";
@@ -159,7 +159,7 @@ impl Keyboard {
     }
 
     fn needs_arrows(self, event: &KeyboardEvent) -> bool {
-        let has_menu = matches!(self.store.selected.get_untracked(), Some(InspectTarget::Server(_)));
+        let has_menu = matches!(self.store.selected.get_untracked(), Some(Selection::Server(_)));
         let is_in_form = around_target(event, &format!("{FIELDS}, dialog")).is_some();
         has_menu || is_in_form || must_keep_focus(self.store)
     }

@@ -7,7 +7,7 @@ use leptos::prelude::*;
 use crate::browser::page_config::matches_media;
 use crate::controls::shortcuts;
 use crate::lazy;
-use crate::selection::Selection;
+use crate::selection::SelectionPanel;
 use crate::stage::playback::Playback;
 use crate::stage::timeline::TimelineView;
 use crate::stage::view_switch::{ViewSwitch, mark_raft_view};
@@ -45,7 +45,7 @@ pub fn RecordingStage(store: Store) -> impl IntoView {
             <div class="history">
                 <Show when=move || has_timeline.get()><TimelineView store is_upright/></Show>
             </div>
-            <Selection store/>
+            <SelectionPanel store/>
             <Playback store/>
         </div>
     }

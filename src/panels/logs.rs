@@ -17,7 +17,7 @@ use model::ids::ServerId;
 use player::Action;
 use scene::graphics::icons;
 use scene::paint;
-use scene::selection::InspectTarget;
+use scene::selection::Selection;
 use scene::text::labels;
 
 /// The last index of the longest log.
@@ -138,7 +138,7 @@ fn scroll_to_newest(store: Store, first: Signal<u64>, scroll: NodeRef<leptos::ht
 /// Moves the window to the selected index.
 fn follow_selection(store: Store, first: Signal<u64>) {
     Effect::new(move |_| {
-        let Some(InspectTarget::Entry(index)) = store.selected.get() else { return };
+        let Some(Selection::Entry(index)) = store.selected.get() else { return };
         let first = first.get_untracked();
         let newest = store.frame.with_untracked(newest_window_start);
         let to = match index {
@@ -158,13 +158,13 @@ fn Heading(
     /// The log index of this column.
     index: Signal<u64>,
 ) -> impl IntoView {
-    let is_selected = move || store.selected.get() == Some(InspectTarget::Entry(index.get()));
+    let is_selected = move || store.selected.get() == Some(Selection::Entry(index.get()));
     view! {
         <th scope="col" class:is-chosen=is_selected>
             <button
                 type="button"
                 tabindex="-1"
-                on:click=move |_| store.selected.set(Some(InspectTarget::Entry(index.get())))
+                on:click=move |_| store.selected.set(Some(Selection::Entry(index.get())))
                 prop:textContent=move || index.get().to_string()
             ></button>
         </th>
@@ -175,7 +175,7 @@ fn Heading(
 fn on_key(store: Store, event: &KeyboardEvent) {
     let last = store.frame.with_untracked(max_last_index);
     let current = match store.selected.get_untracked() {
-        Some(InspectTarget::Entry(index)) => Some(index),
+        Some(Selection::Entry(index)) => Some(index),
         _ => None,
     };
     let next_index = match (event.key().as_str(), current) {
@@ -187,7 +187,7 @@ fn on_key(store: Store, event: &KeyboardEvent) {
     };
     event.prevent_default();
     if last > 0 {
-        store.selected.set(Some(InspectTarget::Entry(next_index)));
+        store.selected.set(Some(Selection::Entry(next_index)));
     }
 }
 

@@ -9,14 +9,14 @@ use crate::store::Store;
 use crate::widgets::focus::{elements, move_among};
 use crate::widgets::tap_guard::ClickSeries;
 use player::Action;
-use scene::selection::{Button, InspectTarget, Inspection, Press};
+use scene::selection::{Button, Inspection, Press, Selection};
 use scene::text::labels;
 
 /// The main actions, and the minor ones after them. Those of a server are its menu.
 #[component]
-pub fn Actions(store: Store, target: InspectTarget, shown: Memo<Inspection>) -> impl IntoView {
+pub fn Actions(store: Store, target: Selection, shown: Memo<Inspection>) -> impl IntoView {
     let menu = match target {
-        InspectTarget::Server(id) => Some(labels::menu(id, &store.words())),
+        Selection::Server(id) => Some(labels::menu(id, &store.words())),
         _ => None,
     };
     let is_menu = menu.is_some();

@@ -19,14 +19,14 @@ use crate::stage::announcer::{Speaker, speak};
 use crate::store::Store;
 use crate::store::types::Aim;
 use player::Action;
-use scene::selection::InspectTarget;
+use scene::selection::Selection;
 use scene::text::announcement::Sentence;
 
 /// The id of the panel's element.
 pub const PANEL_ID: &str = "selection";
 
 /// A second press on the same thing closes the panel.
-pub fn toggle(store: Store, target: InspectTarget) {
+pub fn toggle(store: Store, target: Selection) {
     store.selected.update(|selected| *selected = (*selected != Some(target)).then_some(target));
 }
 
@@ -38,7 +38,7 @@ pub fn close(store: Store) {
 
 /// Closes the panel, unless it is one that stays open while the run plays.
 pub fn end_choice(store: Store) {
-    if store.selected.get_untracked().is_some_and(InspectTarget::stops_time) {
+    if store.selected.get_untracked().is_some_and(Selection::stops_time) {
         close(store);
     }
 }
@@ -60,7 +60,7 @@ pub fn make_way_for(store: Store, action: &Action) {
 }
 
 #[component]
-pub fn Selection(store: Store) -> impl IntoView {
+pub fn SelectionPanel(store: Store) -> impl IntoView {
     wait_while_choosing(store);
     Effect::watch(move || store.press.track(), move |_, _, _| close(store), false);
     let is_open = Memo::new(move |_| store.selected.read().is_some());
@@ -69,13 +69,13 @@ pub fn Selection(store: Store) -> impl IntoView {
 
 /// "Play" ends a wait, and the next choice begins another.
 fn wait_while_choosing(store: Store) {
-    Effect::new(move |before: Option<(Option<InspectTarget>, Option<Aim>)>| {
+    Effect::new(move |before: Option<(Option<Selection>, Option<Aim>)>| {
         let (selected_before, aim_before) = before.unwrap_or_default();
         let (selected, aim) =
             (store.selected.get().filter(|selected| selected.stops_time()), store.aim.get());
         // Once time goes on, rows come and go under the focus, and that is no new choice.
         if selected.is_some() && selected != selected_before || aim.is_some() && aim_before.is_none() {
-            store.dispatch(Action::Wait { keeps: store.outlined().and_then(InspectTarget::message) });
+            store.dispatch(Action::Wait { keeps: store.outlined().and_then(Selection::message) });
         } else if (selected, aim) == (None, None) && (selected_before, aim_before) != (None, None) {
             store.dispatch(Action::EndWait);
         }

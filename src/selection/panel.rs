@@ -16,7 +16,7 @@ use crate::widgets::focus::{focus_server, focus_stage_if_lost, focus_without_scr
 use crate::widgets::{Icon, clock_memo, frame_memo, on_press_outside};
 use model::words::plain;
 use player::host::url_params::Page;
-use scene::selection::{InspectTarget, Inspection, Viewer, inspect};
+use scene::selection::{Inspection, Selection, Viewer, inspect};
 use scene::text::labels::{self, args};
 
 /// A press on anything else is a press on empty space.
@@ -38,7 +38,7 @@ pub fn Panel(store: Store) -> impl IntoView {
 }
 
 #[component]
-fn Opened(store: Store, target: InspectTarget) -> impl IntoView {
+fn Opened(store: Store, target: Selection) -> impl IntoView {
     let found = clock_memo(store, move |frame| inspect(frame, target, viewer(store, target), &store.words()));
     Effect::new(move |_| {
         if found.read().is_none() && store.selected.get_untracked() == Some(target) {
@@ -55,14 +55,14 @@ fn Opened(store: Store, target: InspectTarget) -> impl IntoView {
         }
     };
     let body = match target {
-        InspectTarget::Split => view! { <Split store/> }.into_any(),
-        InspectTarget::Setup => view! { <Setup store/> }.into_any(),
+        Selection::Split => view! { <Split store/> }.into_any(),
+        Selection::Setup => view! { <Setup store/> }.into_any(),
         _ => view! {
             <Actions store target shown/>
             <Details store shown>
                 {match target {
-                    InspectTarget::CloserLook(id) => view! { <DiskAndEvents store id/> }.into_any(),
-                    InspectTarget::Customer(_) => view! { <ItemChoice store key="inspect.next-item"/> }.into_any(),
+                    Selection::CloserLook(id) => view! { <DiskAndEvents store id/> }.into_any(),
+                    Selection::Customer(_) => view! { <ItemChoice store key="inspect.next-item"/> }.into_any(),
                     _ => ().into_any(),
                 }}
             </Details>
@@ -71,8 +71,8 @@ fn Opened(store: Store, target: InspectTarget) -> impl IntoView {
     };
     let (kind, role, name) = identity(store, target, &shown.read_untracked());
     let closes = match target {
-        InspectTarget::Split => "setup.cancel",
-        InspectTarget::Setup => "setup.close",
+        Selection::Split => "setup.cancel",
+        Selection::Setup => "setup.close",
         _ => "inspect.close",
     };
     view! {
@@ -81,11 +81,11 @@ fn Opened(store: Store, target: InspectTarget) -> impl IntoView {
             {body}
             <button type="button" class="press close" aria-label=store.text(closes) on:click=move |_| close(store)><Icon name="close"/></button>
         </div>
-        {(target == InspectTarget::Setup).then(|| view! { <LatencyBesideRing store/> })}
+        {(target == Selection::Setup).then(|| view! { <LatencyBesideRing store/> })}
     }
 }
 
-fn viewer(store: Store, target: InspectTarget) -> Viewer {
+fn viewer(store: Store, target: Selection) -> Viewer {
     Viewer {
         client: store.client.get(),
         item: store.item.get(),
@@ -97,27 +97,26 @@ fn viewer(store: Store, target: InspectTarget) -> Viewer {
 
 /// The panel's CSS class, role and accessible name. The contract promises the dialog of a message, and the region "A
 /// closer look".
-fn identity(store: Store, target: InspectTarget, shown: &Inspection) -> (&'static str, &'static str, String) {
+fn identity(store: Store, target: Selection, shown: &Inspection) -> (&'static str, &'static str, String) {
     let title = shown.title.clone();
     match target {
-        InspectTarget::Server(id) if id.is_in_a_cluster() => {
+        Selection::Server(id) if id.is_in_a_cluster() => {
             ("server", "region", store.fill("inspect.server", &args([("server", plain(id))])))
         }
-        InspectTarget::Server(id) => ("server", "region", labels::title(id, &store.words())),
-        InspectTarget::CloserLook(_) => ("closer-look", "region", store.text("inspect.heading")),
-        InspectTarget::Entry(_) => ("entry", "region", store.text("inspect.heading")),
-        InspectTarget::Link(..) => ("link", "region", store.text("inspect.heading")),
-        InspectTarget::Message(_) => ("message", "dialog", title),
-        InspectTarget::Customer(_) => ("customer", "region", title),
-        InspectTarget::Split => ("split", "dialog", title),
-        InspectTarget::Setup => ("setup", "region", title),
+        Selection::Server(id) => ("server", "region", labels::title(id, &store.words())),
+        Selection::CloserLook(_) => ("closer-look", "region", store.text("inspect.heading")),
+        Selection::Entry(_) => ("entry", "region", store.text("inspect.heading")),
+        Selection::Link(..) => ("link", "region", store.text("inspect.heading")),
+        Selection::Message(_) => ("message", "dialog", title),
+        Selection::Customer(_) => ("customer", "region", title),
+        Selection::Split => ("split", "dialog", title),
+        Selection::Setup => ("setup", "region", title),
     }
 }
 
 #[component]
-fn Heading(store: Store, target: InspectTarget, shown: Memo<Inspection>) -> impl IntoView {
-    let back =
-        if let InspectTarget::CloserLook(id) = target { Some(InspectTarget::Server(id)) } else { None };
+fn Heading(store: Store, target: Selection, shown: Memo<Inspection>) -> impl IntoView {
+    let back = if let Selection::CloserLook(id) = target { Some(Selection::Server(id)) } else { None };
     let chip = move || {
         shown.read().chip.clone().map(|(id, class)| view! { <span class=class>{id.to_string()}</span>" " })
     };
@@ -144,12 +143,12 @@ fn Heading(store: Store, target: InspectTarget, shown: Memo<Inspection>) -> impl
 }
 
 /// Brings the focus into the panel, and back to where it came from when the panel closes.
-fn move_focus(store: Store, target: InspectTarget, panel: NodeRef<Div>) {
+fn move_focus(store: Store, target: Selection, panel: NodeRef<Div>) {
     let opener = document().active_element();
     let is_in =
         |selector| opener.as_ref().is_some_and(|opener| matches!(opener.closest(selector), Ok(Some(_))));
     // The table "Logs" selects one index after another with the arrow keys.
-    let stays = is_in("#panels") && matches!(target, InspectTarget::Entry(_));
+    let stays = is_in("#panels") && matches!(target, Selection::Entry(_));
     let is_from_list = is_in(".queue :focus-visible");
     let button = opener.as_ref().map(Element::id).filter(|_| is_in("button"));
     Effect::new(move |_| {
@@ -173,7 +172,7 @@ fn move_focus(store: Store, target: InspectTarget, panel: NodeRef<Div>) {
             }
             let row = || document().query_selector(".queue [tabindex='0']").ok()?.filter(|_| is_from_list);
             match target {
-                InspectTarget::Server(id) | InspectTarget::CloserLook(id) => focus_server(id),
+                Selection::Server(id) | Selection::CloserLook(id) => focus_server(id),
                 _ => row()
                     .or_else(|| document().get_element_by_id(&button?))
                     .iter()

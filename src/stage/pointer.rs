@@ -23,7 +23,7 @@ use scene::cluster::layout::Layout;
 use scene::cluster::motion;
 use scene::graphics::geometry::Point;
 use scene::graphics::shape::{Shape, line, path_shape};
-use scene::selection::{InspectTarget, actions};
+use scene::selection::{Selection, actions};
 
 /// A line shorter than this, in picture units, is an unsteady press and no drag.
 const DRAG_MIN: f64 = 40.0;
@@ -34,7 +34,7 @@ const REACH_PX: (f64, f64) = (22.0, 30.0);
 #[derive(Clone, Debug, PartialEq)]
 enum Hit {
     Server { id: ServerId, is_touch: bool },
-    Thing(InspectTarget),
+    Thing(Selection),
     Scissors(Vec<Command>),
     Nothing,
 }
@@ -95,7 +95,7 @@ impl Pointer {
         if is_mouse && let Some(hit) = hit.take_if(selects) {
             self.apply(hit);
         }
-        if let Some(Hit::Thing(InspectTarget::Message(id))) = hit {
+        if let Some(Hit::Thing(Selection::Message(id))) = hit {
             capture(event);
             store.aim.set(Some(Aim { message: Some(id) }));
         }
@@ -139,7 +139,7 @@ impl Pointer {
             command.into_iter().for_each(|command| self.store.dispatch(Action::Command(command)));
         }
         // A message must not fly on between the finger's release and its click.
-        let is_message = |hit: &mut Hit| matches!(hit, Hit::Thing(InspectTarget::Message(_)));
+        let is_message = |hit: &mut Hit| matches!(hit, Hit::Thing(Selection::Message(_)));
         let held = self.press.write_value().as_mut().and_then(|press| press.hit.take_if(is_message));
         held.into_iter().for_each(|hit| self.apply(hit));
         self.release();
@@ -169,7 +169,7 @@ impl Pointer {
             Hit::Server { id, is_touch } => server::press(self.store, id, is_touch),
             Hit::Thing(target) => self.store.selected.set(Some(target)),
             Hit::Scissors(commands) => self.store.dispatch(Action::Commands(commands)),
-            Hit::Nothing if matches!(self.store.selected.get_untracked(), Some(InspectTarget::Entry(_))) => {
+            Hit::Nothing if matches!(self.store.selected.get_untracked(), Some(Selection::Entry(_))) => {
                 close(self.store)
             }
             Hit::Nothing => end_choice(self.store),
@@ -189,8 +189,8 @@ impl Pointer {
         if server.is_some() && !is_on_margin {
             return server;
         }
-        let in_logs = attribute_of(event, "data-server").map(InspectTarget::Server);
-        let in_logs = in_logs.or_else(|| attribute_of(event, "data-index").map(InspectTarget::Entry));
+        let in_logs = attribute_of(event, "data-server").map(Selection::Server);
+        let in_logs = in_logs.or_else(|| attribute_of(event, "data-index").map(Selection::Entry));
         // Links would distract from the Story pictures of home and the lessons.
         let has_links = store.shows_logs.get_untracked()
             || store.page.get_untracked() == Page::Sandbox
@@ -217,7 +217,7 @@ impl Pointer {
             return Some(Hit::Scissors(scissors.commands.clone()));
         }
         let id = motion::message_near(&scene, at, reach, drawn.moment, drawn.aimed_at())?;
-        Some(Hit::Thing(InspectTarget::Message(id)))
+        Some(Hit::Thing(Selection::Message(id)))
     }
 
     /// In the units of the picture.
@@ -237,10 +237,10 @@ fn attribute_of<T: FromStr>(event: &MouseEvent, name: &str) -> Option<T> {
     around_target(event, &format!("[{name}]"))?.get_attribute(name)?.parse().ok()
 }
 
-fn link_of(event: &MouseEvent) -> Option<InspectTarget> {
+fn link_of(event: &MouseEvent) -> Option<Selection> {
     let ends: String = attribute_of(event, "data-link")?;
     let (one, other) = ends.split_once(' ')?;
-    Some(InspectTarget::Link(one.parse().ok()?, other.parse().ok()?))
+    Some(Selection::Link(one.parse().ok()?, other.parse().ok()?))
 }
 
 /// The pointer's position, as fractions of the width and height of the element that handles the event.

@@ -17,7 +17,7 @@ use player::host::url_params::Page;
 use scene::Scene;
 use scene::cluster::focus_target::{self, Target, neighbour};
 use scene::graphics::shape;
-use scene::selection::InspectTarget;
+use scene::selection::Selection;
 
 #[component]
 pub fn Servers(store: Store, scene: Memo<Scene>) -> impl IntoView {
@@ -72,7 +72,7 @@ fn Server(
         (name, _) => name,
     };
     let has_menu = move || is_button && game().is_none();
-    let is_open = move || store.selected.get() == Some(InspectTarget::Server(id));
+    let is_open = move || store.selected.get() == Some(Selection::Server(id));
     let shapes = Memo::new(move |_| {
         let shapes = |target: &Target| target.shapes(&store.words());
         target.with(|target| target.as_ref().map(shapes).unwrap_or_default())
@@ -110,7 +110,7 @@ pub fn opens_panel(store: Store, is_touch: bool) -> bool {
 
 pub fn press(store: Store, server: ServerId, is_touch: bool) {
     if opens_panel(store, is_touch) {
-        return toggle(store, InspectTarget::Server(server));
+        return toggle(store, Selection::Server(server));
     }
     let action = store.frame.with_untracked(|frame| match &frame.game {
         Some(game) => {

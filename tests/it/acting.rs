@@ -6,7 +6,7 @@ use model::ids::Endpoint;
 use model::rules::PAPER;
 use model::wire::Start;
 use player::Action;
-use scene::selection::InspectTarget;
+use scene::selection::Selection;
 use search::Rng;
 use tests::{World, sample_size};
 
@@ -15,10 +15,10 @@ use crate::support::random_input::{pick, random_target};
 use crate::support::screen::Screen;
 
 /// The messages and the faulty links that do not belong to the target.
-fn others(frame: &Frame, target: InspectTarget) -> (Vec<u64>, Vec<model::frame::Link>) {
+fn others(frame: &Frame, target: Selection) -> (Vec<u64>, Vec<model::frame::Link>) {
     let ends = match target {
-        InspectTarget::Server(id) => vec![id],
-        InspectTarget::Link(one, other) => vec![one, other],
+        Selection::Server(id) => vec![id],
+        Selection::Link(one, other) => vec![one, other],
         _ => Vec::new(),
     };
     let mut links = frame.links.clone();
@@ -31,7 +31,7 @@ fn others(frame: &Frame, target: InspectTarget) -> (Vec<u64>, Vec<model::frame::
         packet.held && [packet.from, packet.to].iter().all(is_end)
     };
     let messages = frame.packets.iter().filter(|packet| !is_inside(packet)).map(|packet| packet.id);
-    (messages.filter(|id| target != InspectTarget::Message(*id)).collect(), links)
+    (messages.filter(|id| target != Selection::Message(*id)).collect(), links)
 }
 
 #[test]
@@ -51,7 +51,7 @@ fn a_paused_action_is_accepted_and_changes_only_its_target() {
                     (0..rng.below(20)).for_each(|_| _ = screen.tick());
                     // A press on a moving message stops time too.
                     let pressed = *target.insert(random_target(&mut rng, &screen.frame));
-                    let keeps = if let InspectTarget::Message(id) = pressed { Some(id) } else { None };
+                    let keeps = if let Selection::Message(id) = pressed { Some(id) } else { None };
                     screen.press(Action::Wait { keeps });
                 }
                 _ => {}

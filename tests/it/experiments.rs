@@ -4,7 +4,7 @@ use model::command::Command;
 use model::frame::MessageKind::{Answer, Append};
 use model::frame::{Extension, Fact, Frame, Role, Takeaway};
 use player::Action;
-use scene::selection::InspectTarget;
+use scene::selection::Selection;
 use tests::CHEOLSU;
 
 use crate::support::hands::{BUY, WORDS, id, in_flight, leaders, server, terms};
@@ -145,7 +145,7 @@ fn two_candidates_split_the_vote_within_five_tries() {
 }
 
 fn cut_one_link(screen: &mut Screen) -> Option<()> {
-    screen.choose(InspectTarget::Link(id('A'), id('C')), "Cut")
+    screen.choose(Selection::Link(id('A'), id('C')), "Cut")
 }
 
 #[test]

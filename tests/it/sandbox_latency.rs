@@ -2,7 +2,7 @@
 //! if one disk hangs and two of five servers are in another region.
 
 use model::command::Command;
-use model::frame::{Condition, WhatIf};
+use model::frame::{Condition, SandboxMeasurements};
 use model::ids::ServerId;
 use model::shop::Item;
 use model::time::Span;
@@ -12,8 +12,8 @@ use tests::{CHEOLSU, World};
 
 const C: ServerId = ServerId::new(2);
 
-fn now(world: &World) -> WhatIf {
-    world.frame().what_if.expect("this is no lesson")
+fn now(world: &World) -> SandboxMeasurements {
+    world.frame().measurements.expect("this is no lesson")
 }
 
 fn pass(world: &mut World, ms: i64) {
@@ -32,7 +32,7 @@ fn far_away(world: &mut World, ping_ms: u32) {
 fn buy(world: &mut World) -> (u64, Vec<Condition>) {
     act(world, Command::buy(CHEOLSU, Item::LegendarySword));
     pass(world, 300);
-    let WhatIf { purchase, delay_causes: costly, .. } = now(world);
+    let SandboxMeasurements { purchase, delay_causes: costly, .. } = now(world);
     let purchase = purchase.filter(|purchase| purchase.replied_at.is_some()).expect("he has his sword");
     (purchase.latency(world.frame().at).ms(), costly)
 }
@@ -45,7 +45,7 @@ fn a_condition_is_blamed_only_while_it_adds_latency() {
     assert_eq!(buy(&mut world), (9, vec![]), "three servers are near");
     act(&mut world, Command::SlowDisk { server: C, ms: None });
     assert_eq!(buy(&mut world), (79, vec![Condition::Disk, Condition::Distance]));
-    let WhatIf { elections, previous_latency: before, purchase, .. } = now(&world);
+    let SandboxMeasurements { elections, previous_latency: before, purchase, .. } = now(&world);
     assert_eq!((elections, before), (0, Some(Span::from_ms(9))));
     let copies = purchase.expect("the last one").copies;
     let times: Vec<u64> = copies.iter().map(|(_, after)| after.ms()).collect();
@@ -53,7 +53,7 @@ fn a_condition_is_blamed_only_while_it_adds_latency() {
 
     // Electing another leader does not help, because each region has only two working disks.
     pass(&mut world, 8_000);
-    let WhatIf { elections, downtime: closed, is_unavailable: is_closed, .. } = now(&world);
+    let SandboxMeasurements { elections, downtime: closed, is_unavailable: is_closed, .. } = now(&world);
     assert_eq!((elections, is_closed), (1, false));
     assert!((1_000..4_000).contains(&closed.ms()), "{closed:?}");
     buy(&mut world);

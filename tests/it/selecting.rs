@@ -13,7 +13,7 @@ use scene::graphics::shape::{Content, Shape};
 use scene::raft_view::{Focus, Playback, RaftLayout, Viewport, draw};
 use scene::sandbox::past_actions::listed;
 use scene::sandbox::queue::{Fate, Queue, Row, RowId};
-use scene::selection::InspectTarget;
+use scene::selection::Selection;
 use scene::slide::panels::Panels;
 use search::Rng;
 use tests::{CHEOLSU, sample_size};
@@ -80,7 +80,7 @@ fn the_marks_equal_the_values_of_the_selected_or_else_the_newest_leader() {
         let selected = pick(rng, &frame.servers);
         let owner = Some(&selected).filter(|it| it.role == Role::Leader).or(frame.leader());
         of_old_leader += usize::from(owner != frame.leader());
-        let focus = Focus { selected: Some(InspectTarget::Server(selected.id)), ..Focus::default() };
+        let focus = Focus { selected: Some(Selection::Server(selected.id)), ..Focus::default() };
         let shapes = draw(frame, &RaftLayout::new(frame, pick(rng, &[LAPTOP, PHONE])), focus, &WORDS).overlay;
         let headings = children(with_class(&shapes, "headings")[0]);
         for (server, row) in frame.servers.iter().zip(with_class(&shapes, "log")) {
@@ -136,7 +136,7 @@ fn no_selection_moves_a_server_a_heading_or_a_tile() {
             (fixed, Vec::from_iter(scene.servers.iter().map(|server| server.at)))
         };
         assert_eq!(layout.panels, Panels::ALL);
-        for target in [random_target(rng, frame), InspectTarget::Entry(1), InspectTarget::Customer(CHEOLSU)] {
+        for target in [random_target(rng, frame), Selection::Entry(1), Selection::Customer(CHEOLSU)] {
             assert_eq!(places(Some(target)), places(None), "{target:?}");
         }
     });

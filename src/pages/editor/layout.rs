@@ -8,7 +8,7 @@ use super::task_bar::{SidePanel, TaskBar};
 use super::{Buttons, CodePanel, Completion, EditorState, Heading, Outcome, RunCrowd, Snippets};
 use crate::controls::shortcuts;
 use crate::lazy;
-use crate::selection::Selection;
+use crate::selection::SelectionPanel;
 use crate::share::ShareDialog;
 use crate::stage::playback::Playback;
 use crate::stage::view_switch::{ViewSwitch, mark_raft_view};
@@ -67,7 +67,7 @@ pub fn EditorLayout(editor: EditorState) -> impl IntoView {
                 <Show when=move || !is_hidden.get()><Snippets editor/></Show>
             </Show>
             <Buttons editor/>
-            <Selection store/>
+            <SelectionPanel store/>
             <Playback store/>
             <Show when=move || !is_hidden.get()><ViewSwitch store views=&[StageView::Story, StageView::Raft]/></Show>
             <Notice store/>

@@ -10,7 +10,7 @@ use crate::widgets::{Icon, frame_memo};
 use model::ids::ClientId;
 use scene::graphics::geometry::Rect;
 use scene::raft_view::{RaftLayout, Seat, seated};
-use scene::selection::InspectTarget;
+use scene::selection::Selection;
 
 #[component]
 pub fn Customers(store: Store, layout: Memo<RaftLayout>) -> impl IntoView {
@@ -28,7 +28,7 @@ pub fn Customers(store: Store, layout: Memo<RaftLayout>) -> impl IntoView {
         Some(edges.map(|edge| format!("{:.2}%", 100.0 * edge)).join(" "))
     };
     let button = move |id: ClientId| {
-        let target = InspectTarget::Customer(id);
+        let target = Selection::Customer(id);
         view! {
             <button
                 type="button"

@@ -16,7 +16,7 @@ use model::words::plain;
 use player::Action;
 use scene::cluster::message::Look;
 use scene::sandbox::queue::{Fate, Queue, Row, RowId, remark};
-use scene::selection::InspectTarget;
+use scene::selection::Selection;
 use scene::text::labels::args;
 
 /// With more rows than this, the hint makes room.
@@ -93,12 +93,12 @@ fn Item(store: Store, queue: Memo<Queue>, row_id: RowId, input: QueueInput) -> i
     };
     let select = move |event| {
         if let Some(id) = pressed(event) {
-            store.selected.set(Some(InspectTarget::Message(id)));
+            store.selected.set(Some(Selection::Message(id)));
             input.stop_pointing();
         }
     };
     let class = move || {
-        let is_outlined = id.get().is_some() && store.outlined() == id.get().map(InspectTarget::Message);
+        let is_outlined = id.get().is_some() && store.outlined() == id.get().map(Selection::Message);
         format!("{}{}", text(|row| row.fate.into())(), if is_outlined { " pointed" } else { "" })
     };
     view! {

@@ -10,7 +10,7 @@ use model::time::Span;
 use model::words::Words;
 use player::host::url_params::FREE_PLAY;
 use player::{Action, Visit};
-use scene::selection::{InspectTarget, Inspection, Press, Viewer, inspect};
+use scene::selection::{Inspection, Press, Selection, Viewer, inspect};
 use tests::{CHEOLSU, words};
 
 use super::screen::{Screen, visit};
@@ -40,7 +40,7 @@ pub fn in_flight(frame: &Frame, kind: MessageKind) -> Vec<u64> {
 }
 
 /// The actions that are possible after a press on something in the picture.
-pub fn offered(frame: &Frame, target: InspectTarget) -> Vec<(String, Vec<Command>)> {
+pub fn offered(frame: &Frame, target: Selection) -> Vec<(String, Vec<Command>)> {
     let viewer = Viewer {
         client: CHEOLSU,
         item: Item::LegendarySword,
@@ -76,18 +76,18 @@ impl Screen {
         is_accepted.then_some(())
     }
 
-    pub fn choose(&mut self, target: InspectTarget, label: &str) -> Option<()> {
+    pub fn choose(&mut self, target: Selection, label: &str) -> Option<()> {
         let (_, commands) =
             offered(&self.frame, target).into_iter().find(|(name, _)| name.starts_with(label))?;
         self.push(Action::Commands(commands))
     }
 
     pub fn on(&mut self, server: char, label: &str) -> Option<()> {
-        self.choose(InspectTarget::Server(id(server)), label)
+        self.choose(Selection::Server(id(server)), label)
     }
 
     pub fn drop_first(&mut self, kind: MessageKind) -> Option<()> {
-        self.choose(InspectTarget::Message(*in_flight(&self.frame, kind).first()?), "Drop")
+        self.choose(Selection::Message(*in_flight(&self.frame, kind).first()?), "Drop")
     }
 
     pub fn split(&mut self, groups: &str) -> Option<()> {

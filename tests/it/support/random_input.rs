@@ -8,7 +8,7 @@ use model::ids::ServerId;
 use model::shop::Item;
 use model::wire::ToWorker;
 use scene::cluster::partition::suggested_groups;
-use scene::selection::InspectTarget;
+use scene::selection::Selection;
 use search::Rng;
 use tests::{CHEOLSU, World};
 
@@ -106,11 +106,11 @@ pub fn pick<T: Clone>(rng: &mut Rng, items: &[T]) -> T {
     items[rng.below(items.len() as u64) as usize].clone()
 }
 
-pub fn random_target(rng: &mut Rng, frame: &Frame) -> InspectTarget {
+pub fn random_target(rng: &mut Rng, frame: &Frame) -> Selection {
     let one = rng.below(5) as u8;
     match rng.below(4) {
-        0 => InspectTarget::Link(ServerId::new(one), ServerId::new((one + 1 + rng.below(4) as u8) % 5)),
-        1 | 2 if !frame.packets.is_empty() => InspectTarget::Message(pick(rng, &frame.packets).id),
-        _ => InspectTarget::Server(ServerId::new(one)),
+        0 => Selection::Link(ServerId::new(one), ServerId::new((one + 1 + rng.below(4) as u8) % 5)),
+        1 | 2 if !frame.packets.is_empty() => Selection::Message(pick(rng, &frame.packets).id),
+        _ => Selection::Server(ServerId::new(one)),
     }
 }

@@ -95,14 +95,14 @@ impl LatencyTracker {
         }
     }
 
-    pub fn frame(&self, sim: &Sim) -> frame::WhatIf {
+    pub fn frame(&self, sim: &Sim) -> frame::SandboxMeasurements {
         let options = sim.options();
         let region = |(servers, ping): (raft::Members, Span)| Region {
             servers: servers.iter().collect(),
             ping_ms: ping.ms() as u32,
         };
         let current = self.down_since.map_or(Span::ZERO, |since| sim.now().since(since));
-        frame::WhatIf {
+        frame::SandboxMeasurements {
             purchase: self.purchase().cloned(),
             previous_latency: self.previous_latency,
             delay_causes: Vec::new(),

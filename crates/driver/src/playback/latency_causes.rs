@@ -4,7 +4,7 @@
 
 use crate::lesson::Setup;
 use model::command::Timed;
-use model::frame::{Condition, Purchase, WhatIf};
+use model::frame::{Condition, Purchase, SandboxMeasurements};
 use model::time::Time;
 
 use super::Driver;
@@ -14,7 +14,7 @@ use crate::observed_run::Run;
 pub(super) type LatencyCauses = (Time, Vec<Condition>);
 
 impl Driver {
-    pub(super) fn what_if(&mut self) -> Option<WhatIf> {
+    pub(super) fn measurements(&mut self) -> Option<SandboxMeasurements> {
         if self.start.lesson.is_some() {
             return None;
         }
@@ -31,7 +31,7 @@ impl Driver {
         // While a new purchase is pending, keep showing the result for the previous one.
         let (_, mut costly) = self.latency_causes.clone().unwrap_or_default();
         costly.retain(|condition| shown.has(*condition, sim.servers().map(|(_, server)| server.disk.speed)));
-        Some(WhatIf { delay_causes: costly, ..shown })
+        Some(SandboxMeasurements { delay_causes: costly, ..shown })
     }
 
     /// Whether the purchase would have been significantly faster if this condition had never been set.

@@ -399,7 +399,7 @@ impl Driver {
         let lines = self.lines[first..until(now)].to_vec();
         self.last_sent_event = now;
         self.lines_reset = false;
-        let what_if = self.what_if();
+        let measurements = self.measurements();
         let Run { sim, ledger, goal, .. } = &self.run;
         let mut frame = Frame {
             end: self.end,
@@ -416,7 +416,7 @@ impl Driver {
             challenge_moves: self.challenge_moves().iter().map(|it| it.name.to_string()).collect(),
             can_undo: !self.undo.is_empty(),
             can_redo: !self.redo.is_empty(),
-            what_if,
+            measurements,
             ..self.run.frame(self.stride, self.focus)
         };
         if frame.focuses_on(LessonFocus::Operations) {

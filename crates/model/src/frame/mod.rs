@@ -53,7 +53,7 @@ pub use operations::{Operation, OperationPair, OperationResult, OrderVerdict};
 pub use past_action::{ActionObject, PastAction};
 pub use quorum::{CommitQuorum, Quorum, Stuck};
 pub use rpc::{EntryId, RPC_ENTRIES_MAX, ReadFields, RpcFields, TradeFields};
-pub use sandbox::{Condition, Purchase, Region, WhatIf};
+pub use sandbox::{Condition, Purchase, Region, SandboxMeasurements};
 pub use step::{Arrival, Change, ChangeKind, Outlook, PassedStep, Step, Stride};
 
 /// How many entries of each log a frame holds, counted from the end.
@@ -149,7 +149,7 @@ pub struct Frame {
     /// Present only in a recording.
     pub recorded: Option<Recorded>,
     /// Latency figures and fault conditions for the sandbox; absent in lessons.
-    pub what_if: Option<WhatIf>,
+    pub measurements: Option<SandboxMeasurements>,
     /// The most recent call to user code.
     pub evaluation: Option<Evaluation>,
     /// Why "Crash leader" is impossible now; absent when it is possible.

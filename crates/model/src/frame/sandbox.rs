@@ -10,7 +10,7 @@ use crate::time::{Span, Time};
 
 /// The latency of the latest purchase, and the current conditions.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct WhatIf {
+pub struct SandboxMeasurements {
     /// The latest purchase; absent before the first one.
     pub purchase: Option<Purchase>,
     /// The latency of the previous purchase.
@@ -89,7 +89,7 @@ impl Condition {
     }
 }
 
-impl WhatIf {
+impl SandboxMeasurements {
     /// Whether this fault is currently active.
     pub fn has(&self, condition: Condition, mut disks: impl Iterator<Item = DiskSpeed>) -> bool {
         match condition {

@@ -182,7 +182,7 @@ pub(crate) fn frame() -> Frame {
         tasks: Vec::new(),
         comparison: None,
         recorded: None,
-        what_if: None,
+        measurements: None,
         evaluation: None,
         crash_leader_refusal: None,
         can_undo: false,

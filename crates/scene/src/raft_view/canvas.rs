@@ -12,7 +12,7 @@ use super::columns::Columns;
 use super::layout::RaftLayout;
 use crate::cluster::partition;
 use crate::graphics::geometry::{Point, Rect};
-use crate::selection::InspectTarget;
+use crate::selection::Selection;
 use crate::text::explanation;
 
 /// The state of the page that affects the picture.
@@ -24,7 +24,7 @@ pub struct Focus {
     pub is_story: bool,
     /// Whether the links have scissors.
     pub can_act: bool,
-    pub selected: Option<InspectTarget>,
+    pub selected: Option<Selection>,
     pub reduced_motion: bool,
 }
 

@@ -6,7 +6,7 @@ use model::ids::ServerId;
 use super::canvas::Canvas;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::shape::{Shape, rectangle};
-use crate::selection::InspectTarget;
+use crate::selection::Selection;
 
 const CORNER_RADIUS: f64 = 10.0;
 /// A row's highlight begins at most this far above its tiles. The rest of the gap lies below, where its marks are.
@@ -41,7 +41,7 @@ fn acting_area(canvas: &Canvas) -> Option<Rect> {
 
 fn selected_area(canvas: &Canvas) -> Option<Rect> {
     match canvas.focus.selected? {
-        InspectTarget::Entry(index) => column_area(canvas, index),
+        Selection::Entry(index) => column_area(canvas, index),
         other => row_area(canvas, other.server()?),
     }
 }

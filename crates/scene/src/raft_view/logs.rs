@@ -21,7 +21,7 @@ use crate::graphics::label::Label;
 use crate::graphics::shape::{Shape, group, path_shape, rectangle, units};
 use crate::graphics::tile;
 use crate::paint::CITED_MARGIN;
-use crate::selection::InspectTarget;
+use crate::selection::Selection;
 
 /// The corner radius of a box that is wider than a tile, such as a snapshot, and that of its outline.
 pub const BOX_RADIUS: f64 = 8.0;
@@ -142,7 +142,7 @@ fn is_outlined(canvas: &Canvas, server: &Server, index: u64) -> bool {
 }
 
 fn selected_message<'a>(canvas: &Canvas<'a>) -> Option<&'a Packet> {
-    let InspectTarget::Message(id) = canvas.focus.selected? else { return None };
+    let Selection::Message(id) = canvas.focus.selected? else { return None };
     canvas.frame.packets.iter().find(|packet| packet.id == id)
 }
 

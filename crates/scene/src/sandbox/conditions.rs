@@ -3,7 +3,7 @@
 //! latency.
 
 use model::command::Command;
-use model::frame::{Condition, DiskSpeed, Frame, WhatIf};
+use model::frame::{Condition, DiskSpeed, Frame, SandboxMeasurements};
 use model::ids::{ClientId, ServerId};
 use model::shop::Item;
 use model::time::Span;
@@ -72,7 +72,7 @@ const LOSSES_PERCENT: [u8; 3] = [0, 1, 10];
 /// The current conditions of the sandbox, from which the sentences and their choices are derived.
 pub struct Conditions<'a> {
     frame: &'a Frame,
-    sandbox: &'a WhatIf,
+    sandbox: &'a SandboxMeasurements,
     words: &'a Words,
     /// The server whose disk the first sentence is about.
     server: ServerId,
@@ -85,7 +85,7 @@ impl<'a> Conditions<'a> {
     /// about a server with a slow or hanging disk if there is one, otherwise the selected server,
     /// otherwise the leader.
     pub fn new(frame: &'a Frame, chosen_servers: &ChosenServers, words: &'a Words) -> Option<Conditions<'a>> {
-        let sandbox = frame.what_if.as_ref()?;
+        let sandbox = frame.measurements.as_ref()?;
         let first = frame.servers.first()?;
         let faulty = frame.servers.iter().find(|server| server.disk_speed != DiskSpeed::Usual);
         let chosen =

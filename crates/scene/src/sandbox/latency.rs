@@ -2,7 +2,7 @@
 //! took, and a sentence that names the cause of any delay. The user sets the conditions through the
 //! sentences in `conditions.rs`.
 
-use model::frame::{Condition, DiskSpeed, Frame, Purchase, Role, Server, WhatIf};
+use model::frame::{Condition, DiskSpeed, Frame, Purchase, Role, SandboxMeasurements, Server};
 use model::ids::{ClientId, ServerId};
 use model::words::{Args, Words, plain};
 
@@ -13,14 +13,19 @@ use crate::text::labels::args;
 /// The cause of the newest purchase's latency, and an explanation. `None` until the reply has arrived, or if no
 /// condition applies.
 pub fn verdict(frame: &Frame, words: &Words) -> Option<Wording> {
-    let sandbox = frame.what_if.as_ref()?;
+    let sandbox = frame.measurements.as_ref()?;
     let purchase = sandbox.purchase.as_ref().filter(|purchase| purchase.replied_at.is_some())?;
     explain_latency(frame, sandbox, purchase, words)
 }
 
 /// Explains how distance, packet loss or a slow disk affected the purchase. `None` if none of them
 /// applies.
-fn explain_latency(frame: &Frame, sandbox: &WhatIf, purchase: &Purchase, words: &Words) -> Option<Wording> {
+fn explain_latency(
+    frame: &Frame,
+    sandbox: &SandboxMeasurements,
+    purchase: &Purchase,
+    words: &Words,
+) -> Option<Wording> {
     let fill = |key: &str, args: &Args| words.fill(&format!("what-if.{key}"), args);
     let needed = usize::from(purchase.needed);
     let far = remote_region(frame).map(|far| far.servers.as_slice()).unwrap_or_default();
@@ -64,7 +69,7 @@ fn is_healthy(server: &Server) -> bool {
 
 /// The totals since the start of the run: elections, downtime and lost sales.
 pub fn since(frame: &Frame, words: &Words) -> Option<[String; 3]> {
-    let sandbox = frame.what_if.as_ref()?;
+    let sandbox = frame.measurements.as_ref()?;
     let count = |key: &str, count: u32| match count {
         0 => words.text(&format!("what-if.no-{key}")).to_string(),
         _ => words.fill(&format!("what-if.{key}"), &args([("count", plain(count))])),
@@ -108,7 +113,7 @@ pub struct Bar {
 }
 
 pub fn latency(frame: &Frame, words: &Words) -> Option<Latency> {
-    let sandbox = frame.what_if.as_ref()?;
+    let sandbox = frame.measurements.as_ref()?;
     let purchase = sandbox.purchase.as_ref()?;
     let waited = purchase.latency(frame.at);
     let split_unit = |ms: u64| match ms {
@@ -177,13 +182,13 @@ pub(crate) mod tests {
             needed: 3,
         };
         let region = Region { servers: far.iter().map(|server| id(server)).collect(), ping_ms: 70 };
-        let what_if = WhatIf {
+        let measurements = SandboxMeasurements {
             purchase: Some(purchase),
             regions: if far.is_empty() { Vec::new() } else { vec![region] },
             delay_causes: costly.to_vec(),
-            ..WhatIf::default()
+            ..SandboxMeasurements::default()
         };
-        let mut frame = Frame { what_if: Some(what_if), ..frame() };
+        let mut frame = Frame { measurements: Some(measurements), ..frame() };
         frame.servers[4].role = Role::Follower;
         frame
     }
@@ -202,8 +207,8 @@ pub(crate) mod tests {
         let Wording { sentence, explanation } = verdict(&frame, &words).expect("it is over");
         assert_eq!(sentence, "Every purchase now waits for a distant server.");
         assert_eq!(explanation, "A commit needs 3 copies, but each region has only 2 working disks.");
-        frame.what_if.as_mut().expect("the sandbox").regions.clear();
-        frame.what_if.as_mut().expect("the sandbox").delay_causes.clear();
+        frame.measurements.as_mut().expect("the sandbox").regions.clear();
+        frame.measurements.as_mut().expect("the sandbox").delay_causes.clear();
         assert_eq!(sentence_of(&frame), "The purchase did not wait for A’s bad disk.");
     }
 }

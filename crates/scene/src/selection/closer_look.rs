@@ -9,7 +9,7 @@ use model::words::{Words, plain};
 
 use super::actions::{MenuAction, membership};
 use super::server::describe_role;
-use super::{Button, InspectTarget, Inspection, Row, Viewer, chip, disk, link};
+use super::{Button, Inspection, Row, Selection, Viewer, chip, disk, link};
 use crate::cluster::servers_with_accounts;
 use crate::text::labels::{self, args};
 use crate::text::machines;
@@ -33,7 +33,7 @@ fn rows(frame: &Frame, server: &Server, viewer: Viewer, words: &Words) -> Vec<Ro
         |actions: Vec<MenuAction>| if viewer.is_sandbox { Button::all(actions, words) } else { Vec::new() };
     let links = frame.servers.iter().filter(|other| other.id != id).map(|other| Button {
         name: Some(link::title(id, other.id, words)),
-        ..Button::to(InspectTarget::Link(id, other.id), other.id.to_string())
+        ..Button::to(Selection::Link(id, other.id), other.id.to_string())
     });
     let stock = MenuAction::new(
         "button.view-stock-here",

@@ -3,7 +3,7 @@
 use model::frame::{Entry, Frame, Server};
 use model::words::{Words, plain};
 
-use super::{Button, InspectTarget, Inspection, Row};
+use super::{Button, Inspection, Row, Selection};
 use crate::text::labels::{self, args};
 
 pub(super) fn inspect(frame: &Frame, index: u64, words: &Words) -> Option<Inspection> {
@@ -22,7 +22,7 @@ pub(super) fn inspect(frame: &Frame, index: u64, words: &Words) -> Option<Inspec
         state: words.fill("inspect.entry-needs", &args([("needed", plain(needed))])),
         sentences: Vec::from_iter(entries.is_empty().then(|| words.text("inspect.entry-old").to_string())),
         rows: entries.into_iter().map(|entry| describe(frame, entry, words)).collect(),
-        minor: neighbours.map(|other| Button::to(InspectTarget::Entry(other), title(other))).collect(),
+        minor: neighbours.map(|other| Button::to(Selection::Entry(other), title(other))).collect(),
         ..Inspection::default()
     })
 }

@@ -23,7 +23,7 @@ use crate::text::labels::args;
 use actions::MenuAction;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum InspectTarget {
+pub enum Selection {
     /// A server or a machine, with its menu.
     Server(ServerId),
     /// Its second page.
@@ -39,21 +39,21 @@ pub enum InspectTarget {
     Setup,
 }
 
-impl InspectTarget {
+impl Selection {
     /// Whether time waits while this is selected. An action closes such a selection, and leaves any other open.
     pub fn stops_time(self) -> bool {
-        !matches!(self, InspectTarget::CloserLook(_) | InspectTarget::Entry(_) | InspectTarget::Setup)
+        !matches!(self, Selection::CloserLook(_) | Selection::Entry(_) | Selection::Setup)
     }
 
     pub fn server(self) -> Option<ServerId> {
         match self {
-            InspectTarget::Server(id) | InspectTarget::CloserLook(id) => Some(id),
+            Selection::Server(id) | Selection::CloserLook(id) => Some(id),
             _ => None,
         }
     }
 
     pub fn message(self) -> Option<u64> {
-        if let InspectTarget::Message(id) = self { Some(id) } else { None }
+        if let Selection::Message(id) = self { Some(id) } else { None }
     }
 }
 
@@ -123,7 +123,7 @@ pub struct Button {
 #[derive(Clone, Debug, PartialEq)]
 pub enum Press {
     Runs(Vec<Command>),
-    Selects(InspectTarget),
+    Selects(Selection),
     /// Nothing happens, for this reason.
     Impossible(String),
 }
@@ -146,25 +146,25 @@ impl Button {
         actions.into_iter().map(|action| Button::of(action, words)).collect()
     }
 
-    fn to(target: InspectTarget, label: String) -> Button {
+    fn to(target: Selection, label: String) -> Button {
         Button { label, name: None, press: Press::Selects(target), is_harmful: false }
     }
 }
 
 /// `None` if the target no longer exists. The page adds the forms of "Split network" and "Set-up".
-pub fn inspect(frame: &Frame, target: InspectTarget, viewer: Viewer, words: &Words) -> Option<Inspection> {
+pub fn inspect(frame: &Frame, target: Selection, viewer: Viewer, words: &Words) -> Option<Inspection> {
     let titled = |key| Inspection { title: words.text(key).to_string(), ..Inspection::default() };
     let mut found = match target {
-        InspectTarget::Server(id) => server::inspect(frame, id, viewer, words)?,
-        InspectTarget::CloserLook(id) => closer_look::inspect(frame, id, viewer, words)?,
-        InspectTarget::Message(id) => message::inspect(frame, id, words)?,
-        InspectTarget::Link(one, other) => link::inspect(frame, one, other, words)?,
-        InspectTarget::Entry(index) => entry::inspect(frame, index, words)?,
-        InspectTarget::Customer(id) => customer::inspect(frame, id, words),
-        InspectTarget::Split => {
+        Selection::Server(id) => server::inspect(frame, id, viewer, words)?,
+        Selection::CloserLook(id) => closer_look::inspect(frame, id, viewer, words)?,
+        Selection::Message(id) => message::inspect(frame, id, words)?,
+        Selection::Link(one, other) => link::inspect(frame, one, other, words)?,
+        Selection::Entry(index) => entry::inspect(frame, index, words)?,
+        Selection::Customer(id) => customer::inspect(frame, id, words),
+        Selection::Split => {
             Inspection { state: words.text("setup.split-how").to_string(), ..titled("setup.split") }
         }
-        InspectTarget::Setup => {
+        Selection::Setup => {
             Inspection { state: last_wait(frame, words).unwrap_or_default(), ..titled("setup.name") }
         }
     };

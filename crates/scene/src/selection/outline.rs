@@ -3,7 +3,7 @@
 use model::frame::{Frame, Link};
 use model::ids::{Endpoint, ServerId};
 
-use super::InspectTarget;
+use super::Selection;
 use crate::Scene;
 use crate::cluster::layout::Layout;
 use crate::cluster::motion::{self, Moment};
@@ -13,7 +13,7 @@ use crate::graphics::geometry::Point;
 use crate::graphics::shape::{Shape, path, path_shape, rounded_square};
 
 /// Gives the selected server, message or link an outline, and a message its arrow.
-pub fn outlined(mut scene: Scene, selected: Option<InspectTarget>, layout: &Layout) -> Scene {
+pub fn outlined(mut scene: Scene, selected: Option<Selection>, layout: &Layout) -> Scene {
     let Some(selected) = selected else { return scene };
     for server in &mut scene.servers {
         server.is_selected = selected.server() == Some(server.id);
@@ -23,7 +23,7 @@ pub fn outlined(mut scene: Scene, selected: Option<InspectTarget>, layout: &Layo
         let kind = if shape.packet.cut { ArrowKind::Dotted } else { ArrowKind::Solid };
         scene.arrows.push(Arrow { kind, path: shape.path.clone() });
     }
-    if let InspectTarget::Link(one, other) = selected
+    if let Selection::Link(one, other) = selected
         && let Some(route) = layout.line(Endpoint::Server(one), Endpoint::Server(other))
     {
         scene.bands.extend(["tube", "tube lining"].map(|class| path_shape(class, &path(&route))));

@@ -7,7 +7,7 @@ use model::ids::{Endpoint, ServerId};
 use model::words::{Words, plain};
 
 use super::actions::{direct_requests, items};
-use super::{Button, InspectTarget, Inspection, Value, Viewer, chip};
+use super::{Button, Inspection, Selection, Value, Viewer, chip};
 use crate::cluster::focus_target;
 use crate::raft_view::reply_caches::reply;
 use crate::text::explanation::pins;
@@ -50,7 +50,7 @@ fn menu(frame: &Frame, id: ServerId, viewer: Viewer, words: &Words) -> (Vec<Butt
         (_, false) => ("button.cut-off", None),
     };
     let button = |key: &str| Some(Button::of(all.iter().find(|action| action.key == key)?.clone(), words));
-    let closer_look = Button::to(InspectTarget::CloserLook(id), words.text("inspect.heading").to_string());
+    let closer_look = Button::to(Selection::CloserLook(id), words.text("inspect.heading").to_string());
     (
         [power, "button.time-out", links, "button.buy-here"].into_iter().filter_map(button).collect(),
         below.into_iter().chain(["button.view-here"]).filter_map(button).chain([closer_look]).collect(),

@@ -15,7 +15,7 @@ fn id(letter: char) -> ServerId {
     letter.to_string().parse().expect("a server")
 }
 
-fn panel(frame: &Frame, target: InspectTarget) -> Inspection {
+fn panel(frame: &Frame, target: Selection) -> Inspection {
     inspect(frame, target, VIEWER, &words("en")).expect("it is there")
 }
 
@@ -31,7 +31,7 @@ fn names(buttons: &[Button]) -> String {
 #[test]
 fn a_servers_four_actions_keep_their_places() {
     let mut frame = frame();
-    let of = |frame: &Frame, letter| panel(frame, InspectTarget::Server(id(letter)));
+    let of = |frame: &Frame, letter| panel(frame, Selection::Server(id(letter)));
     assert_eq!(names(&of(&frame, 'A').main), "Crash, (Time out now), Cut off, Buy here");
     assert_eq!(names(&of(&frame, 'E').main), "Restart, (Time out now), Cut off, Buy here");
     cut_between(&mut frame, &[id('B')], &['A', 'C'].map(id));
@@ -42,7 +42,7 @@ fn a_servers_four_actions_keep_their_places() {
 
 #[test]
 fn what_is_gone_has_no_panel() {
-    use InspectTarget::*;
+    use Selection::*;
     for target in [Message(u64::MAX), Entry(99), Server(id('I')), CloserLook(id('I')), Link(id('A'), id('I'))]
     {
         assert_eq!(inspect(&frame(), target, VIEWER, &keys()), None, "{target:?}");
@@ -53,7 +53,7 @@ fn what_is_gone_has_no_panel() {
 fn machine_shows_its_purpose_and_status() {
     let mut frame = web_servers();
     let first = |frame: &Frame, id| {
-        let found = inspect(frame, InspectTarget::CloserLook(id), VIEWER, &keys()).expect("it is there");
+        let found = inspect(frame, Selection::CloserLook(id), VIEWER, &keys()).expect("it is there");
         (found.sentences[0].clone(), found.sentences.len())
     };
     assert_eq!(first(&frame, ServerId::web(1)), ("inspect.web-server".to_string(), 4));
@@ -68,7 +68,7 @@ fn machine_shows_its_purpose_and_status() {
 fn link_actions_depend_on_link_state() {
     let mut frame = frame();
     let labels = |frame: &Frame| {
-        let found = panel(frame, InspectTarget::Link(id('D'), id('A')));
+        let found = panel(frame, Selection::Link(id('D'), id('A')));
         [&found.main, &found.rows[0].buttons, &found.rows[1].buttons].map(|buttons| names(buttons))
     };
     assert_eq!(labels(&frame), ["Cut both ways", "Cut D → A, Hold D → A", "Cut A → D, Hold A → D"]);
@@ -79,7 +79,7 @@ fn link_actions_depend_on_link_state() {
 #[test]
 fn log_index_describes_each_distinct_entry() {
     let mut frame = frame();
-    assert_eq!(panel(&frame, InspectTarget::Entry(1)).rows.len(), 1);
+    assert_eq!(panel(&frame, Selection::Entry(1)).rows.len(), 1);
     frame.servers[1].log[0].term = 9;
-    assert_eq!(panel(&frame, InspectTarget::Entry(1)).rows.len(), 2);
+    assert_eq!(panel(&frame, Selection::Entry(1)).rows.len(), 2);
 }

@@ -277,7 +277,7 @@ impl Layout {
 
 /// The most distant region, which the picture and the sentences show.
 pub fn remote_region(frame: &Frame) -> Option<&Region> {
-    frame.what_if.as_ref()?.regions.iter().max_by_key(|region| region.ping_ms)
+    frame.measurements.as_ref()?.regions.iter().max_by_key(|region| region.ping_ms)
 }
 
 /// The servers that are drawn apart from the others, on the left.
