@@ -20,7 +20,7 @@ use crate::selection::past_actions::PastActions;
 use crate::share;
 use crate::slides::export;
 use crate::stage::chain::ChainView;
-use crate::stage::raft_view::{QuestionPicture, RaftView};
+use crate::stage::ring_and_logs::{QuestionPicture, RingAndLogs};
 use crate::stage::{self, counterexample};
 use crate::store::Store;
 use crate::{controls, panels};
@@ -74,7 +74,7 @@ pub fn panel_view(store: Store, part: PanelView) -> impl IntoView {
     when_loaded(store, move || build_panel(store, part))
 }
 
-pub fn raft_view(store: Store, part: Raft) -> impl IntoView {
+pub fn ring_and_logs(store: Store, part: Raft) -> impl IntoView {
     when_loaded(store, move || build_raft_view(store, part))
 }
 
@@ -167,7 +167,7 @@ fn build_raft_view(store: Store, part: Raft) -> Result<AnyView, SplitLoaderError
     let is_at_stop = Memo::new(move |_| store.stop().is_some());
     let shown = move || match is_at_stop.get() {
         true => view! { <ChainView store/> }.into_any(),
-        false => view! { <RaftView store/> }.into_any(),
+        false => view! { <RingAndLogs store/> }.into_any(),
     };
     Ok(shown.into_any())
 }

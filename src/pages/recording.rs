@@ -32,7 +32,7 @@ pub fn RecordingStage(store: Store) -> impl IntoView {
         <div class="stage recorded" tabindex="-1" on:keydown=move |event| shortcuts::on_key(store, &event)>
             <MainFinding store/>
             {move || match store.shows_raft() {
-                true => lazy::raft_view(store, lazy::Raft::Live).into_any(),
+                true => lazy::ring_and_logs(store, lazy::Raft::Live).into_any(),
                 false => view! { <Ring store/> }.into_any(),
             }}
             <ViewSwitch store views=&[StageView::Story, StageView::Raft]/>

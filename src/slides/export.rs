@@ -19,7 +19,7 @@ use model::wire::{FromWorker, Start, ToWorker};
 use model::words::Words;
 use player::{Action, Player, press_request};
 use scene::export::{pptx, zip};
-use scene::raft_view;
+use scene::ring_and_logs;
 use scene::slide::Slide;
 use scene::slide::panels::Panels;
 use scene::slide::presses::Presses;
@@ -197,11 +197,11 @@ pub fn draw(
 ) -> Result<Vec<Picture>, JsValue> {
     let picture = |(press, frame)| {
         let caption = Caption::of_press(presses, press, frame, words);
-        let svg = image_export::export_markup(&raft_view::still(frame, &caption, panels, words))?;
+        let svg = image_export::export_markup(&ring_and_logs::still(frame, &caption, panels, words))?;
         let (text, height) =
-            (caption.line.plain_lines().join("\n"), raft_view::heading_height(&caption.line));
+            (caption.line.plain_lines().join("\n"), ring_and_logs::heading_height(&caption.line));
         let (title, caption) = (caption.line.decision, caption.line.reasons);
-        let description = raft_view::description(frame, words);
+        let description = ring_and_logs::description(frame, words);
         let is_dark = theme == Some("dark");
         let heading =
             pptx::Heading { title, caption, height, is_dark, description, ..pptx::Heading::new(words) };

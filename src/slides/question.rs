@@ -38,7 +38,9 @@ pub fn install_listeners(store: Store) {
             && shown(store).answer.is_none()
             && store.slide_step.get() == Some(QuestionStep::Question)
     });
-    mount("premise", move || move || shows_run.get().then(|| lazy::raft_view(store, lazy::Raft::Question)));
+    mount("premise", move || {
+        move || shows_run.get().then(|| lazy::ring_and_logs(store, lazy::Raft::Question))
+    });
     window_event_listener(leptos::ev::click, move |event| {
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         if target.is_some_and(|target| matches!(target.closest("#try"), Ok(Some(_)))) {

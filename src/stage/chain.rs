@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 
-use super::raft_view::rule_line::sentences;
+use super::ring_and_logs::rule_line::sentences;
 use crate::stage::announcer::{Speaker, speak};
 use crate::store::Store;
 use crate::widgets::concept::VerdictTag;

@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use leptos::web_sys::Element;
 
 use super::announcer::{Speaker, speak};
-use super::raft_view::rule_line::reason;
+use super::ring_and_logs::rule_line::reason;
 use crate::store::Store;
 use crate::widgets::concept::source_link;
 use crate::widgets::frame_memo;

@@ -16,7 +16,7 @@ use scene::Scene;
 use scene::cluster::layout::Form;
 use scene::cluster::{self, PacketShape, message};
 use scene::graphics::geometry::{Point, Rect, along};
-use scene::raft_view::{self, Focus, RaftLayout, Viewport};
+use scene::ring_and_logs::{self, Focus, RaftLayout, Viewport};
 use scene::slide::panels::Panels;
 use scene::story_view;
 use scene::text::explanation::pins;

@@ -10,7 +10,7 @@ use scene::cluster::message::Look;
 use scene::cluster::partition;
 use scene::graphics::geometry::Point;
 use scene::graphics::shape::{Content, Shape};
-use scene::raft_view::{Focus, Playback, RaftLayout, Viewport, draw};
+use scene::ring_and_logs::{Focus, Playback, RaftLayout, Viewport, draw};
 use scene::sandbox::past_actions::listed;
 use scene::sandbox::queue::{Fate, Queue, Row, RowId};
 use scene::selection::Selection;

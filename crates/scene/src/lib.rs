@@ -20,7 +20,7 @@ pub mod lesson_prompt;
 pub mod paint;
 pub mod panels;
 pub mod playback;
-pub mod raft_view;
+pub mod ring_and_logs;
 pub mod rulebook;
 pub mod sandbox;
 pub mod selection;

@@ -9,7 +9,7 @@ use crate::cluster::{Floor, LinkShape, PacketShape, ServerShape};
 use crate::graphics::arrow::Arrow;
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::Shape;
-use crate::raft_view::Scissors;
+use crate::ring_and_logs::Scissors;
 use crate::story_view::center::Center;
 use crate::story_view::episode_notes::Note;
 use crate::story_view::goods::{PriceList, Shelf};

@@ -14,7 +14,7 @@ use scene::cluster::layout::{Form, Layout};
 use scene::export::svg;
 use scene::graphics::geometry::Point;
 use scene::graphics::icons;
-use scene::raft_view::{self, Focus, Playback, Viewport};
+use scene::ring_and_logs::{self, Focus, Playback, Viewport};
 use scene::rulebook::note::{RuleNote, unnamed_note};
 use scene::slide::panels::Panels;
 use scene::story_view::{draw, draw_at_rest};
@@ -89,7 +89,12 @@ fn sandbox(words: &Words) -> Result<Markup> {
             panels: Panels::ALL,
             list,
         };
-        PreEscaped(raft_view::picture(&frame, viewport, Focus { is_story: true, ..Focus::default() }, words))
+        PreEscaped(ring_and_logs::picture(
+            &frame,
+            viewport,
+            Focus { is_story: true, ..Focus::default() },
+            words,
+        ))
     };
     Ok(html! {
         div.stage.of-page tabindex="-1" {

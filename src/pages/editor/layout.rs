@@ -53,7 +53,7 @@ pub fn EditorLayout(editor: EditorState) -> impl IntoView {
         <div class="stage" tabindex="-1" on:keydown=press>
             <Show when=move || !store.shows_raft()><TaskBar editor open/></Show>
             {move || match store.shows_raft() {
-                true => lazy::raft_view(store, lazy::Raft::Live).into_any(),
+                true => lazy::ring_and_logs(store, lazy::Raft::Live).into_any(),
                 false => view! { <CodeAndRun editor is_hidden/> }.into_any(),
             }}
             <Show when=move || is_hidden.get()>

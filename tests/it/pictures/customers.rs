@@ -73,8 +73,8 @@ fn a_request_and_its_reply_are_two_smooth_arrows_that_reach_the_customer() {
             for panels in ["ring-logs-caches", "logs-caches"] {
                 let layout = slide_layout(&hit, size, panels);
                 let [request, reply] =
-                    both_arrows(&raft_view::draw(&hit, &layout, Focus::default(), &LANGUAGES[0]));
-                let seat = raft_view::seated(&hit, &layout)[0].1.area;
+                    both_arrows(&ring_and_logs::draw(&hit, &layout, Focus::default(), &LANGUAGES[0]));
+                let seat = ring_and_logs::seated(&hit, &layout)[0].1.area;
                 let face = Point::new(seat.left + seat.height / 2.0, seat.center().y);
 
                 let checks = [
@@ -132,7 +132,8 @@ fn each_of_the_two_arrows_has_its_name_on_its_own_side_and_clear_of_the_receipt(
         for (size, panels) in slides {
             for reduced_motion in [false, true] {
                 let focus = Focus { is_explained: true, reduced_motion, ..Focus::default() };
-                let scene = raft_view::draw(&hit, &slide_layout(&hit, size, panels), focus, &LANGUAGES[0]);
+                let scene =
+                    ring_and_logs::draw(&hit, &slide_layout(&hit, size, panels), focus, &LANGUAGES[0]);
                 let [request, reply] = both_arrows(&scene);
                 let receipt =
                     scene.packets.iter().find(|shape| shape.packet.kind == MessageKind::Answer).unwrap();
@@ -202,7 +203,7 @@ fn a_customer_with_several_swords_has_their_count() {
     for size in [Point::new(878.0, 532.0), WIDE, TALL, PHONE] {
         let layout = slide_layout(&frame, size, "ring-logs-caches");
         let scene =
-            raft_view::draw(&frame, &layout, Focus { is_story: true, ..Focus::default() }, &LANGUAGES[0]);
+            ring_and_logs::draw(&frame, &layout, Focus { is_story: true, ..Focus::default() }, &LANGUAGES[0]);
         let customers = [with_class(&scene.overlay, "requesters")[0].clone()];
         let has_count = texts_of(&customers).iter().any(|text| text.content == "×2");
         assert_eq!(has_count, !with_class(&customers, "goods").is_empty(), "{size:?}");

@@ -11,7 +11,7 @@ use scene::cluster::{self, PacketShape, message};
 use scene::graphics::geometry::{Point, Rect, along};
 use scene::graphics::label::{FONT, bold_width, regular_width};
 use scene::graphics::shape::{Content, Shape};
-use scene::raft_view::{self, Focus, Playback, RaftLayout, Viewport};
+use scene::ring_and_logs::{self, Focus, Playback, RaftLayout, Viewport};
 use scene::slide::panels::Panels;
 use scene::story_view::{
     self, episode_notes::Note, goods::is_about_last_sword, lesson_pictures::LessonPictureKind,
@@ -189,7 +189,7 @@ pub fn look(frame: &Frame, screen: Screen, words: &Words) -> (Scene, Vec<Text>) 
                 ..Viewport::of_slide(width, height, panels)
             };
             let focus = Focus { is_explained: true, ..Focus::default() };
-            raft_view::draw(frame, &raft_layout_of(frame, viewport), focus, words)
+            ring_and_logs::draw(frame, &raft_layout_of(frame, viewport), focus, words)
         }
         Screen::Story(form) => story_view::draw(frame, &layout_of(frame, form)),
     };

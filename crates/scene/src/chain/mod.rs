@@ -11,7 +11,7 @@ use model::promise::PromiseId;
 use model::words::{Words, plain};
 
 use crate::cluster::partition;
-use crate::raft_view::{self, Focus, Viewport};
+use crate::ring_and_logs::{self, Focus, Viewport};
 use crate::selection::message::rpc_name;
 use crate::text::Wording;
 use crate::text::explanation::{RuleLine, pins, rule_line};
@@ -114,7 +114,7 @@ pub fn picture(
 ) -> String {
     let viewport =
         Viewport { has_large_type: false, ..Viewport::of_slide(width, height, panels(chain, nth)) };
-    raft_view::picture(frame, viewport, Focus { is_explained: true, ..Focus::default() }, words)
+    ring_and_logs::picture(frame, viewport, Focus { is_explained: true, ..Focus::default() }, words)
 }
 
 /// Both sides show the same panel: the ring if the counterexample is only about elections, and otherwise the

@@ -11,7 +11,7 @@ use model::lesson::LessonId;
 use model::wire::{PRESSES_MAX, SlideSteps};
 use model::words::Words;
 
-use crate::raft_view;
+use crate::ring_and_logs;
 use crate::text::episode::EpisodeView;
 use crate::text::slide::Caption;
 
@@ -148,7 +148,7 @@ impl Draft {
 
     pub fn preview(&self, words: &Words) -> String {
         let (frame, caption) = self.picture(self.shown, words);
-        raft_view::still(frame, &caption, self.panels, words)
+        ring_and_logs::still(frame, &caption, self.panels, words)
     }
 
     fn picture(&self, shown: Shown, words: &Words) -> (&Frame, Caption) {

@@ -9,7 +9,7 @@ use model::words::{Words, plain};
 use super::actions::{direct_requests, items};
 use super::{Button, Inspection, Selection, Value, Viewer, chip};
 use crate::cluster::focus_target;
-use crate::raft_view::reply_caches::reply;
+use crate::ring_and_logs::reply_caches::reply;
 use crate::text::explanation::pins;
 use crate::text::labels::{self, args};
 

@@ -12,7 +12,7 @@ use model::words::Words;
 use player::host::offer::{Kind, Offer};
 use player::host::url_params::FREE_PLAY;
 use scene::cluster::layout::Form;
-use scene::raft_view;
+use scene::ring_and_logs;
 use scene::slide::panels::Panels;
 
 use super::card::Card;
@@ -32,7 +32,7 @@ pub fn two_buttons(words: &Words) -> Result<Markup> {
 
 pub fn free_play(words: &Words) -> Result<Markup> {
     let frame = stills::first_frame(Start { at: Time::from_ms(5_000), ..Start::paper(SEED) })?;
-    let picture = PreEscaped(raft_view::thumbnail(&frame, Panels::ALL, words));
+    let picture = PreEscaped(ring_and_logs::thumbnail(&frame, Panels::ALL, words));
     let parameters = format!("&{}&autoplay=1", FREE_PLAY.trim_start_matches('?'));
     Ok(card("free-play", "sandbox/", &parameters, picture, words).markup(words))
 }

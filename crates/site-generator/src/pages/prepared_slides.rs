@@ -13,7 +13,7 @@ use model::time::Time;
 use model::wire::Start;
 use model::words::{Words, plain};
 use player::host::offer::{Kind, Offer};
-use scene::raft_view;
+use scene::ring_and_logs;
 use scene::slide::Slide;
 use scene::slide::panels::Panels;
 use scene::slide::presses::Presses;
@@ -132,7 +132,7 @@ impl Prepared {
     }
 
     fn picture(&self, press: usize, words: &Words) -> String {
-        raft_view::still(self.frame(press), &self.caption(press, words), self.slide.panels, words)
+        ring_and_logs::still(self.frame(press), &self.caption(press, words), self.slide.panels, words)
     }
 
     /// An election shows on the ring, and everything else in the logs.
@@ -140,7 +140,7 @@ impl Prepared {
         let (frame, panels) = (self.frame(self.key_press), self.slide.panels);
         let of_ring = [EventKind::RefusesVote, EventKind::Leads, EventKind::ConfirmsLead];
         let ring = panels.ring && of_ring.iter().any(|kind| is_step(frame, &kind.to_string()));
-        raft_view::thumbnail(frame, Panels { ring, logs: !ring, caches: panels.caches && !ring }, words)
+        ring_and_logs::thumbnail(frame, Panels { ring, logs: !ring, caches: panels.caches && !ring }, words)
     }
 
     fn card(&self, words: &Words) -> Markup {
@@ -316,10 +316,11 @@ mod tests {
     fn the_picture_of_the_election_has_at_most_45_texts_besides_the_contents_of_entries() {
         let words = toml_loader::load(&toml_loader::folder()).unwrap().remove(0).words;
         let Prepared { frames, slide: Slide { panels, .. }, .. } = prepared("election");
-        let viewport = raft_view::Viewport::of_slide(1_216.0, 490.0, panels);
-        let focus = raft_view::Focus { is_explained: true, ..Default::default() };
+        let viewport = ring_and_logs::Viewport::of_slide(1_216.0, 490.0, panels);
+        let focus = ring_and_logs::Focus { is_explained: true, ..Default::default() };
         let count = |frame: &Frame| {
-            let scene = raft_view::draw(frame, &raft_view::RaftLayout::new(frame, viewport), focus, &words);
+            let scene =
+                ring_and_logs::draw(frame, &ring_and_logs::RaftLayout::new(frame, viewport), focus, &words);
             scene::export::svg::svg(frame, &scene, &words)
                 .replace("<text class=\"content", "")
                 .matches("<text")

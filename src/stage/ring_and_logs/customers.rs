@@ -9,7 +9,7 @@ use crate::store::Store;
 use crate::widgets::{Icon, frame_memo};
 use model::ids::ClientId;
 use scene::graphics::geometry::Rect;
-use scene::raft_view::{RaftLayout, Seat, seated};
+use scene::ring_and_logs::{RaftLayout, Seat, seated};
 use scene::selection::Selection;
 
 #[component]

@@ -1,5 +1,5 @@
 //! The live picture with the logs, and its words: the Raft view, and the Story view of the sandbox.
-//! `scene::raft_view` computes its scene.
+//! `scene::ring_and_logs` computes its scene.
 
 mod customers;
 mod queue;
@@ -22,13 +22,13 @@ use rule_line::RuleLine;
 use scene::Scene;
 use scene::cluster::focus_target;
 use scene::graphics::geometry::Point;
-use scene::raft_view::{self, Focus, Playback, RaftLayout, Viewport, draw};
+use scene::ring_and_logs::{self, Focus, Playback, RaftLayout, Viewport, draw};
 use scene::selection::Selection;
 use scene::selection::outline::{dropped, outlined, planned_split};
 use scene::slide::panels::Panels;
 
 #[component]
-pub fn RaftView(store: Store) -> impl IntoView {
+pub fn RingAndLogs(store: Store) -> impl IntoView {
     // A lesson that waits for a move or has ended keeps its own text.
     let is_prompted = frame_memo(store, |frame| {
         frame.game.as_ref().is_some_and(|game| game.waits || game.pauses || game.ending.is_some())
@@ -130,7 +130,7 @@ pub fn QuestionPicture(store: Store) -> impl IntoView {
             Some(store.settings.with_value(|settings| settings.panels)).filter(|it| *it != Panels::ALL);
         let panels = chosen.unwrap_or(Panels { ring, logs: true, caches: false });
         let viewport = Viewport::of_slide(width, height, panels);
-        Some(raft_view::picture(&frame, viewport, Focus::default(), &store.words()))
+        Some(ring_and_logs::picture(&frame, viewport, Focus::default(), &store.words()))
     };
     view! { <div class="premise-picture" node_ref=area inner_html=move || picture().unwrap_or_default()></div> }
 }
