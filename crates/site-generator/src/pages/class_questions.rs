@@ -18,7 +18,7 @@ use scene::export::pptx::Heading;
 use scene::export::svg;
 use scene::graphics::geometry::Point;
 use scene::graphics::inline_styles::light;
-use scene::graphics::label::{bold_width, regular_width, wrap};
+use scene::graphics::label::{bold_width, wrap};
 use scene::graphics::qr;
 use scene::graphics::shape::{Shape, group, translate};
 use scene::rulebook::note::{RuleNote, named_note, unnamed_note};
@@ -382,6 +382,7 @@ fn join_link(site: Option<&str>, path: &str) -> Option<Shape> {
 mod tests {
     use super::*;
     use model::words::toml_loader;
+    use scene::graphics::label::regular_width;
 
     #[test]
     fn slide_image_and_handout_show_the_url_if_it_is_known() {
