@@ -10,9 +10,9 @@ use crate::story_view::lesson_pictures::{Arrangement, LessonPictureKind};
 
 impl Layout {
     /// These pictures have fixed places, for a wide screen or for a phone.
-    pub fn of_lesson_picture(frame: &Frame, subject: LessonPictureKind, form: Form) -> Layout {
+    pub fn of_lesson_picture(frame: &Frame, kind: LessonPictureKind, form: Form) -> Layout {
         let is_wide = !form.is_small();
-        let Arrangement { size, servers } = subject.arrangement(frame, is_wide);
+        let Arrangement { size, servers } = kind.arrangement(frame, is_wide);
         let servers = servers.into_iter().map(|(id, at, scale)| PlacedServer { id, at, scale }).collect();
 
         // Only Cheolsu has a seat, which is the same in a comparison. All other messages come from the top left corner.
@@ -20,7 +20,7 @@ impl Layout {
         let customers = Layout::of_customers(seat_form, size, &[ClientId::of_customer(1)]);
         let door = Some(Point::new(0.0, 0.0));
 
-        Layout { form, lesson_picture: Some(subject), servers, door, ..customers }.with_detours()
+        Layout { form, lesson_picture: Some(kind), servers, door, ..customers }.with_detours()
     }
 
     /// Some pictures show one large server from inside. Its messages follow the wires that are drawn, without detours.

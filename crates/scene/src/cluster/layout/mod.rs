@@ -114,10 +114,10 @@ impl Layout {
 
     /// Like `of`, but with these customers.
     pub fn seating(frame: &Frame, clients: &[ClientId], form: Form) -> Layout {
-        if let Some(subject) = LessonPictureKind::of(frame)
-            && (subject.can_be_compared() || !form.is_comparison())
+        if let Some(kind) = LessonPictureKind::of(frame)
+            && (kind.can_be_compared() || !form.is_comparison())
         {
-            return Layout::of_lesson_picture(frame, subject, form);
+            return Layout::of_lesson_picture(frame, kind, form);
         }
         Layout::without_lesson_picture(frame, clients, form)
     }
