@@ -101,6 +101,30 @@ fn the_arrival_leads_to_a_crash_a_retry_and_the_rule() {
     assert_eq!(screen.frame.clients[0].account.money, 90_000);
 }
 
+/// The test above has the words. The film of the home page and the README's picture rely on this pace.
+#[test]
+fn the_three_ordinary_episodes_keep_their_pace_and_their_steps() {
+    let words = words("en");
+    let mut screen = Screen::open(Start::lost_receipt(), View::Episode);
+    let mut tenths_of_seconds = Vec::new();
+    for command in [None, Some(Command::CrashLeader), Some(RETRY)] {
+        if let Some(command) = command {
+            screen.press(Action::Command(command));
+        }
+        let seen = screen.watch(&words, |screen| !screen.episode(&words).takeaway.is_empty());
+        tenths_of_seconds.extend(seen.iter().map(|(_, ms)| ms / 100));
+    }
+
+    let end = screen.frame.event_count;
+    let mut world = World::of(screen.driver);
+    let steps = [Stride::Episode, Stride::Story, Stride::Raft, Stride::Line].map(|stride| {
+        world.ask(ToWorker::Seek { at: Start::HOME_AT });
+        (0..).take_while(|_| world.ask(ToWorker::Step(stride)).frame.event_count < end).count()
+    });
+    assert_eq!(tenths_of_seconds, [20, 22, 20, 20, 30, 20, 20, 30, 20, 20]);
+    assert_eq!(steps, [11, 12, 19, 48]);
+}
+
 #[test]
 fn a_retry_can_come_first() {
     let mut screen = Screen::open(Start { at: Time::from_ms(6_000), ..Start::lost_receipt() }, View::Episode);
