@@ -20,7 +20,7 @@ use model::words::toml_loader::{self, Language};
 pub const CHEOLSU: ClientId = ClientId::of_customer(1);
 
 pub struct World {
-    driver: Driver,
+    pub driver: Driver,
     newest: Option<Frame>,
     /// The event list, accumulated from the frames as on the page.
     pub lines: Vec<Line>,

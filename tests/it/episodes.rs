@@ -235,7 +235,12 @@ fn is_broken(frame: &Frame, name: PromiseId) -> bool {
 fn has_paid_once(frame: &Frame, _: &[&str]) -> bool {
     let Request { number, waiting, answer, .. } = *request(frame);
     let swords = frame.clients[0].account.items[&Item::LegendarySword];
-    !waiting && answer == Some(Answer::Done) && (swords <= number as i64 || frame.score.paid_twice > 0)
+    // A repeated retry leaves the answer in place while it is under way.
+    let has_retried_again =
+        frame.episode.iter().flat_map(|episode| &episode.lines).any(|line| line.times > 1);
+    (!waiting || has_retried_again)
+        && answer == Some(Answer::Done)
+        && (swords <= number as i64 || frame.score.paid_twice > 0)
 }
 
 /// The most members with a working disk that one leader reaches.
@@ -264,6 +269,18 @@ fn needed(frame: &Frame) -> usize {
     frame.quorum.as_ref().map_or(0, |quorum| quorum.copies.max(quorum.votes).into())
 }
 
+fn deletes_nothing_committed(frame: &Frame, is: &[&str]) -> bool {
+    let is_committed = |entry: &Entry| {
+        entry.item.is_some()
+            && frame
+                .servers
+                .iter()
+                .any(|one| entry.index <= one.commit_index && one.entry(entry.index) == Some(entry))
+    };
+    let is_it = |change: &ChangeKind| matches!(change, ChangeKind::Truncated { removed } if !removed.iter().any(is_committed));
+    frame.changes(server(frame, is[0]).id).any(is_it)
+}
+
 const LINES: &[(&str, Claim)] = &[
     ("Cheolsu sends order #1 for a sword", |frame, _| request(frame).waiting && request(frame).number == 1),
     ("Cheolsu sends a new order, #_.", |frame, is| request(frame).number as usize == number(is[0])),
@@ -275,7 +292,7 @@ const LINES: &[(&str, Claim)] = &[
         let mut named = frame.servers.iter().filter(|one| one.id.to_string() == is[0]);
         named.all(|one| one.role == Role::Down) && is_newest_leader(frame, is[1])
     }),
-    ("Leader _ copies the order to every log.", |frame, is| {
+    ("Leader _ copies ", |frame, is| {
         let leader = server(frame, is[0]);
         let is_reached = |one: &Server| one.id == leader.id || leader.sends_to.contains(&one.id);
         leader.role == Role::Leader
@@ -292,15 +309,29 @@ const LINES: &[(&str, Claim)] = &[
             && frame.rules.are_correct()
             && leaders(frame).any(|leader| purchases(leader).any(|index| has_copies(leader, index)))
     }),
+    ("_ of _ servers have #_: committed", |frame, is| {
+        let is_committed = |leader: &Server, order: u64| {
+            leader.log.iter().filter(|entry| entry.number == Some(order)).any(|entry| {
+                let copies = frame
+                    .servers
+                    .iter()
+                    .filter(|one| one.durable_index >= entry.index && one.entry(entry.index) == Some(entry));
+                entry.index <= leader.commit_index && copies.count() >= number(is[0])
+            })
+        };
+        let orders = named_orders(&format!("#{}", is[2]));
+        2 * number(is[0]) > number(is[1])
+            && leaders(frame).any(|leader| orders.iter().all(|order| is_committed(leader, *order)))
+    }),
     ("_ commits with _ of _ copies.", |frame, _| {
         leaders(frame).any(|leader| purchases(leader).any(|index| index <= leader.commit_index))
     }),
-    ("The reply to Cheolsu is lost.", |frame, _| {
+    ("The reply to ", |frame, _| {
         let arrival = frame.step.as_ref().and_then(|step| step.arrival);
         arrival.is_some_and(|it| it.is_lost && it.to == Endpoint::Client(CHEOLSU))
     }),
     ("_ finds #_ in its reply cache: no charge.", claims::has_cached_reply),
-    ("The shop charges Cheolsu again.", |frame, _| is_broken(frame, PromiseId::AtMostOnce)),
+    ("The shop charges Cheolsu again", |frame, _| is_broken(frame, PromiseId::AtMostOnce)),
     ("_ crashes.", claims::is_down),
     ("_ and _ are cut off.", |frame, is| {
         let side: Vec<ServerId> = is.iter().map(|letter| server(frame, letter).id).collect();
@@ -327,17 +358,8 @@ const LINES: &[(&str, Claim)] = &[
         let is_it = |change: &ChangeKind| matches!(change, ChangeKind::Truncated { removed } if removed.iter().any(is_sword));
         frame.changes(server(frame, is[0]).id).any(is_it)
     }),
-    ("_ discards its unconfirmed copy.", |frame, is| {
-        let is_committed = |entry: &Entry| {
-            entry.item.is_some()
-                && frame
-                    .servers
-                    .iter()
-                    .any(|one| entry.index <= one.commit_index && one.entry(entry.index) == Some(entry))
-        };
-        let is_it = |change: &ChangeKind| matches!(change, ChangeKind::Truncated { removed } if !removed.iter().any(is_committed));
-        frame.changes(server(frame, is[0]).id).any(is_it)
-    }),
+    ("_ discards its unconfirmed copy.", deletes_nothing_committed),
+    ("_ overwrites its uncommitted", deletes_nothing_committed),
     ("_ shows Cheolsu _ swords in stock.", |frame, is| {
         frame.clients[0].last_stock.as_ref().is_some_and(|it| {
             (it.server, it.items[&Item::LegendarySword]) == (server(frame, is[0]).id, number(is[1]) as i64)
@@ -372,40 +394,42 @@ const TAKEAWAYS: &[(&str, Claim)] = &[
     ("He cannot tell if he paid.", |frame, _| {
         !request(frame).waiting && request(frame).answer == Some(Answer::Unknown)
     }),
-    ("He gets his sword.", has_paid_once),
+    ("Cheolsu gets his sword.", has_paid_once),
     ("No. He gets the saved reply.", has_paid_once),
-    ("No. He pays only once.", has_paid_once),
+    ("No. Cheolsu pays only once.", has_paid_once),
     ("New leader. The sale survived.", |frame, _| {
         newest_leader(frame).is_some_and(|it| has_order(frame, it))
     }),
     ("New leader. It never got", |frame, _| newest_leader(frame).is_some_and(|it| !has_order(frame, it))),
-    ("Yes. _ of _ servers are enough.", |frame, is| {
+    ("Yes. _ of _ keep the shop open.", |frame, is| {
         // A leader in office needs copies, and no votes.
         let can_commit = frame.quorum.as_ref().is_some_and(|quorum| number(is[0]) >= quorum.copies.into());
         heard_by(frame) == Some(number(is[0])) && can_commit
     }),
-    ("Yes. It has the leader’s log.", |frame, _| {
+    ("Yes. _ has the leader’s log.", |frame, _| {
         let has_log = |leader: &Server| running(frame).filter(|one| one.log == leader.log).count();
         let is_alone = |leader: &Server| {
             frame.episode.as_ref().is_some_and(|it| it.question == Question::Return(leader.id))
         };
         newest_leader(frame).is_some_and(|leader| has_log(leader) > 1 || is_alone(leader))
     }),
-    ("The side with _ of _ servers.", |frame, is| {
+    ("The side with _ of _ carries on.", |frame, is| {
         heard_by(frame) == Some(number(is[0]))
             && (2 * number(is[0]) > number(is[1]) || !frame.rules.are_correct())
     }),
     ("Yes. The running servers agree.", |frame, _| {
         newest_leader(frame).is_some_and(|leader| running(frame).all(|one| one.log == leader.log))
     }),
-    ("So far. It still reaches _ of _.", |frame, is| heard_by(frame) == Some(number(is[0]))),
-    ("Yes. It leads term _.", |frame, is| {
-        newest_leader(frame).is_some_and(|it| it.term == number(is[0]) as u64)
+    ("_ still leads, and reaches _ of _.", |frame, is| {
+        is_newest_leader(frame, is[0]) && heard_by(frame) == Some(number(is[1]))
+    }),
+    ("Yes. _ leads term _.", |frame, is| {
+        is_newest_leader(frame, is[0]) && server(frame, is[0]).term == number(is[1]) as u64
     }),
     ("No. _ leads term _.", |frame, is| {
         is_newest_leader(frame, is[0]) && server(frame, is[0]).term == number(is[1]) as u64
     }),
-    ("No. Only _ of _ are up to date.", |frame, is| {
+    ("No. Only _ of _ logs are up to date.", |frame, is| {
         let is_like = |leader: &Server, one: &Server| {
             one.role != Role::Down
                 && (one.last_index, one.last_term, one.commit_index)
@@ -414,34 +438,40 @@ const TAKEAWAYS: &[(&str, Claim)] = &[
         leaders(frame)
             .any(|leader| frame.servers.iter().filter(|one| is_like(leader, one)).count() == number(is[0]))
     }),
-    ("Nobody: _ of _ is no majority.", |frame, is| {
+    ("No leader: _ of _ is no majority.", |frame, is| {
         running(frame).filter(|it| it.has_vote).count() == number(is[0]) && 2 * number(is[0]) <= number(is[1])
     }),
-    ("Nobody. All servers are down.", |frame, _| running(frame).count() == 0),
+    ("No leader. All servers are down.", |frame, _| running(frame).count() == 0),
     ("Too few servers are running", |frame, _| {
         running(frame).filter(|it| it.has_vote).count() < needed(frame)
     }),
     ("Too few servers are connected.", |frame, _| !frame.links.is_empty() && reach(frame) < needed(frame)),
-    ("One order was paid twice.", |frame, _| is_broken(frame, PromiseId::AtMostOnce)),
+    ("Yes. Cheolsu paid twice", |frame, _| is_broken(frame, PromiseId::AtMostOnce)),
     ("A confirmed sale is lost.", |frame, _| is_broken(frame, PromiseId::DoneIsKept)),
 ];
 
 /// How each question may be answered. A stuck cluster and a violation answer any of them.
 const ANSWERS: &[(&str, &[&str])] = &[
-    ("Will he get another sword?", &["He gets", "He cannot tell", "The shop says"]),
-    ("Will Cheolsu pay twice?", &["No. He", "He cannot tell", "The shop says"]),
-    ("Does _’s request", &["Yes. The shop", "No reply", "The shop says"]),
-    ("Does _ see", &["Yes. No server", "No. There is a newer", "No reply"]),
-    ("Will _ notice?", &["Not before"]),
+    ("Will he get another sword?", &["Cheolsu gets", "He cannot tell", "The shop says"]),
+    (
+        "Will Cheolsu pay twice?",
+        &["No. He", "No. Cheolsu", "Yes. Cheolsu paid", "He cannot tell", "The shop says"],
+    ),
+    ("Does _’s request", &["Yes. The request", "_ has got no reply", "The shop says"]),
+    (
+        "Does _ see",
+        &["Yes. ₩", "Yes. _ is the latest", "Yes. _,_ is the latest", "No. The latest", "_ has got no reply"],
+    ),
+    ("Will _ notice?", &["_ notices nothing"]),
     ("How many", &["Nobody is waiting now."]),
-    ("Who takes over?", &["New leader.", "Nobody:", "Nobody."]),
-    ("Does the shop stay open?", &["Yes. _ of _ servers"]),
-    ("Can _ catch up?", &["Yes. It has", "No. Only"]),
+    ("Who takes over?", &["New leader.", "No leader"]),
+    ("Does the shop stay open?", &["Yes. _ of _ keep"]),
+    ("Can _ catch up?", &["Yes. _ has", "No. Only"]),
     ("Which side", &["The side"]),
     ("Do the _ ", &["Yes. The running", "Yes. Each log", "No. Only"]),
-    ("_ _ take over?", &["Yes. It leads", "No. _ leads"]),
-    ("Does _ stay leader?", &["So far. It still", "No. _ leads"]),
-    ("Who is in", &["_, _", "_ and _", "_."]),
+    ("_ _ take over?", &["Yes. _ leads", "No. _ leads"]),
+    ("Does _ stay leader?", &["_ still leads", "No. _ leads"]),
+    ("Who is in", &["The members are", "The only member"]),
 ];
 
 fn answers_its_question(episode: &EpisodeView) -> bool {
@@ -452,7 +482,7 @@ fn answers_its_question(episode: &EpisodeView) -> bool {
         .iter()
         .filter(|(pattern, _)| matches(pattern, question).is_some())
         .flat_map(|(_, answers)| *answers);
-    own.chain(&["Too few", "Nobody can win", "One order", "A confirmed sale"])
+    own.chain(&["Too few", "Nobody can win", "_ paid", "A confirmed sale"])
         .any(|pattern| matches(pattern, &episode.takeaway).is_some())
 }
 
@@ -494,7 +524,7 @@ fn under_the_papers_rules_a_split_explains_both_crowns_the_retry_and_the_deleted
     for (command, expected) in [
         (split, "C has not heard of the new term"),
         (buy, "Cheolsu retries order #2"),
-        (Command::HealAll, "unconfirmed copy"),
+        (Command::HealAll, "uncommitted copy of #2"),
     ] {
         let told = told(&mut world, command).join(" ");
         assert!(told.contains(expected), "{told}");
@@ -508,7 +538,7 @@ fn stopping_every_server_gets_an_answer_although_no_event_follows() {
         world.act(Command::Crash { server });
     }
     let told = texts(EpisodeView::of(&world.frame(), &words("en")).unwrap());
-    assert_eq!(told[2..], ["Nobody. All servers are down.", "bring-back"]);
+    assert_eq!(told[2..], ["No leader. All servers are down.", "bring-back"]);
 
     let mut world = World::start(Start { lesson: Some(LessonId::Heartbeat), ..Start::default() });
     for server in ServerId::all(5) {
@@ -605,7 +635,10 @@ const REASONS: &[&str] = &[
     "gets his sword",
     "saved reply",
     "only once",
-    "Yes. The shop",
+    "Yes. The request",
+    "answers #",
+    "commits #",
+    "charged again",
     "charges",
     "purchase is lost",
     "lacks",
@@ -614,6 +647,36 @@ const REASONS: &[&str] = &[
     "a reply",
     "applies the order",
 ];
+
+/// The numbers of the orders whose customer has stopped waiting between two frames.
+fn just_answered(before: &Frame, frame: &Frame) -> impl Iterator<Item = u64> {
+    let requests = before
+        .clients
+        .iter()
+        .zip(&frame.clients)
+        .flat_map(|(old, new)| old.requests.iter().zip(&new.requests));
+    requests
+        .filter(|(old, new)| (old.waiting, old.answer) != (new.waiting, new.answer))
+        .map(|(_, new)| new.number)
+}
+
+fn tells_outcome(line: &str, order: u64) -> bool {
+    let is_outcome = ["committed.", " commits ", "cache", "charge"].iter().any(|word| line.contains(word));
+    // The arrival's only order is called "it".
+    is_outcome && (named_orders(line).contains(&order) || !line.contains('#'))
+}
+
+/// The numbers in a text such as "#2–4, #6".
+fn named_orders(text: &str) -> Vec<u64> {
+    let mut orders = Vec::new();
+    for after_sign in text.split('#').skip(1) {
+        let range =
+            after_sign.split(|letter: char| !letter.is_ascii_digit() && letter != '–').next().unwrap();
+        let (first, last) = range.split_once('–').unwrap_or((range, range));
+        orders.extend(number(first) as u64..=number(last) as u64);
+    }
+    orders
+}
 
 /// The rules that this episode breaks, among those that concern more than one sentence.
 fn broken_rules(before: &Frame, frame: &Frame, episode: &EpisodeView) -> Vec<&'static str> {
@@ -630,6 +693,8 @@ fn broken_rules(before: &Frame, frame: &Frame, episode: &EpisodeView) -> Vec<&'s
     let mut news = lines[old..].iter().chain([&episode.takeaway]);
     let is_explained = news.any(|text| REASONS.iter().any(|reason| text.contains(reason)))
         || frame.game.is_some() && lines.last().is_some_and(|line| line.contains("reply cache"))
+        // In free play, the line of a commit or a cache hit also stands for the reply that follows.
+        || frame.game.is_none() && just_answered(before, frame).any(|order| lines.iter().any(|line| tells_outcome(line, order)))
         || frame.clients.len() > 5;
     let pronoun = lines.iter().position(|line| line.contains("have it") || line.starts_with("It "));
     let names_order = |line: &String| line.contains('#') || line.contains(" for a ");

@@ -196,7 +196,9 @@ fn figure_8_overwrites_an_entry_that_a_majority_has() {
         screen.on('C', "Crash")?;
         screen.push(HEAL)?;
         return_and_campaign(screen, 'E')?;
-        screen.play_until(|frame| fourth(frame) == [2, 2, 1, 2, 2])
+        screen.play_until(|frame| fourth(frame) == [2, 2, 1, 2, 2])?;
+        let decides = "* A and B overwrite entry 4 (#2). It had 3 copies, but no commit.";
+        expect(screen.result().iter().any(|line| line == decides))
     });
 }
 

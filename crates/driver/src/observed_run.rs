@@ -136,8 +136,12 @@ impl Run {
 
     /// The picture of this instant, with the current step of `stride`.
     pub(crate) fn frame(&self, stride: Stride, focus: Focus) -> Frame {
+        let mut headline = self.steps.headline();
+        if let (Some((fact, _)), Some(episodes)) = (&mut headline, &self.episodes) {
+            episodes.withdraw_single_charge(&self.ledger, fact);
+        }
         Frame {
-            headline: self.steps.headline(),
+            headline,
             episode: self.episodes.as_ref().map(|episodes| episodes.episode(&self.sim, &self.ledger)),
             step: self.steps.step(stride),
             evaluation: self.evaluation(),

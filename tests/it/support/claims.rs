@@ -36,8 +36,9 @@ pub fn matches<'a>(pattern: &str, sentence: &'a str) -> Option<Vec<&'a str>> {
     let mut parts = pattern.split('_');
     let (mut rest, mut found) = (sentence.strip_prefix(parts.next()?)?, Vec::new());
     for part in parts {
-        let end =
-            rest.find(|letter: char| !part.is_empty() && !letter.is_alphanumeric()).unwrap_or(rest.len());
+        let end = rest
+            .find(|letter: char| !part.is_empty() && !letter.is_alphanumeric() && letter != '–')
+            .unwrap_or(rest.len());
         found.push(&rest[..end]);
         rest = rest[end..].strip_prefix(part)?;
     }

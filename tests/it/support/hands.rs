@@ -11,6 +11,8 @@ use model::words::Words;
 use player::host::url_params::FREE_PLAY;
 use player::{Action, Visit};
 use scene::selection::{Inspection, Press, Selection, Viewer, inspect};
+use scene::text::description::Detail;
+use scene::text::episode::EpisodeView;
 use tests::{CHEOLSU, words};
 
 use super::screen::{Screen, visit};
@@ -102,6 +104,21 @@ impl Screen {
             self.tick();
         }
         holds(&self.frame).then_some(())
+    }
+
+    /// The question, the visible lines and the answer, ten seconds after that has come. The deciding line has a star.
+    pub fn result(&mut self) -> Vec<String> {
+        self.play_until(|frame| frame.episode.as_ref().unwrap().takeaway.is_some())
+            .expect("it gets an answer");
+        self.watch_for(&WORDS, 10);
+        let episode = EpisodeView::in_detail(&self.frame, Detail::Entries, &WORDS).unwrap();
+        let mut texts = Vec::from_iter(episode.question.clone());
+        for line in episode.visible_lines() {
+            let star = if episode.deciding_line() == Some(line) { "* " } else { "" };
+            texts.push(format!("{star}{}", line.text()));
+        }
+        texts.push(episode.takeaway);
+        texts
     }
 
     pub fn step_until(&mut self, holds: impl Fn(&Frame) -> bool) -> Option<()> {

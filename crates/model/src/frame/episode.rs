@@ -11,6 +11,8 @@ use crate::time::Time;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Episode {
     pub question: Question,
+    /// The number of the event that has asked the question.
+    pub asked_by: u64,
     /// Whether this is the crash or the retry right after an arrival whose order was committed and whose reply was lost.
     pub follows_lost_reply: bool,
     /// Oldest first.
@@ -29,6 +31,20 @@ impl Episode {
     pub fn newest_fact(&self) -> Option<&Fact> {
         self.lines.last().map(|line| &line.fact)
     }
+
+    /// The newest line of the highest rank. `None` until the question is settled.
+    pub fn deciding_line(&self) -> Option<&EpisodeLine> {
+        self.takeaway?;
+        // An ordinary commit or election from before the question does not answer it.
+        let may_decide =
+            |line: &&EpisodeLine| line.event_number >= self.asked_by || line.rank > Rank::OrderDecided;
+        self.lines.iter().filter(may_decide).max_by_key(|line| line.rank)
+    }
+
+    /// The fact that the picture shows: the deciding one, or else the newest.
+    pub fn leading_fact(&self) -> Option<&Fact> {
+        self.deciding_line().or(self.lines.last()).map(|line| &line.fact)
+    }
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
@@ -39,9 +55,11 @@ pub enum Question {
     Arrival,
     /// A lesson or a counterexample has its own heading.
     Given,
-    /// These two are about Cheolsu's sword, and the next about any other trade.
+    /// Cheolsu orders another sword.
     Order,
-    Retry,
+    /// A purchase is sent again: by a retry, by a retry as a new request, or by the network.
+    Retry(ClientId),
+    /// Any other trade.
     Request(ClientId),
     Read(ClientId),
     /// The reply to a later request will be lost.
@@ -75,11 +93,70 @@ pub enum Extension {
 pub struct EpisodeLine {
     pub event_number: u64,
     pub at: Time,
-    /// The kind under which its question or lesson lists it.
+    /// The kind under which a lesson lists it.
     pub kind: EventKind,
     pub fact: Fact,
     /// Every server as it was then.
     pub chips: Vec<Chip>,
+    pub origin: Origin,
+    pub rank: Rank,
+    /// The orders that it is about. A lesson's lines have none.
+    pub orders: Option<Orders>,
+    /// How often it has happened.
+    pub times: u16,
+}
+
+impl EpisodeLine {
+    pub fn new(event_number: u64, at: Time, kind: EventKind, fact: Fact) -> EpisodeLine {
+        EpisodeLine {
+            event_number,
+            at,
+            kind,
+            fact,
+            chips: Vec::new(),
+            origin: Origin::Cluster,
+            rank: Rank::Other,
+            orders: None,
+            times: 1,
+        }
+    }
+
+    pub fn is_about(&self, client: ClientId, number: u64) -> bool {
+        self.orders.as_ref().is_some_and(|orders| orders.client == client && orders.numbers.contains(&number))
+    }
+}
+
+/// Who has caused a line.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Origin {
+    Cluster,
+    /// A press that has left the question as it was.
+    Press,
+    /// A press that has asked a question.
+    AskingPress,
+}
+
+/// How much a line matters, whatever the question is. The least important comes first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Rank {
+    Other,
+    RetryReachesLeader,
+    /// A leader wins or steps down, the members change, or a server catches up.
+    ClusterChanges,
+    /// An order is committed or answered, or its reply is lost.
+    OrderDecided,
+    DuplicateRecognized,
+    OrderOverwritten,
+    ValueRead,
+    /// A second charge or a lost sale.
+    Harm,
+}
+
+/// Some orders of one customer, in rising order.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Orders {
+    pub client: ClientId,
+    pub numbers: Vec<u64>,
 }
 
 /// A server's name in a sentence, drawn like the server.
@@ -96,11 +173,13 @@ pub struct Chip {
 pub enum Takeaway {
     /// Cheolsu has stopped waiting, and does not know the outcome.
     Unsure,
-    Bought,
+    Bought {
+        count: u32,
+    },
     Refused,
     /// His retry was answered from a reply cache.
     SavedReceipt,
-    /// His retry was answered, but not from a reply cache.
+    /// A repeated order was charged once, and the line about that is no cache hit of Cheolsu's.
     PaidOnce,
     SaleSurvived,
     /// The new leader lacks his newest order.
@@ -140,16 +219,29 @@ pub enum Takeaway {
     /// Any other request or read has been answered, or has not.
     Done,
     Unanswered,
-    Current,
-    Outdated,
+    /// These two have the latest value of what was read.
+    Current(Reading),
+    Outdated(Reading),
     NotYet,
     Served {
         count: u32,
         of: u32,
     },
     Stuck(Stuck),
-    PaidTwice,
+    /// One purchase was charged this many times, under the order numbers from `first` to `last`.
+    PaidAgain {
+        client: ClientId,
+        first: u64,
+        last: u64,
+        times: u32,
+    },
     SaleLost,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Reading {
+    Balance(i64),
+    SwordsInStock(i64),
 }
 
 /// What to press next.

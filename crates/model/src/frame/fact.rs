@@ -4,7 +4,7 @@
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
-use super::{Answer, Entry, Line, Stuck};
+use super::{Answer, Entry, Line, Reading, Stuck};
 use crate::ids::{ClientId, ServerId};
 use crate::shop::Item;
 
@@ -17,7 +17,11 @@ pub enum Fact {
     Orders { client: ClientId, number: u64, item: Item, server: ServerId, is_directed: bool },
     /// The user makes a client send its request again.
     Resends { client: ClientId, number: u64 },
-    /// A client does that by itself.
+    /// The same under this new number, which follows the old one.
+    ResendsAsNew { client: ClientId, number: u64 },
+    /// The user makes the network deliver a request twice.
+    Duplicates { client: ClientId, number: u64 },
+    /// A client sends its request again by itself.
     Retries { client: ClientId, number: u64, server: ServerId },
     RequestLost { client: ClientId, server: ServerId },
     Redirects { client: ClientId, server: ServerId, leader: Option<ServerId> },
@@ -37,8 +41,16 @@ pub enum Fact {
     Served { count: u32, of: u32 },
     LosesReply { client: ClientId, number: u64 },
     GivesUp { client: ClientId },
+    /// A read returns a value that another server has replaced already.
+    ShowsOld { server: ServerId, client: ClientId, value: Reading },
     FindsInCache { server: ServerId, client: ClientId, number: u64 },
+    /// A cache hit that has not spared the customer a second charge, because of a retry under a new number.
+    AnswersRetry { server: ServerId, client: ClientId, number: u64 },
+    /// The leader gets an order that it is still working on.
+    KnowsOrder { server: ServerId, client: ClientId, number: u64 },
     ChargesAgain { client: ClientId },
+    /// The same purchase has been charged under another number before. That breaks no promise.
+    ChargesAsNew { client: ClientId, number: u64 },
     /// The customer sees other items or another balance, and no other fact of that event says why.
     AccountChanges { client: ClientId, why: AccountChange },
     /// The leader lacks a purchase that was confirmed. `winner` is that leader, if it has just been elected.
@@ -52,8 +64,9 @@ pub enum Fact {
     CatchesUp { servers: Vec<ServerId> },
     /// Followers remove conflicting entries, the first of which has this `term`. `trades` are those among them that the
     /// Story view shows. A server that `has_led` steps down in the same event. If any of them `is_sold`,
-    /// only the sales are listed. `is_late` if a delayed message is the cause.
-    Deletes { servers: Vec<ServerId>, term: u64, trades: Vec<Entry>, has_led: bool, is_sold: bool, is_late: bool },
+    /// only the sales are listed. `is_late` if a delayed message is the cause. `majority` is the number of servers
+    /// that had the first of the trades, if that was more than half of them.
+    Deletes { servers: Vec<ServerId>, term: u64, trades: Vec<Entry>, has_led: bool, is_sold: bool, is_late: bool, majority: Option<u8> },
     /// A delayed append arrives, and leaves the log as it is.
     ArrivesLate { server: ServerId },
 
@@ -154,13 +167,19 @@ impl Fact {
         match *self {
             Fact::Orders { client, .. }
             | Fact::Resends { client, .. }
+            | Fact::ResendsAsNew { client, .. }
+            | Fact::Duplicates { client, .. }
             | Fact::Retries { client, .. }
+            | Fact::AnswersRetry { client, .. }
+            | Fact::KnowsOrder { client, .. }
+            | Fact::ChargesAsNew { client, .. }
             | Fact::RequestLost { client, .. }
             | Fact::Redirects { client, .. }
             | Fact::Tells { client, .. }
             | Fact::LosesReply { client, .. }
             | Fact::AccountChanges { client, .. }
             | Fact::GivesUp { client }
+            | Fact::ShowsOld { client, .. }
             | Fact::FindsInCache { client, .. }
             | Fact::ChargesAgain { client }
             | Fact::SaleLost { client, .. }

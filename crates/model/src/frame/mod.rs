@@ -40,7 +40,9 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 pub use disk::{Disk, DiskSpeed, InPlace, Record, RecordState};
-pub use episode::{Chip, Episode, EpisodeLine, Extension, Question, Suggestion, Takeaway};
+pub use episode::{
+    Chip, Episode, EpisodeLine, Extension, Orders, Origin, Question, Rank, Reading, Suggestion, Takeaway,
+};
 pub use evaluation::{Evaluation, ExprValue};
 pub use event_kind::EventKind;
 pub use explanation::{Document, Explanation, Ground, Pin, ProgressMarks, Section};

@@ -201,13 +201,7 @@ pub(crate) fn with_cache_hit() -> Frame {
         index: Some(number + 1),
     };
     let fact = frame::Fact::FindsInCache { server: id(0), client, number: 2 };
-    let lines = vec![frame::EpisodeLine {
-        event_number: 1,
-        at,
-        kind: frame::EventKind::AnswersFromCache,
-        fact,
-        chips: Vec::new(),
-    }];
+    let lines = vec![frame::EpisodeLine::new(1, at, frame::EventKind::AnswersFromCache, fact)];
     let episode = Some(frame::Episode { lines, ..Default::default() });
     let answers = [(0, 2), (0, 3), (1, 1), (1, 2)].map(saved).to_vec();
     Frame { packets: Vec::new(), answers, episode, ..frame() }
@@ -441,12 +435,9 @@ fn account(server: u8, money: i64) -> Account {
 fn the_right_corner_takes_whoever_else_was_named_last() {
     let mut frame = Frame { clients: (1..=4).map(|number| client(number, vec![])).collect(), ..frame() };
     frame.servers.iter_mut().for_each(|server| server.log.clear());
-    let named = |number| frame::EpisodeLine {
-        event_number: 1,
-        at: frame.at,
-        kind: frame::EventKind::GivesUp,
-        fact: frame::Fact::GivesUp { client: ClientId::of_customer(number) },
-        chips: Vec::new(),
+    let named = |number| {
+        let fact = frame::Fact::GivesUp { client: ClientId::of_customer(number) };
+        frame::EpisodeLine::new(1, frame.at, frame::EventKind::GivesUp, fact)
     };
     let seated = |numbers: &[u8]| {
         let episode =

@@ -40,7 +40,7 @@ fn swords_at(frame: &Frame, server: ServerId) -> Option<i64> {
 pub fn is_about_last_sword(frame: &Frame) -> bool {
     let is_about_retry = frame.episode.as_ref().is_some_and(|episode| {
         let is_retry = |fact: &Fact| matches!(fact, Fact::Resends { .. } | Fact::FindsInCache { .. });
-        episode.question == Question::Retry
+        matches!(episode.question, Question::Retry(_))
             || frame.game.is_none() && episode.newest_fact().is_some_and(is_retry)
     });
     let most = frame.servers.iter().filter_map(|server| swords_at(frame, server.id)).max();

@@ -52,11 +52,10 @@ pub fn news(before: &[Sentence], now: &[Sentence]) -> String {
 
 /// The question, the lines, the reasons of the current step, and the takeaway.
 pub fn of_episode(episode: &EpisodeView) -> Vec<Sentence> {
-    let [first, last] =
-        [episode.lines.first(), episode.lines.last()].map(|line| line.map_or(0, |line| line.event_number));
+    let last = episode.lines.last().map_or(0, |line| line.event_number);
     let has_decision = !episode.reasons.is_empty() || episode.source.is_some();
     let heading = episode.recall.iter().chain(&episode.question);
-    let mut sentences = Vec::from_iter(heading.map(|text| Sentence::Other(first, text.clone())));
+    let mut sentences = Vec::from_iter(heading.map(|text| Sentence::Other(episode.asked_by, text.clone())));
     for line in &episode.lines {
         let is_decision = has_decision && line.event_number == last;
         let kind = if is_decision { Sentence::Decision } else { Sentence::Line };
@@ -66,6 +65,6 @@ pub fn of_episode(episode: &EpisodeView) -> Vec<Sentence> {
         sentences.push(Sentence::Other(last, reason.parts.iter().map(|(text, _)| text.as_str()).collect()));
     }
     sentences.push(Sentence::plain(episode.extension.clone()));
-    sentences.push(Sentence::Other(first, episode.takeaway.clone()));
+    sentences.push(Sentence::Other(episode.asked_by, episode.takeaway.clone()));
     sentences
 }

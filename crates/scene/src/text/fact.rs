@@ -1,9 +1,9 @@
 //! Puts a fact into words, for a headline or for a line of an episode.
 
-use model::frame::{AccountChange, Entry, EntryKind, Fact, Objection, Obstacle, Reach, Stuck};
+use model::frame::{AccountChange, Entry, EntryKind, Fact, Objection, Obstacle, Reach, Reading, Stuck};
 use model::ids::{ClientId, ServerId};
 use model::shop::Item;
-use model::words::{Arg, Args, Words, plain, word};
+use model::words::{Arg, Args, Words, grouped, plain, word};
 
 use super::Wording;
 use super::labels::{args, server_list};
@@ -43,7 +43,7 @@ pub(super) fn with_letters(values: &Args, letter: fn(ServerId) -> String) -> Arg
     values
 }
 
-fn text_name(fact: &Fact) -> &'static str {
+pub(super) fn text_name(fact: &Fact) -> &'static str {
     match *fact {
         Fact::Orders { is_directed: true, .. } | Fact::Orders { item: Item::MagicShield, .. } => "asks-for",
         Fact::Orders { number: 2.., .. } => "orders-another",
@@ -56,6 +56,7 @@ fn text_name(fact: &Fact) -> &'static str {
         Fact::Commits { is_saved: false, .. } => "commits-unsaved",
         Fact::Commits { is_safe: true, .. } => "commits-safely",
         Fact::Tells { is_cached: true, .. } => "charged-once",
+        Fact::ShowsOld { value: Reading::SwordsInStock(_), .. } => "shows-old-stock",
         Fact::SaleLost { winner: Some(_), .. } => "wins-without-sale",
         Fact::Crashes { ref servers, has_led: true } if servers.len() == 1 => "leader-crashes",
         Fact::FollowersApply { saves_reply: false, .. } => "followers-save-nothing",
@@ -92,8 +93,8 @@ fn text_name(fact: &Fact) -> &'static str {
     }
 }
 
-fn values(fact: &Fact, letter: fn(ServerId) -> String, words: &Words) -> Args {
-    let name = |client: ClientId| ("name", plain(words.name(&client.owner().name())));
+pub(super) fn values(fact: &Fact, letter: fn(ServerId) -> String, words: &Words) -> Args {
+    let name = |client: ClientId| ("name", plain(words.customer(client)));
     let (at, other) = (|id| ("server", plain(letter(id))), |id| ("other", plain(letter(id))));
     let (all, count) = (
         |ids: &[ServerId]| ("servers", plain(server_list(ids, letter, words))),
@@ -107,8 +108,16 @@ fn values(fact: &Fact, letter: fn(ServerId) -> String, words: &Words) -> Args {
             ("number", plain(number)),
             ("item", word(format!("item.{}", item.name()))),
         ]),
-        Fact::Resends { client, number } => args([name(client), ("number", plain(number))]),
-        Fact::Retries { client, number, server } | Fact::FindsInCache { client, number, server } => {
+        Fact::Resends { client, number }
+        | Fact::Duplicates { client, number }
+        | Fact::ChargesAsNew { client, number } => args([name(client), ("number", plain(number))]),
+        Fact::ResendsAsNew { client, number } => {
+            args([name(client), ("old", plain(number - 1)), ("number", plain(number))])
+        }
+        Fact::Retries { client, number, server }
+        | Fact::FindsInCache { client, number, server }
+        | Fact::AnswersRetry { client, number, server }
+        | Fact::KnowsOrder { client, number, server } => {
             args([name(client), at(server), ("number", plain(number))])
         }
         Fact::RequestLost { client, server } | Fact::Redirects { client, server, leader: None } => {
@@ -136,6 +145,9 @@ fn values(fact: &Fact, letter: fn(ServerId) -> String, words: &Words) -> Args {
         }
         Fact::Wins { leader, votes, of, term } => {
             args([at(leader), ("have", plain(votes)), ("of", plain(of)), ("term", plain(term))])
+        }
+        Fact::ShowsOld { server, client, value: Reading::Balance(value) | Reading::SwordsInStock(value) } => {
+            args([at(server), name(client), ("value", plain(grouped(value)))])
         }
         Fact::Served { count, of } => args(share(count, of)),
         Fact::Stuck(Stuck::FewRunning { running, of }) => args(share(running.into(), of.into())),
@@ -198,7 +210,7 @@ fn deleted(trades: &[Entry], words: &Words) -> String {
 
 /// Such as "Cheolsu’s sword".
 fn purchase(client: ClientId, (item, count): (Item, u32), words: &Words) -> String {
-    let values = args([("name", plain(words.name(&client.owner().name()))), ("count", plain(count))]);
+    let values = args([("name", plain(words.customer(client))), ("count", plain(count))]);
     let amount = if count == 1 { "one" } else { "several" };
     words.fill(&format!("fact.{amount}-{}", item.name()), &values)
 }
@@ -227,6 +239,7 @@ mod tests {
                 has_led: false,
                 is_sold: true,
                 is_late: false,
+                majority: None,
             };
             wording(&fact, |id| id.to_string(), &words(lang)).sentence
         };

@@ -1,13 +1,12 @@
 //! Makes sure that a sentence says why a customer's items or balance have changed, whatever the episode is about.
 
-use model::frame::{AccountChange, ClientAccount, EventKind, Fact, Question, Takeaway};
+use model::frame::{AccountChange, ClientAccount, EventKind, Fact};
 use model::ids::{ClientId, RequestNumber};
 use model::sorted::SortedMap;
 use raft::shop::{Outcome, Trade};
 use simulation::sim::{Answer, Detail, Sim, TraceEvent};
 
-use super::takeaway::newest_request;
-use super::{CHEOLSU, Episodes};
+use super::Episodes;
 use crate::narration::initial_account;
 use crate::narration::ledger::{Ledger, has_asked_to_sell};
 
@@ -45,22 +44,25 @@ impl Episodes {
     pub(super) fn reason_for(
         &self,
         Difference { client, money, items }: Difference,
-        (sim, ledger): (&Sim, &Ledger),
+        sim: &Sim,
         event: &TraceEvent,
         own: Option<&Fact>,
     ) -> Option<Fact> {
+        let is_charge =
+            matches!(own, Some(Fact::ChargesAgain { .. } | Fact::ChargesAsNew { .. } | Fact::Commits { .. }));
+        let confirmed = confirmed_trade(event, client);
+        let is_told = confirmed.is_some_and(|(number, _)| self.tells_outcome(client, number.0));
+        if self.subject.is_none() && (is_charge || is_told) {
+            return None;
+        }
+
         let says_why = own.is_some_and(Fact::is_violation)
             || matches!(own, Some(Fact::Event(line)) if line.kind == EventKind::Complete);
-        let why = match confirmed_trade(event, client) {
-            _ if says_why => return own.cloned(),
+        if says_why {
+            return own.cloned();
+        }
+        let why = match confirmed {
             Some((_, count)) if items.abs() > count => AccountChange::TwoOrders,
-            Some((number, _))
-                if self.asks_about(sim, client, number)
-                    && !self.is_too_early(event)
-                    && self.takeaway_is_reply(sim, ledger) =>
-            {
-                return None;
-            }
             Some(_) if matches!(own, Some(Fact::Tells { is_cached: true, .. })) => {
                 // A lesson that lists no replies ends on its cache hit, and the picture shows the reply in his hand.
                 if self.subject.is_some()
@@ -79,22 +81,6 @@ impl Episodes {
             _ => AccountChange::EarlierOrder,
         };
         Some(Fact::AccountChanges { client, why })
-    }
-
-    /// Whether the episode's question is about this request.
-    pub(super) fn asks_about(&self, sim: &Sim, client: ClientId, number: RequestNumber) -> bool {
-        let asker = match self.episode.question {
-            _ if self.subject.is_some() => return false,
-            Question::Arrival | Question::Order | Question::Retry => CHEOLSU,
-            Question::Request(asker) => asker,
-            _ => return false,
-        };
-        asker == client && newest_request(sim, client).is_some_and(|newest| newest.number == number)
-    }
-
-    fn takeaway_is_reply(&self, sim: &Sim, ledger: &Ledger) -> bool {
-        use Takeaway::{Bought, Done, PaidOnce, SavedReceipt};
-        matches!(self.takeaway(sim, ledger), Some(Bought | Done | PaidOnce | SavedReceipt))
     }
 }
 

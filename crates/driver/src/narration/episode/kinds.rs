@@ -1,28 +1,26 @@
-//! The kinds of fact that answer each question, and those that each lesson is about. Few kinds keep a list short.
+//! The kinds of fact that each lesson is about. Few kinds keep a list short.
 
 use model::frame::EventKind::{self, *};
-use model::frame::Question;
+use model::frame::Fact;
 use model::lesson::LessonId;
 use model::wire::Part;
 
-/// A change of leader can upset the answer to any question.
-pub const ALWAYS: &[EventKind] = &[StartsPreVote, Campaigns, Leads, StepsDown, MakesWay];
-
-#[rustfmt::skip]
-pub fn of_question(question: Question) -> &'static [EventKind] {
-    match question {
-        Question::Arrival | Question::Order | Question::Retry | Question::Request(_) | Question::Notices(_) => {
-            &[TriesAgain, Redirects, Appends, Commits, Drop, AnswersFromCache, RefusesExpired, QueueFull]
-        }
-        Question::Read(_) => &[Redirects, ConfirmsLead, AsksViewAgain, Sees, SeesNothing],
-        Question::Given => &[],
-        Question::Crowd => &[Learns],
-        Question::Takeover | Question::FollowerCrash | Question::LeaderStays(_) | Question::Split => &[Commits, Drop],
-        Question::Return(_) | Question::Heal => &[RejectsOldTerm, Truncates, CatchesUp, InstallsSnapshot],
-        Question::Replication => &[Commits, SendsAgain, Truncates, CatchesUp, InstallsSnapshot],
-        Question::Campaign(_) => &[RefusesVote, DefersElection],
-        Question::Transfer(_) => &[SendsTimeoutNow, AbortsTransfer],
-        Question::Members => &[CatchesUp, InstallsSnapshot, ChangesMembers, SwitchedOff],
+/// The kind under which a fact is listed. It is usually that of the event's line.
+pub fn of_fact(fact: &Fact, of_line: EventKind) -> EventKind {
+    match fact {
+        Fact::Copies { .. } => Appends,
+        Fact::Commits { .. } | Fact::ChargesAgain { .. } | Fact::ChargesAsNew { .. } => Commits,
+        Fact::LosesReply { .. } => Drop,
+        Fact::FindsInCache { .. } | Fact::AnswersRetry { .. } => AnswersFromCache,
+        Fact::KnowsOrder { .. } => KnowsRequest,
+        Fact::CatchesUp { .. } => CatchesUp,
+        Fact::Deletes { .. } | Fact::ArrivesLate { .. } => Truncates,
+        Fact::FollowersApply { .. } => Applies,
+        Fact::AccountChanges { .. } => Learns,
+        Fact::Campaigns { .. } | Fact::SplitVote => Campaigns,
+        Fact::RefusesOldTerm { .. } => RejectsOldTerm,
+        Fact::Detour { .. } => Redirects,
+        _ => of_line,
     }
 }
 

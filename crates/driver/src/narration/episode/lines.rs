@@ -1,25 +1,16 @@
-//! Adds facts to an episode. No line is dropped, but a repetition joins the line that has said it before.
+//! Adds lines to an episode. Equal lines fold into one, which collects their servers or their orders, or counts them.
 
-use model::command::Command;
-use model::frame::{
-    Chip, DETAILED_CLIENTS_MAX, EpisodeLine, EventKind, Fact, MessageKind, Obstacle, Question, Role,
-};
-use model::ids::{Endpoint, Index, ServerId};
-use model::rules::Dedupe;
-use raft::shop::Trade;
-use raft::{Note, Payload};
-use simulation::sim::{Answer, Cause, Detail, Sim, TraceEvent};
+use model::frame::{Chip, EpisodeLine, EventKind, Fact, Origin, Rank, Role};
+use model::ids::ClientId;
+use simulation::sim::Sim;
 
-use super::takeaway::newest_request;
-use super::{CHEOLSU, Episodes};
-use crate::narration::event_list::has_note;
+use super::Episodes;
 use crate::narration::frame::role;
-use crate::narration::steps::routine::concerns_one_customer;
 
 /// From this many lines on, each kind has one more, which shows its newest fact.
 const LONG_LIST: usize = 30;
 
-/// One line of these kinds makes the point, whichever server or customer a later one names.
+/// For each order, one line of these kinds makes the point, whichever server or customer a later one names.
 const TOLD_ONCE: &[EventKind] = &[
     EventKind::KnowsRequest,
     EventKind::LearnsCommitIndex,
@@ -30,241 +21,107 @@ const TOLD_ONCE: &[EventKind] = &[
     EventKind::Votes,
 ];
 
-/// The kind under which questions and lessons list a fact. It is usually that of the event's line.
-pub fn kind_of(fact: &Fact, of_line: EventKind) -> EventKind {
-    match fact {
-        Fact::Copies { .. } => EventKind::Appends,
-        Fact::Commits { .. } | Fact::ChargesAgain { .. } => EventKind::Commits,
-        Fact::LosesReply { .. } => EventKind::Drop,
-        Fact::FindsInCache { .. } => EventKind::AnswersFromCache,
-        Fact::CatchesUp { .. } => EventKind::CatchesUp,
-        Fact::Deletes { .. } | Fact::ArrivesLate { .. } => EventKind::Truncates,
-        Fact::FollowersApply { .. } => EventKind::Applies,
-        Fact::AccountChanges { .. } => EventKind::Learns,
-        Fact::Campaigns { .. } | Fact::SplitVote => EventKind::Campaigns,
-        Fact::RefusesOldTerm { .. } => EventKind::RejectsOldTerm,
-        Fact::Detour { .. } => EventKind::Redirects,
-        _ => of_line,
-    }
-}
-
 impl Episodes {
-    /// The fact of a command, together with the others of its press.
-    pub(super) fn as_press(&self, event: &TraceEvent, fact: Fact) -> Fact {
-        match fact {
-            _ if let Cause::Command(Command::Cut { from, .. }) = event.cause
-                && self.episode.question == Question::Split =>
-            {
-                Fact::CutOff { servers: vec![from] }
-            }
-            Fact::Event(line)
-                if line.kind == EventKind::TimeOut && self.timed_out.len() > 1 && self.subject.is_none() =>
-            {
-                Fact::TimeOutTogether { servers: self.timed_out.clone() }
-            }
-            fact => fact,
-        }
-    }
-
-    /// Fits a fact to the lines before it. `None` if it adds nothing to them.
-    pub(super) fn in_context(&mut self, sim: &Sim, fact: Fact) -> Option<Fact> {
-        match fact {
-            Fact::Tells { .. } if sim.clients().len() > DETAILED_CLIENTS_MAX => Some(served(sim)),
-            _ if self.is_crowd && concerns_one_customer(&fact) => None,
-            Fact::RequestLost { .. } | Fact::Redirects { .. } | Fact::Retries { .. } => {
-                self.as_detour(sim, fact)
-            }
-            Fact::Commits { .. } => self.as_commit(sim, fact),
-            Fact::PreVote { .. }
-                if self.has(|it| is_election(it) || matches!(it, Fact::TimeOutTogether { .. })) =>
-            {
-                None
-            }
-            Fact::PreVote { server }
-                if self.episode.newest_fact()
-                    == Some(&Fact::CannotCampaign { server, why: Obstacle::NoMajority }) =>
-            {
-                None
-            }
-            Fact::Campaigns { .. } => self.as_round(sim, fact),
-            _ => Some(fact),
-        }
-    }
-
-    /// Cheolsu's way round a server that is down takes one line.
-    fn as_detour(&mut self, sim: &Sim, fact: Fact) -> Option<Fact> {
-        match fact {
-            Fact::RequestLost { client, server }
-                if client == CHEOLSU && !sim.is_up(server) && self.lists(EventKind::Redirects) =>
-            {
-                self.missed.get_or_insert(server);
-                Some(fact)
-            }
-            Fact::Redirects { leader: Some(leader), .. } | Fact::Retries { server: leader, .. }
-                if let Some(down) = self.missed.filter(|it| !sim.is_up(*it)) =>
-            {
-                (sim.leader() == Some(leader)).then_some(Fact::Detour { down, leader })
-            }
-            Fact::Redirects { leader: None, .. } => None,
-            _ => Some(fact),
-        }
-    }
-
-    /// A commit is told if it is that of the newest order of the customer in question. Its line says "it" only if
-    /// that is also the order that the lines have named last.
-    fn as_commit(&self, sim: &Sim, mut fact: Fact) -> Option<Fact> {
-        let Fact::Commits { leader, index, ref mut named, .. } = fact else { return Some(fact) };
-        let entry = sim.node(leader)?.log().get(Index(index))?;
-        let Payload::Request { client, number, trade: Trade::Buy(goods), .. } = entry.payload else {
-            return None;
-        };
-        let asker = match self.episode.question {
-            _ if self.subject.is_some() => client,
-            Question::Arrival | Question::Order | Question::Retry => CHEOLSU,
-            Question::Request(asker) => asker,
-            _ => client,
-        };
-        let named_last = self.episode.lines.iter().rev().find_map(|line| match line.fact {
-            Fact::Orders { client, number, .. }
-            | Fact::Resends { client, number }
-            | Fact::Retries { client, number, .. }
-            | Fact::FindsInCache { client, number, .. } => Some(Some((client, number))),
-            Fact::Commits { named: Some(_), .. } | Fact::Deletes { .. } => Some(None),
-            _ => None,
-        });
-        *named =
-            (named_last.flatten() != Some((client, number.0))).then_some((client, (goods.item, goods.count)));
-        (asker == client && newest_request(sim, client)?.number == number).then_some(fact)
-    }
-
-    /// Tells what a delayed append does to its receiver's log.
-    pub(super) fn as_late_arrival(
-        &mut self,
-        sim: &Sim,
-        event: &TraceEvent,
-        mut fact: Option<Fact>,
-    ) -> Option<Fact> {
-        if let Cause::Command(Command::Delay { message, .. }) = event.cause {
-            self.delayed = Some(message);
-        }
-        let has_landed =
-            self.delayed.take_if(|id| sim.network().flights().all(|(it, _)| it.0 != *id)).is_some();
-        if has_landed
-            && let Cause::Arrived(message) = event.cause
-            && let (MessageKind::Append, Endpoint::Server(server)) = (message.kind, message.to)
-        {
-            if let Some(Fact::Deletes { is_late, .. }) = &mut fact {
-                *is_late = true;
-            } else if !has_note(&event.details, |note| {
-                matches!(note, Note::Appends { .. } | Note::Truncates { .. })
-            }) {
-                return fact.or(Some(Fact::ArrivesLate { server }));
-            }
-        }
-        fact
-    }
-
-    /// What the followers do after a lost reply decides how a new leader will answer the retry.
-    pub(super) fn followers_apply(&self, sim: &Sim, event: &TraceEvent) -> Option<Fact> {
-        let is_due =
-            matches!(self.episode.newest_fact()?, Fact::LosesReply { .. } | Fact::FollowersApply { .. });
-        if !is_due || !self.lists(EventKind::Applies) {
-            return None;
-        }
-        let server = event.details.iter().find_map(|detail| match *detail {
-            Detail::Noted { server, note: Note::Applies { outcome: Some(_), duplicate: false, .. } } => {
-                Some(server)
-            }
-            _ => None,
-        })?;
-        let saves_reply = !matches!(sim.rules().dedupe, Dedupe::LeaderMemory | Dedupe::Off);
-        (sim.leader()? != server).then(|| Fact::FollowersApply { servers: vec![server], saves_reply })
-    }
-
-    /// Adds to a campaign what has started it, and whether an earlier round has failed.
-    fn as_round(&mut self, sim: &Sim, fact: Fact) -> Option<Fact> {
-        let Fact::Campaigns { server, rivals, term, by_timer, .. } = fact else { return Some(fact) };
-        // A candidate asks for votes only once its own is on disk.
-        if sim.node(server)?.votes().is_empty() {
-            self.by_timer = by_timer;
-            return None;
-        }
-        // A lesson leaves out the pre-vote that the timer has started.
-        let by_timer = by_timer || self.by_timer || self.subject.is_some();
-        let previous = self.episode.lines.iter().map(|line| &line.fact).rfind(|fact| is_election(fact));
-        let has_failed = match previous {
-            Some(&Fact::Campaigns { term: before, is_again, .. }) => before < term || is_again,
-            _ => false,
-        };
-        Some(Fact::Campaigns {
-            server,
-            rivals,
-            term,
-            by_timer,
-            is_again: has_failed && sim.leader().is_none(),
-        })
-    }
-
-    /// Makes a fact the newest line, unless the list has it.
-    pub(super) fn add(&mut self, sim: &Sim, event: &TraceEvent, mut fact: Fact, kind: EventKind) {
-        let is_action = matches!(event.cause, Cause::Command(_));
-        if !is_action && self.has_told(sim, &fact, kind) {
+    /// Makes a line the newest one, unless the list has it.
+    pub(super) fn add(&mut self, sim: &Sim, mut line: EpisodeLine) {
+        if self.count_repetition(&line) || line.origin == Origin::Cluster && self.has_told(sim, &line) {
             return;
         }
-        let joined = self.join_earlier_line(&mut fact);
-        if joined.is_some_and(|nth| self.episode.lines[nth].fact == fact) {
+
+        let folded = self.fold_orders(&mut line).or_else(|| self.fold_servers(&mut line));
+        if folded.is_some_and(|nth| says_the_same(&self.episode.lines[nth], &line)) {
             return;
         }
-        if joined.is_none() || changes_its_words(&fact) {
-            self.since = event.number;
+        if folded.is_none() || must_be_read_again(&line.fact) {
+            self.since = line.event_number;
         }
-        if let Some(nth) = joined {
-            self.episode.lines.remove(nth);
+        if let Some(nth) = folded {
+            let old = self.episode.lines.remove(nth);
+            line.origin = line.origin.max(old.origin);
         }
-        self.push(sim, event, fact, kind);
+        self.push(sim, line);
     }
 
-    pub(super) fn push(&mut self, sim: &Sim, event: &TraceEvent, fact: Fact, kind: EventKind) {
-        if let Some(nth) = self.surplus_line(kind) {
+    pub(super) fn push(&mut self, sim: &Sim, line: EpisodeLine) {
+        if let Some(nth) = self.surplus_line(&line) {
             self.episode.lines.remove(nth);
         }
-        let line = EpisodeLine { event_number: event.number, at: event.at, kind, fact, chips: chips(sim) };
-        self.episode.lines.push(line);
+        self.episode.lines.push(EpisodeLine { chips: chips(sim), ..line });
+    }
+
+    /// Counts a repeated retry, or what became of it, on its first line. That takes no time to read, so it does not
+    /// postpone the answer. Returns false if there is no such line.
+    fn count_repetition(&mut self, line: &EpisodeLine) -> bool {
+        let is_counted = matches!(line.rank, Rank::DuplicateRecognized)
+            || matches!(
+                line.fact,
+                Fact::Resends { .. } | Fact::Duplicates { .. } | Fact::ChargesAgain { .. }
+            );
+        if !is_counted || self.subject.is_some() {
+            return false;
+        }
+        let mut since_press = self.episode.lines.iter_mut().filter(|old| old.at >= self.pressed_at);
+        let Some(first) = since_press.find(|old| says_the_same(old, line)) else { return false };
+        first.times = first.times.saturating_add(1);
+        true
     }
 
     /// Whether a line since the press says the same, or the list has its one line of this kind.
-    fn has_told(&self, sim: &Sim, fact: &Fact, kind: EventKind) -> bool {
-        let reaches_leader = matches!(*fact, Fact::Retries { server, .. } if sim.leader() == Some(server));
-        let is_told_once = TOLD_ONCE.contains(&kind) && !reaches_leader;
+    fn has_told(&self, sim: &Sim, line: &EpisodeLine) -> bool {
+        let reaches_leader =
+            matches!(line.fact, Fact::Retries { server, .. } if sim.leader() == Some(server));
+        let is_told_once = TOLD_ONCE.contains(&line.kind) && line.rank == Rank::Other && !reaches_leader;
         self.episode.lines.iter().any(|old| {
-            is_told_once && old.kind == kind || old.at >= self.pressed_at && says_the_same(&old.fact, fact)
+            let is_of_same_kind = old.kind == line.kind && old.orders == line.orders;
+            (is_told_once && is_of_same_kind) || (old.at >= self.pressed_at && says_the_same(old, line))
         })
     }
 
-    /// Makes `fact` say what an earlier line says too, and returns the position of that line. Nothing joins a line from
+    /// Gives `line` the orders of an earlier line about the same stage of a purchase, and returns the position of that
+    /// line. Only purchases that follow each other without any other news are folded.
+    fn fold_orders(&self, line: &mut EpisodeLine) -> Option<usize> {
+        let orders = line.orders.as_mut()?;
+        let newest_first = self.episode.lines.iter().enumerate().rev();
+        let mut purchases = newest_first.take_while(|(_, old)| {
+            matches!(old.fact, Fact::Orders { .. } | Fact::Copies { .. } | Fact::Commits { .. })
+        });
+        let (nth, old) = purchases.find(|(_, old)| is_same_stage(&old.fact, &line.fact))?;
+        let earlier = old.orders.as_ref().filter(|earlier| earlier.client == orders.client)?;
+        merge(&mut orders.numbers, &earlier.numbers);
+        Some(nth)
+    }
+
+    /// Makes `line` say what an earlier line says too, and returns the position of that line. Nothing joins a line from
     /// before the press, or from before the newest leader.
-    fn join_earlier_line(&self, fact: &mut Fact) -> Option<usize> {
+    fn fold_servers(&self, line: &mut EpisodeLine) -> Option<usize> {
         let lines = &self.episode.lines;
         let first = lines.iter().rposition(|old| matches!(old.fact, Fact::Wins { .. })).unwrap_or(0);
         (first..lines.len()).rfind(|nth| {
-            lines[*nth].at >= self.pressed_at && join(fact, &lines[*nth].fact, self.is_settled())
+            lines[*nth].at >= self.pressed_at && join(&mut line.fact, &lines[*nth].fact, self.is_settled())
         })
     }
 
-    /// The line of a long list that makes room for a newer one of its kind.
-    fn surplus_line(&self, kind: EventKind) -> Option<usize> {
+    /// The line of a long list that makes room for a newer one like it.
+    fn surplus_line(&self, new: &EpisodeLine) -> Option<usize> {
         let lines = &self.episode.lines;
-        (LONG_LIST..lines.len()).find(|nth| lines[*nth].kind == kind)
+        (LONG_LIST..lines.len()).find(|nth| lines[*nth].kind == new.kind && lines[*nth].rank == new.rank)
     }
 
-    pub(super) fn has(&self, is_match: impl Fn(&Fact) -> bool) -> bool {
-        self.episode.lines.iter().any(|line| is_match(&line.fact))
+    /// All lines of a lesson, and otherwise those from the press on that has asked the present question.
+    pub(super) fn lines_since_question(&self) -> impl DoubleEndedIterator<Item = &EpisodeLine> {
+        self.episode.lines.iter().filter(|line| line.event_number >= self.episode.asked_by)
+    }
+
+    /// Whether a line tells the commit or the cache hit of this order. Its reply is then no news.
+    pub(super) fn tells_outcome(&self, client: ClientId, number: u64) -> bool {
+        let is_outcome = |kind| matches!(kind, EventKind::Commits | EventKind::AnswersFromCache);
+        self.episode.lines.iter().any(|line| is_outcome(line.kind) && line.is_about(client, number))
     }
 }
 
-/// Whether a joined line must be read again. One more name in a line needs no time of its own.
-fn changes_its_words(joined: &Fact) -> bool {
-    matches!(joined, Fact::PreVote { .. } | Fact::Campaigns { .. } | Fact::Served { .. })
+/// One more name in a folded line needs no time of its own, but these get other words.
+fn must_be_read_again(folded: &Fact) -> bool {
+    matches!(folded, Fact::PreVote { .. } | Fact::Campaigns { .. } | Fact::Served { .. })
 }
 
 fn chips(sim: &Sim) -> Vec<Chip> {
@@ -275,36 +132,63 @@ fn chips(sim: &Sim) -> Vec<Chip> {
     sim.servers().map(chip).collect()
 }
 
-fn says_the_same(one: &Fact, other: &Fact) -> bool {
-    match (one, other) {
+fn says_the_same(one: &EpisodeLine, other: &EpisodeLine) -> bool {
+    match (&one.fact, &other.fact) {
         (Fact::Event(one), Fact::Event(other)) => (one.kind, &one.args) == (other.kind, &other.args),
-        _ => one == other,
+        _ => one.fact == other.fact && one.orders == other.orders,
+    }
+}
+
+/// Whether two facts would have the same words but for their orders.
+fn is_same_stage(one: &Fact, other: &Fact) -> bool {
+    match (one, other) {
+        (
+            Fact::Orders { item, is_directed: false, .. },
+            Fact::Orders { item: same, is_directed: false, .. },
+        ) => item == same,
+        // An earlier entry is in every log that has the later one.
+        (Fact::Commits { leader, .. }, Fact::Commits { leader: same, .. }) => leader == same,
+        (Fact::Copies { .. }, _) => one == other,
+        _ => false,
+    }
+}
+
+fn merge<T: Copy + Ord>(sorted: &mut Vec<T>, others: &[T]) {
+    for other in others {
+        if let Err(position) = sorted.binary_search(other) {
+            sorted.insert(position, *other);
+        }
     }
 }
 
 /// Makes `new` say what `old` says too. Returns false if they need a line each.
 fn join(new: &mut Fact, old: &Fact, is_settled: bool) -> bool {
-    let add = |servers: &mut Vec<ServerId>, others: &[ServerId]| {
-        servers.extend(others);
-        servers.sort();
-        servers.dedup();
-    };
     match (new, old) {
-        (Fact::Crashes { servers, .. }, Fact::Crashes { servers: others, .. }) => add(servers, others),
+        (Fact::Crashes { servers, .. }, Fact::Crashes { servers: others, .. }) => merge(servers, others),
         (
             Fact::Refuses { servers, candidate, why },
             Fact::Refuses { servers: others, candidate: same, why: reason },
-        ) if (*candidate, *why) == (*same, *reason) => add(servers, others),
+        ) if (*candidate, *why) == (*same, *reason) => merge(servers, others),
         (Fact::FollowersApply { servers, .. }, Fact::FollowersApply { servers: others, .. })
-        | (Fact::CatchesUp { servers }, Fact::CatchesUp { servers: others }) => add(servers, others),
+        | (Fact::CatchesUp { servers }, Fact::CatchesUp { servers: others }) => merge(servers, others),
         (
-            Fact::Deletes { servers, trades, has_led: false, .. },
-            Fact::Deletes { servers: others, trades: same, has_led: false, is_late: false, .. },
-        ) if trades == same => add(servers, others),
+            Fact::Deletes { servers, trades, has_led: false, majority, .. },
+            Fact::Deletes {
+                servers: others,
+                trades: same,
+                has_led: false,
+                is_late: false,
+                majority: at_first,
+                ..
+            },
+        ) if trades == same => {
+            merge(servers, others);
+            *majority = *at_first;
+        }
         (
             Fact::RefusesOldTerm { servers, sender, term },
             Fact::RefusesOldTerm { servers: others, sender: same, term: same_term },
-        ) if (*sender, *term) == (*same, *same_term) => add(servers, others),
+        ) if (*sender, *term) == (*same, *same_term) => merge(servers, others),
         // The rivals of one term share a line, and so do all further rounds of an election. Servers that are cut off
         // from the leader campaign for ever, so their rounds share a line after the question is answered.
         (
@@ -318,14 +202,4 @@ fn join(new: &mut Fact, old: &Fact, is_settled: bool) -> bool {
         _ => return false,
     }
     true
-}
-
-fn is_election(fact: &Fact) -> bool {
-    matches!(fact, Fact::PreVote { .. } | Fact::Campaigns { .. } | Fact::Wins { .. })
-}
-
-fn served(sim: &Sim) -> Fact {
-    let answers = sim.clients().iter().filter_map(|client| client.requests.last()?.answer);
-    let count = answers.filter(|answer| matches!(answer, Answer::Outcome(_))).count();
-    Fact::Served { count: count as u32, of: sim.clients().len() as u32 }
 }

@@ -1,26 +1,34 @@
-//! Tells what has followed the last press as an [`Episode`]. The press chooses the `question`, which lists the `kinds`
-//! of fact that get `lines`, and `takeaway` decides whether it is settled. A lesson's run is one episode, and so is a
-//! counterexample.
+//! Tells a run as an [`Episode`]: a question, lines, and a takeaway that answers the question.
+//!
+//! In free play, the press chooses the `question`, and what happens chooses the `lines`, by one `ranking`. A lesson's
+//! run is a single episode that lists its own `kinds` of fact, and so is a counterexample.
 //!
 //! An episode depends only on the events so far, so seeking, undo and a shared link show the same one as
 //! playing did.
 
 mod accounts;
+mod context;
 mod extensions;
 mod kinds;
 mod lines;
+mod orders;
+mod payments;
+mod presses;
 mod question;
+mod ranking;
+mod reads;
 mod takeaway;
 
 use model::command::Command;
 use model::frame::{
-    DETAILED_CLIENTS_MAX, Episode, EventKind, Fact, Line, Objection, Question, Reach, Takeaway,
+    DETAILED_CLIENTS_MAX, Episode, EpisodeLine, EventKind, Fact, Line, Origin, Question, Rank, Reach,
 };
 use model::ids::{ClientId, RequestNumber, ServerId};
 use model::time::Time;
 use model::wire::Start;
 use raft::{Note, ReadResult};
-use simulation::sim::{Cause, Detail, Sim, TraceEvent};
+use simulation::order_tracker::OrderId;
+use simulation::sim::{Answer, Cause, Detail, Sim, TraceEvent};
 
 use super::ledger::Ledger;
 use crate::lesson::{Lesson, resolve};
@@ -35,10 +43,10 @@ pub struct Episodes {
     since: u64,
     /// A server that was down when Cheolsu's request came.
     missed: Option<ServerId>,
-    /// Whether Cheolsu has got a reply since the press.
-    has_reply: bool,
-    /// The worst that has happened to a customer since the press.
-    harm: Option<Takeaway>,
+    /// The order about which the question asks whether it is paid twice.
+    repeated: Option<OrderId>,
+    /// The orders that have got their reply since the question was asked.
+    answered: Vec<OrderId>,
     /// Whether something has happened that the takeaway does not reflect yet.
     is_stale: bool,
     /// Whether the newest candidate's own timer has made it one.
@@ -52,6 +60,8 @@ pub struct Episodes {
     /// The newest message that a command has delayed, while it is on its way.
     delayed: Option<u64>,
     accounts: accounts::Accounts,
+    payments: payments::Payments,
+    replies: orders::Replies,
     extensions: extensions::Extensions,
     subject: Option<Subject>,
 }
@@ -120,7 +130,35 @@ impl Episodes {
         fact: Option<Fact>,
         line: Option<&Line>,
     ) {
-        let is_press = matches!(&event.cause, Cause::Command(command) if self.press(sim, command, event));
+        let press = match &event.cause {
+            Cause::Command(command) => self.press(sim, command, event),
+            _ => None,
+        };
+        self.remember(event);
+
+        let fact = self.as_late_arrival(sim, event, fact);
+        let fact = match self.subject {
+            Some(_) => self.followers_apply(sim, event).or(fact),
+            None => self.follow_orders(sim, ledger, event, fact),
+        };
+        match (line, press, fact) {
+            (Some(line), Some(origin), Some(fact)) => {
+                let fact = self.as_press(sim, event, fact, line.kind);
+                self.add(sim, EpisodeLine { origin, ..self.line_of(sim, event, fact, line) });
+            }
+            (Some(line), None, fact) => self.tell(sim, ledger, event, fact, line),
+            _ => {}
+        }
+
+        if self.subject.is_none() {
+            self.extensions.see(sim, event);
+            self.is_stale |= line.is_some() || !event.details.is_empty();
+            self.update_takeaway(sim, ledger, event);
+        }
+    }
+
+    /// Notes what later lines and the takeaway need to know of an event.
+    fn remember(&mut self, event: &TraceEvent) {
         if let Cause::Command(Command::TimeOut { server }) = event.cause
             && !self.timed_out.contains(&server)
         {
@@ -135,120 +173,106 @@ impl Episodes {
                 &Detail::Noted { server, note: Note::CountsVote { from, is_pre_vote: false, .. } } => {
                     self.episode.votes.push((server, from))
                 }
-                Detail::Learned { client: CHEOLSU, from: Some(_), .. } => self.has_reply = true,
+                &Detail::Learned { client, number, answer, from: Some(_), .. }
+                    if answer != Answer::Accepted =>
+                {
+                    self.answered.push((client, number))
+                }
                 Detail::Saw { client, view, .. } if self.episode.question == Question::Read(*client) => {
                     self.read = Some(view.clone())
                 }
                 _ => {}
             }
         }
-        let fact = self.as_late_arrival(sim, event, fact);
-        let fact = self.followers_apply(sim, event).or(fact);
-        let can_tell = line.is_some() && !is_press && sim.clients().len() <= DETAILED_CLIENTS_MAX;
-        let difference = if can_tell { self.accounts.update(sim, ledger) } else { None };
-        match fact {
-            Some(Fact::ChargesAgain { .. }) => self.harm = Some(Takeaway::PaidTwice),
-            Some(Fact::SaleLost { .. }) => self.harm = Some(Takeaway::SaleLost),
+    }
+
+    /// Replaces the event's fact if the history of an order says more.
+    fn follow_orders(
+        &mut self,
+        sim: &Sim,
+        ledger: &Ledger,
+        event: &TraceEvent,
+        fact: Option<Fact>,
+    ) -> Option<Fact> {
+        let landed_reply = self.replies.update(sim);
+        if let Some(charge) = self.payments.see(ledger, event) {
+            return Some(charge);
+        }
+
+        let mut fact = orders::repetition(sim, event).or(fact)?;
+        match &mut fact {
+            // The headline says this once more when the reply arrives.
+            Fact::ChargesAgain { .. } => return None,
+            Fact::LosesReply { number, .. } if let Some((_, lost)) = landed_reply => *number = lost.0,
+            _ => self.withdraw_single_charge(ledger, &mut fact),
+        }
+        Some(fact)
+    }
+
+    /// A cache hit does not mean "charged once" if the purchase was also charged under another number.
+    pub fn withdraw_single_charge(&self, ledger: &Ledger, fact: &mut Fact) {
+        let is_overpaid =
+            |client, number| self.payments.overpayment(ledger, (client, RequestNumber(number))).is_some();
+        match *fact {
+            Fact::FindsInCache { server, client, number } if is_overpaid(client, number) => {
+                *fact = Fact::AnswersRetry { server, client, number };
+            }
+            Fact::Tells { client, number, ref mut is_cached, .. } if is_overpaid(client, number) => {
+                *is_cached = false
+            }
             _ => {}
         }
-        if let Some(line) = line
-            && self.subject.is_none_or(|subject| event.at >= subject.opens)
-        {
-            let reason = difference.and_then(|it| self.reason_for(it, (sim, ledger), event, fact.as_ref()));
-            let fact = match fact {
-                Some(fact) if is_press => Some(self.as_press(event, fact)),
-                Some(fact) => self.in_context(sim, fact).filter(|fact| self.is_listed(sim, fact, line)),
-                None => None,
-            };
-            if let Some(reason) = reason {
-                let kind = lines::kind_of(&reason, line.kind);
-                self.since = event.number;
-                self.push(sim, event, reason, kind);
-            } else if let Some(fact) = fact {
-                let kind = lines::kind_of(&fact, line.kind);
-                self.add(sim, event, fact, kind);
-            }
+    }
+
+    /// Gives an event a line if it has changed a customer's account, or if its fact is listed.
+    fn tell(&mut self, sim: &Sim, ledger: &Ledger, event: &TraceEvent, fact: Option<Fact>, line: &Line) {
+        let shows_accounts = sim.clients().len() <= DETAILED_CLIENTS_MAX;
+        let difference = if shows_accounts { self.accounts.update(sim, ledger) } else { None };
+        if self.subject.is_some_and(|subject| event.at < subject.opens) {
+            return;
         }
-        if self.subject.is_none() {
-            self.extensions.see(sim, event);
-            self.is_stale |= line.is_some() || !event.details.is_empty();
-            self.update_takeaway(sim, ledger, event);
+
+        let reason = difference.and_then(|difference| self.reason_for(difference, sim, event, fact.as_ref()));
+        let fact = fact.and_then(|fact| self.in_context(sim, event, fact));
+        if let Some(reason) = reason {
+            self.since = event.number;
+            self.push(sim, self.line_of(sim, event, reason, line));
+        } else if let Some(fact) = fact
+            && self.is_listed(sim, event, &fact, line)
+        {
+            self.add(sim, self.line_of(sim, event, fact, line));
         }
     }
 
-    fn is_listed(&self, sim: &Sim, fact: &Fact, line: &Line) -> bool {
+    fn line_of(&self, sim: &Sim, event: &TraceEvent, fact: Fact, listed: &Line) -> EpisodeLine {
+        let kind = kinds::of_fact(&fact, listed.kind);
+        let line = EpisodeLine::new(event.number, event.at, kind, fact);
+        if self.subject.is_some() {
+            let is_command = matches!(event.cause, Cause::Command(_));
+            return EpisodeLine { origin: if is_command { Origin::Press } else { Origin::Cluster }, ..line };
+        }
+        let rank = ranking::rank(sim, event, &line.fact, kind, &self.episode.lines).unwrap_or(Rank::Other);
+        EpisodeLine { rank, orders: orders::of_fact(sim, event, &line.fact), ..line }
+    }
+
+    fn is_listed(&self, sim: &Sim, event: &TraceEvent, fact: &Fact, line: &Line) -> bool {
+        let kind = kinds::of_fact(fact, line.kind);
+        if self.subject.is_none() {
+            return ranking::rank(sim, event, fact, kind, &self.episode.lines).is_some();
+        }
         match *fact {
             // In a whole run, copying is news only if it must fail.
-            Fact::Copies { reach, .. } if self.subject.is_some() && reach != Reach::TooFew => false,
-            // Any list says why a timer that was made to fire starts no election.
+            Fact::Copies { reach, .. } if reach != Reach::TooFew => false,
+            // Any lesson says why a timer that was made to fire starts no election.
             Fact::CannotCampaign { .. } => true,
             Fact::Refuses { candidate, .. } if self.timed_out.first() == Some(&candidate) => true,
-            // Otherwise a candidate would lose without any visible reason.
-            Fact::Refuses { why: Objection::LogBehind, .. } if self.subject.is_none() => true,
-            // A request from before the press gets its ending too.
-            Fact::Tells { client, number, .. } if self.subject.is_none() => {
-                !self.asks_about(sim, client, RequestNumber(number))
-            }
-            _ => self.lists(lines::kind_of(fact, line.kind)),
+            _ => self.lists(kind),
         }
     }
 
+    /// Whether the run is a lesson or a counterexample that is about this kind of fact.
     fn lists(&self, kind: EventKind) -> bool {
-        match self.subject {
-            Some(subject) => subject.kinds.contains(&kind),
-            None => {
-                kinds::ALWAYS.contains(&kind) || kinds::of_question(self.episode.question).contains(&kind)
-            }
-        }
-    }
-
-    /// Starts the episode of a command, unless the run is a single one. Returns whether the command needs a line.
-    fn press(&mut self, sim: &Sim, command: &Command, event: &TraceEvent) -> bool {
-        let is_same_instant = std::mem::replace(&mut self.pressed_at, event.at) == event.at;
-        let is_crowd = matches!(command, Command::Burst { .. }) && sim.clients().len() > DETAILED_CLIENTS_MAX;
-        let is_first_election = matches!(command, Command::TimeOut { .. }) && event.at == Time::ZERO;
-        if let Some(subject) = self.subject {
-            self.is_crowd |= is_crowd;
-            return subject.tells_actions && !is_first_election;
-        }
-        // A press may come with a setting, and a run with the election that starts it.
-        if is_same_instant && matches!(command, Command::Option { .. }) || is_first_election {
-            return false;
-        }
-        let mut question = question::of(sim, command, event);
-        // Timers that are made to fire together are one press.
-        let mut timed_out = Vec::new();
-        if is_same_instant && matches!(command, Command::TimeOut { .. }) && !self.timed_out.is_empty() {
-            question = sim.leader().map_or(Question::Takeover, Question::LeaderStays);
-            timed_out = std::mem::take(&mut self.timed_out);
-        }
-        let Episode { mut lines, question: before, .. } = std::mem::take(&mut self.episode);
-        let follows_lost_reply = before == Question::Arrival
-            && matches!(question, Question::Takeover | Question::FollowerCrash | Question::Retry)
-            && !self.has_reply
-            && lines.iter().any(|line| matches!(line.fact, Fact::Commits { .. }))
-            && lines.iter().any(|line| matches!(line.fact, Fact::LosesReply { .. }));
-        // A new condition of the sandbox comes with a purchase that shows its effect, and "Reconnect" may repair
-        // several links.
-        lines.retain(|_| {
-            is_same_instant
-                && matches!(
-                    (before, question),
-                    (Question::LeaderStays(_), Question::Order) | (Question::Heal, Question::Heal)
-                )
-        });
-        let episode = Episode { question, follows_lost_reply, lines, ..Episode::default() };
-        *self = Episodes {
-            episode,
-            is_crowd,
-            timed_out,
-            accounts: std::mem::take(&mut self.accounts),
-            extensions: std::mem::take(&mut self.extensions).after_press(sim, question),
-            pressed_at: event.at,
-            since: event.number,
-            ..Episodes::default()
-        };
-        true
+        self.subject.is_some_and(|subject| subject.kinds.contains(&kind))
     }
 
     /// A new takeaway waits for an instant after the newest line, so that the two are not read at once. Once no

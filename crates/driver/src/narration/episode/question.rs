@@ -4,14 +4,17 @@ use model::command::Command;
 use model::frame::{MessageKind, Question};
 use model::ids::{ClientId, Endpoint, ServerId};
 use model::shop::Item;
-use raft::shop::Trade;
 use simulation::sim::{Detail, Sim, TraceEvent};
 
-use super::CHEOLSU;
 use super::takeaway::newest_request;
+use super::{CHEOLSU, orders};
 
 /// `sim` has executed the command. The match has no wildcard, so a new action needs a question.
 pub fn of(sim: &Sim, command: &Command, event: &TraceEvent) -> Question {
+    if let Some((client, _)) = orders::repeated_by(sim, command) {
+        return Question::Retry(client);
+    }
+
     let leader = sim.leader().filter(|id| !sim.server(*id).paused);
     let leader_stays = leader.map_or(Question::Takeover, Question::LeaderStays);
     let newest = newest_request(sim, CHEOLSU);
@@ -21,9 +24,6 @@ pub fn of(sim: &Sim, command: &Command, event: &TraceEvent) -> Question {
                 true => Question::Arrival,
                 false => Question::Order,
             }
-        }
-        Command::Retry { client: CHEOLSU } if newest.is_some_and(|it| matches!(it.trade, Trade::Buy(_))) => {
-            Question::Retry
         }
         Command::Buy { client, .. }
         | Command::Sell { client, .. }
@@ -90,7 +90,7 @@ pub fn of(sim: &Sim, command: &Command, event: &TraceEvent) -> Question {
     }
 }
 
-fn is_isolated(sim: &Sim, server: ServerId) -> bool {
+pub(super) fn is_isolated(sim: &Sim, server: ServerId) -> bool {
     let is_open = |from, to| sim.network().is_open(Endpoint::Server(from), Endpoint::Server(to));
     sim.servers().all(|(other, _)| other == server || !is_open(server, other) && !is_open(other, server))
 }

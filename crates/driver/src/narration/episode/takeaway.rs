@@ -1,16 +1,17 @@
 //! Answers an episode's question from the present state, and suggests the next press.
 
-use model::frame::{EventKind, Fact, MessageKind, Question, Stuck, Suggestion, Takeaway};
+use model::frame::{EventKind, Fact, MessageKind, Question, Rank, Stuck, Suggestion, Takeaway};
 use model::ids::{ClientId, Endpoint, ServerId};
 use model::rules::CheckQuorum;
-use model::shop::{Owner, ReadTarget};
+use model::shop::Item;
 use raft::shop::Outcome;
 use raft::{Node, Payload, Role};
+use simulation::order_tracker::OrderId;
 use simulation::promise::has_request;
 use simulation::sim::{Answer, Flight, Request, Sim};
 
-use super::{CHEOLSU, Episodes};
-use crate::narration::ledger::Ledger;
+use super::{CHEOLSU, Episodes, payments, reads};
+use crate::narration::ledger::{Ledger, purchase_of};
 use crate::narration::steps::state;
 
 impl Episodes {
@@ -18,12 +19,15 @@ impl Episodes {
     pub(super) fn takeaway(&self, sim: &Sim, ledger: &Ledger) -> Option<Takeaway> {
         let state = state::describe(sim)?;
         let question = self.episode.question;
+        let of_customer = match self.repeated {
+            Some(order) => self.of_repetition(sim, ledger, order),
+            None => self.of_harm(sim, ledger),
+        };
+        if of_customer.is_some() {
+            return of_customer;
+        }
+
         let leader = match state {
-            _ if self.harm.is_some()
-                && newest_request(sim, CHEOLSU).is_none_or(|it| it.waiting.is_none()) =>
-            {
-                return self.harm;
-            }
             Fact::Stuck(why) if !matches!(question, Question::Read(_) | Question::Notices(_)) => {
                 return Some(Takeaway::Stuck(why));
             }
@@ -38,7 +42,7 @@ impl Episodes {
             _ => None,
         };
         match question {
-            Question::Arrival | Question::Order | Question::Retry => self.of_order(sim, ledger),
+            Question::Arrival | Question::Order => self.of_order(sim, ledger),
             Question::Request(client) => {
                 Some(match newest_request(sim, client).filter(|it| it.waiting.is_none())?.answer? {
                     Answer::Unknown | Answer::Accepted => Takeaway::Unanswered,
@@ -47,7 +51,7 @@ impl Episodes {
                 })
             }
             Question::Read(client) => self.of_read(sim, client),
-            Question::Given => None,
+            Question::Given | Question::Retry(_) => None,
             Question::Notices(_) => Some(Takeaway::NotYet),
             Question::Crowd => {
                 let requests = || sim.clients().iter().filter_map(|client| client.requests.last());
@@ -102,9 +106,7 @@ impl Episodes {
                     || !self.is_settled() && sim.network().flights().any(|(_, it)| is_own_vote(it))
             }
             Question::Transfer(_) => !self
-                .episode
-                .lines
-                .iter()
+                .lines_since_question()
                 .any(|it| matches!(it.kind, EventKind::AbortsTransfer | EventKind::Leads)),
             _ => false,
         };
@@ -113,34 +115,102 @@ impl Episodes {
 
     fn of_read(&self, sim: &Sim, id: ClientId) -> Option<Takeaway> {
         sim.clients().iter().find(|it| it.id == id)?.reading.filter(|it| it.waiting.is_none())?;
-        let Some(read) = &self.read else { return Some(Takeaway::Unanswered) };
-        let (_, newest) = sim.nodes().max_by_key(|(_, node)| node.last_applied())?;
-        let owner = if read.target == ReadTarget::Stock { Owner::Shop } else { id.owner() };
-        let is_outdated = newest.last_applied() > read.as_of
-            && newest.shop().accounts().get(&owner).is_some_and(|it| *it != read.account);
-        Some(if is_outdated { Takeaway::Outdated } else { Takeaway::Current })
+        Some(self.read.as_ref().map_or(Takeaway::Unanswered, |read| reads::verdict(sim, id, read)))
     }
 
-    fn of_order(&self, sim: &Sim, ledger: &Ledger) -> Option<Takeaway> {
-        let request = newest_request(sim, CHEOLSU).filter(|request| request.waiting.is_none())?;
-        let order = ledger.order((CHEOLSU, request.number));
-        match request.answer? {
-            _ if order.is_some_and(|order| order.is_paid_twice) => Some(Takeaway::PaidTwice),
-            _ if order.is_some_and(|order| order.is_lost) => Some(Takeaway::SaleLost),
-            Answer::Unknown | Answer::Accepted => Some(Takeaway::Unsure),
-            Answer::Outcome(Outcome::Done) => {
-                // Under a wrong rule, the reply can come before the sale.
-                order?.sale.as_ref()?;
-                let is_cached = self.has_reply && self.has(|fact| matches!(fact, Fact::FindsInCache { .. }));
-                Some(match self.episode.question {
-                    Question::Retry if is_cached => Takeaway::SavedReceipt,
-                    Question::Retry => Takeaway::PaidOnce,
-                    _ => Takeaway::Bought,
-                })
-            }
-            Answer::Outcome(_) | Answer::Expired | Answer::Busy => Some(Takeaway::Refused),
+    /// Harm answers any question, once the customer's account shows it.
+    fn of_harm(&self, sim: &Sim, ledger: &Ledger) -> Option<Takeaway> {
+        let harm = &self.episode.lines.iter().rfind(|line| line.rank == Rank::Harm)?.fact;
+        if self.waits_for_reply(sim, harm.client()?) {
+            return None;
+        }
+        match harm {
+            Fact::SaleLost { .. } => Some(Takeaway::SaleLost),
+            _ => self.payments.overpayment(ledger, self.payments.newest_overpaid()?),
         }
     }
+
+    /// Whether an order of this customer has had no reply since the question, and may still get one.
+    fn waits_for_reply(&self, sim: &Sim, client: ClientId) -> bool {
+        let mut waiting = requests(sim, client).iter().filter(|request| request.waiting.is_some());
+        waiting.any(|request| !self.answered.contains(&(client, request.number)))
+    }
+
+    /// How often the purchase of a repeated order was charged.
+    fn of_repetition(&self, sim: &Sim, ledger: &Ledger, order: OrderId) -> Option<Takeaway> {
+        let (client, _) = order;
+        if self.waits_for_reply(sim, client) {
+            return None;
+        }
+        if let Some(overpayment) = self.payments.overpayment(ledger, order) {
+            return Some(overpayment);
+        }
+        if ledger.order(order).is_some_and(|order| order.is_lost) {
+            return Some(Takeaway::SaleLost);
+        }
+
+        let numbers = self.payments.numbers(order);
+        let tries = || requests(sim, client).iter().filter(|request| numbers.contains(&request.number.0));
+        let Some(confirmed) = tries().find(|request| request.answer == Some(Answer::Outcome(Outcome::Done)))
+        else {
+            return tries().next_back()?.answer.map(|answer| without_sale(client, answer));
+        };
+        // Under a wrong rule, the reply can come before the sale.
+        payments::sale(ledger, (client, confirmed.number))?;
+        if !self.is_settled() && has_unapplied_order(sim, client) {
+            return None;
+        }
+
+        let is_cached = self.lines_since_question().any(|line| {
+            matches!(line.fact, Fact::FindsInCache { .. }) && line.is_about(CHEOLSU, confirmed.number.0)
+        });
+        Some(if is_cached && self.answered.contains(&order) {
+            Takeaway::SavedReceipt
+        } else {
+            Takeaway::PaidOnce
+        })
+    }
+
+    /// The outcome of the swords that Cheolsu has ordered in this episode.
+    fn of_order(&self, sim: &Sim, ledger: &Ledger) -> Option<Takeaway> {
+        let is_listed = |request: &&Request| {
+            self.episode.lines.iter().any(|line| {
+                matches!(line.fact, Fact::Orders { item: Item::LegendarySword, .. })
+                    && line.is_about(CHEOLSU, request.number.0)
+            })
+        };
+        let mut count = 0;
+        for request in requests(sim, CHEOLSU).iter().filter(is_listed) {
+            if request.waiting.is_some() {
+                return None;
+            }
+            if request.answer? == Answer::Outcome(Outcome::Done) {
+                // Under a wrong rule, the reply can come before the sale.
+                payments::sale(ledger, (CHEOLSU, request.number))?;
+                count += 1;
+            }
+        }
+
+        if count > 0 {
+            return Some(Takeaway::Bought { count });
+        }
+        Some(without_sale(CHEOLSU, newest_request(sim, CHEOLSU)?.answer?))
+    }
+}
+
+fn without_sale(client: ClientId, answer: Answer) -> Takeaway {
+    match answer {
+        Answer::Unknown | Answer::Accepted if client == CHEOLSU => Takeaway::Unsure,
+        Answer::Unknown | Answer::Accepted => Takeaway::Unanswered,
+        Answer::Outcome(_) | Answer::Expired | Answer::Busy => Takeaway::Refused,
+    }
+}
+
+/// Whether the leader's log has an entry that may still charge this customer.
+fn has_unapplied_order(sim: &Sim, client: ClientId) -> bool {
+    let Some(leader) = sim.leader().and_then(|id| sim.node(id)) else { return false };
+    let unapplied = leader.log().entries_from(leader.last_applied().next());
+    unapplied.iter().filter_map(purchase_of).any(|(buyer, _)| buyer == client)
 }
 
 fn reach(sim: &Sim, leader: &Node) -> u8 {
@@ -187,7 +257,11 @@ fn of_new_leader(sim: &Sim, ledger: &Ledger, leader: &Node) -> Takeaway {
 }
 
 pub(super) fn newest_request(sim: &Sim, client: ClientId) -> Option<&Request> {
-    sim.clients().iter().find(|it| it.id == client)?.requests.last()
+    requests(sim, client).last()
+}
+
+pub(super) fn requests(sim: &Sim, id: ClientId) -> &[Request] {
+    sim.clients().iter().find(|client| client.id == id).map_or(&[], |client| &client.requests)
 }
 
 /// Leads through a crash and a retry, in either order, and then to the rule.
@@ -199,7 +273,7 @@ pub(super) fn suggestion(sim: &Sim, ledger: &Ledger, takeaway: Takeaway) -> Opti
         Takeaway::Stuck(Stuck::FewRunning { .. }) if sim.servers().any(|(id, _)| !sim.is_up(id)) => {
             Some(Suggestion::BringBack)
         }
-        Takeaway::Stuck(_) | Takeaway::PaidTwice | Takeaway::SaleLost => None,
+        Takeaway::Stuck(_) | Takeaway::PaidAgain { .. } | Takeaway::SaleLost => None,
         _ if score.leaders_crashed == 0 => sim.leader().map(|_| Suggestion::Crash),
         _ if newest_request(sim, CHEOLSU).is_some_and(needs_retry) => Some(Suggestion::Retry),
         _ => sim.rules().are_correct().then_some(Suggestion::Rule),

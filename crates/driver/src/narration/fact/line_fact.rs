@@ -3,7 +3,7 @@
 
 use model::command::{Command, partition_sides};
 use model::frame::{EventKind, Fact, Line, MessageKind, Objection};
-use model::ids::{Endpoint, EntryId, RequestNumber, ServerId};
+use model::ids::{Endpoint, EntryId, Index, RequestNumber, ServerId, Term};
 use raft::{ChangeRefusal, Note, StepDown, VoteRefusal};
 use simulation::sim::{Cause, Detail, Sim, TraceEvent};
 
@@ -142,7 +142,27 @@ fn deletion(
     }
 
     let has_led = ledger.leaders.contains(&server);
-    Some(Fact::Deletes { servers: vec![server], term: from.term.0, trades, has_led, is_sold, is_late: false })
+    let majority = trades.first().and_then(|trade| majority_with(sim, server, trade));
+    Some(Fact::Deletes {
+        servers: vec![server],
+        term: from.term.0,
+        trades,
+        has_led,
+        is_sold,
+        is_late: false,
+        majority,
+    })
+}
+
+/// How many servers had saved an entry before `deleter` removed it, including those that are down. `None` unless
+/// that is a majority.
+fn majority_with(sim: &Sim, deleter: ServerId, entry: &model::frame::Entry) -> Option<u8> {
+    let id = EntryId { term: Term(entry.term), index: Index(entry.index) };
+    let holders = sim.servers().filter(|(server, state)| {
+        *server == deleter || state.disk.stored().records.iter().any(|record| record.entry.id == id)
+    });
+    let copies = holders.count() as u8;
+    (2 * copies > sim.node(deleter)?.members().count()).then_some(copies)
 }
 
 fn objection(sim: &Sim, voter: ServerId, refusal: VoteRefusal) -> Option<Objection> {

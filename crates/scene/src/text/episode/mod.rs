@@ -1,18 +1,22 @@
 //! Puts an episode into words. The page and the static HTML both draw an [`EpisodeView`].
 
-use model::frame::{
-    Answer, Chip, Episode, EpisodeLine, EventKind, Extension, Fact, Frame, Question, Step, Stride, Stuck,
-    Suggestion, Takeaway,
-};
+mod answer;
+mod line;
+mod trimming;
+
+use model::frame::{Chip, EpisodeLine, Extension, Fact, Frame, Question, Step, Stride};
 use model::ids::ServerId;
 use model::lesson::LessonId;
 use model::time::Time;
-use model::words::{Args, Words, plain, word};
+use model::words::{Words, plain};
 
+use super::description::Detail;
 use super::explanation::{Reason, Source, reason, source};
 use super::fact::{with_letters, wording};
-use super::labels::{args, server_list};
+use super::labels::args;
 use crate::graphics::shape::term_class;
+pub use trimming::Prominence;
+use trimming::Trimming;
 
 /// Encloses a server's letter while a text is filled in. No translation contains it.
 const CHIP_MARK: char = '\u{1}';
@@ -23,7 +27,12 @@ pub struct EpisodeView {
     pub question: Option<String>,
     /// A sentence that recalls the purchase, in case the user pressed a button before seeing it.
     pub recall: Option<String>,
+    /// The number of the event that has asked the question.
+    pub asked_by: u64,
     pub lines: Vec<LineView>,
+    trimming: Trimming,
+    /// Whether the last line is a step at which the user has paused.
+    pub is_at_step: bool,
     /// Why the server of the current step has decided so. Only the Raft view has these two.
     pub reasons: Vec<Reason>,
     pub source: Option<Source>,
@@ -88,26 +97,65 @@ impl LineView {
 }
 
 impl EpisodeView {
+    /// The episode in the words of the Story view.
     pub fn of(frame: &Frame, words: &Words) -> Option<EpisodeView> {
+        EpisodeView::in_detail(frame, Detail::Orders, words)
+    }
+
+    pub fn in_detail(frame: &Frame, detail: Detail, words: &Words) -> Option<EpisodeView> {
         let episode = frame.episode.as_ref()?;
-        let asked = frame.clients.iter().find(|client| episode.question == Question::Request(client.id));
-        let answer = asked.or(frame.clients.first()).and_then(|client| client.requests.first()?.answer);
-        let hint = episode.suggestion.map(|suggestion| hint(episode, suggestion, answer));
+        let line_view = |line: &EpisodeLine| {
+            let text = match episode.question {
+                // There is only one order so far.
+                Question::Arrival => line::unnamed(line, words),
+                _ => line::named(line, detail, words),
+            };
+            LineView { event_number: line.event_number, at: line.at, parts: parts(&text, &line.chips) }
+        };
         Some(EpisodeView {
-            question: question(episode.question, words),
+            question: answer::question(episode.question, words),
+            asked_by: episode.asked_by,
             recall: episode.follows_lost_reply.then(|| words.text("episode.recall").to_string()),
-            lines: episode.lines.iter().map(|line| line_view(line, words)).collect(),
-            takeaway: episode
-                .takeaway
-                .map(|it| takeaway(it, episode.question, frame, answer, words))
-                .unwrap_or_default(),
-            hint: hint
-                .map(|name| words.text(&format!("episode.hint.{name}")).to_string())
-                .unwrap_or_default(),
+            lines: episode.lines.iter().map(line_view).collect(),
+            trimming: if episode.question == Question::Given {
+                Trimming::default()
+            } else {
+                Trimming::of(episode)
+            },
+            takeaway: answer::takeaway(episode, frame, words),
+            hint: answer::hint(episode, frame, words),
             extension: extension_note(frame, words).unwrap_or_default(),
             suggests: episode.suggestion.map_or("", Into::into),
             ..EpisodeView::default()
         })
+    }
+
+    /// How the page shows the line of this event.
+    pub fn prominence(&self, event_number: u64) -> Prominence {
+        self.trimming.prominence(event_number)
+    }
+
+    pub fn visible_lines(&self) -> impl Iterator<Item = &LineView> {
+        self.lines.iter().filter(|line| self.prominence(line.event_number) != Prominence::Trimmed)
+    }
+
+    /// `None` until the question is settled.
+    pub fn deciding_line(&self) -> Option<&LineView> {
+        self.lines.iter().find(|line| self.prominence(line.event_number) == Prominence::Deciding)
+    }
+
+    /// Adds the step that the Raft view is playing, until there is an answer. It passes too quickly for its reasons
+    /// to be read.
+    pub fn with_passing_step(mut self, frame: &Frame, words: &Words) -> EpisodeView {
+        let Some(step) = frame.step.as_ref().filter(|step| step.line.stride <= Stride::Raft) else {
+            return self;
+        };
+        let is_news = self.lines.last().is_none_or(|last| last.event_number < step.line.event_number);
+        if is_news && self.takeaway.is_empty() {
+            let headline = frame.headline.as_ref().map(|(fact, _)| fact);
+            self.lines.push(LineView::of_step(step, headline, frame, Stride::Raft, words));
+        }
+        self
     }
 
     /// Makes the current step the last line, if this stride stops there, and adds the steps that were passed.
@@ -118,6 +166,7 @@ impl EpisodeView {
             return self;
         }
         for line in LineView::of_passed_steps(frame, stride, words) {
+            self.trimming.keep(line.event_number);
             if let Err(nth) = self.lines.binary_search_by_key(&line.event_number, |it| it.event_number) {
                 self.lines.insert(nth, line);
             }
@@ -137,7 +186,13 @@ impl EpisodeView {
             self.lines.push(LineView::of_step(step, headline, frame, stride, words));
         }
         let is_last = self.lines.last().is_some_and(|last| last.event_number == event_number);
+        self.trimming.keep(event_number);
+        self.is_at_step = is_last;
         if stride == Stride::Raft && is_last { self.with_reasons(frame, words) } else { self }
+    }
+
+    pub fn without_reasons(self) -> EpisodeView {
+        EpisodeView { reasons: Vec::new(), source: None, ..self }
     }
 
     /// Takes the reasons of the frame's step.
@@ -161,26 +216,6 @@ pub fn extension_note(frame: &Frame, words: &Words) -> Option<String> {
     )
 }
 
-fn question(question: Question, words: &Words) -> Option<String> {
-    let values = match question {
-        Question::Arrival | Question::Given => return None,
-        Question::Request(client) | Question::Read(client) | Question::Notices(client) => {
-            args([("name", plain(words.name(&client.owner().name())))])
-        }
-        Question::Return(server)
-        | Question::Campaign(server)
-        | Question::Transfer(server)
-        | Question::LeaderStays(server) => args([("server", plain(server))]),
-        _ => Args::new(),
-    };
-    Some(words.fill(&format!("episode.question.{}", <&str>::from(question)), &values))
-}
-
-fn line_view(line: &EpisodeLine, words: &Words) -> LineView {
-    let parts = parts(&wording(&line.fact, marked, words).sentence, &line.chips);
-    LineView { event_number: line.event_number, at: line.at, parts }
-}
-
 fn chips(frame: &Frame) -> Vec<Chip> {
     frame.servers.iter().map(|it| Chip { server: it.id, role: it.role, term: it.term }).collect()
 }
@@ -194,63 +229,4 @@ fn parts(text: &str, chips: &[Chip]) -> Vec<(String, Option<String>)> {
 
 fn marked(letter: ServerId) -> String {
     format!("{CHIP_MARK}{letter}{CHIP_MARK}")
-}
-
-/// `answer` is the one to the newest request of the question's client.
-fn takeaway(
-    takeaway: Takeaway,
-    question: Question,
-    frame: &Frame,
-    answer: Option<Answer>,
-    words: &Words,
-) -> String {
-    let name = match takeaway {
-        Takeaway::Stuck(Stuck::FewRunning { running: 0, .. }) if question == Question::Takeover => {
-            "nobody-left"
-        }
-        Takeaway::Stuck(Stuck::FewRunning { running, of })
-            if question == Question::Takeover && 2 * running <= of =>
-        {
-            "nobody"
-        }
-        Takeaway::Stuck(why) => why.into(),
-        Takeaway::SideCarriesOn { rival: Some(_), .. } => "two-leaders",
-        Takeaway::Agree
-            if frame.episode.iter().flat_map(|it| &it.lines).any(|it| it.kind == EventKind::Duplicate) =>
-        {
-            "stored-once"
-        }
-        _ => takeaway.into(),
-    };
-    let values = match takeaway {
-        Takeaway::SideCarriesOn { side, of, rival: Some(rival) } => {
-            args([("count", plain(side)), ("of", plain(of)), ("server", plain(rival))])
-        }
-        Takeaway::Stuck(Stuck::FewRunning { running: count, of })
-        | Takeaway::StaysOpen { running: count, of }
-        | Takeaway::SideCarriesOn { side: count, of, .. }
-        | Takeaway::SomeAgree { count, of }
-        | Takeaway::Stays { heard: count, of } => args([("count", plain(count)), ("of", plain(of))]),
-        Takeaway::Served { count, of } => args([("count", plain(count)), ("of", plain(of))]),
-        Takeaway::Won { term } => args([("term", plain(term))]),
-        Takeaway::OtherLeads { leader, term } => args([("server", plain(leader)), ("term", plain(term))]),
-        Takeaway::Members => {
-            let members: Vec<ServerId> =
-                frame.servers.iter().filter(|it| it.has_vote).map(|it| it.id).collect();
-            args([("servers", plain(server_list(&members, |id| id.to_string(), words)))])
-        }
-        Takeaway::Refused if let Some(answer) = answer => {
-            args([("answer", word(format!("say.answer-{}", answer.name())))])
-        }
-        _ => Args::new(),
-    };
-    words.fill(&format!("episode.takeaway.{name}"), &values)
-}
-
-fn hint(episode: &Episode, suggestion: Suggestion, answer: Option<Answer>) -> &'static str {
-    match suggestion {
-        Suggestion::Crash if episode.takeaway == Some(Takeaway::Unsure) => "crash-or-retry",
-        Suggestion::Retry if answer == Some(Answer::Unknown) => "no-receipt",
-        _ => suggestion.into(),
-    }
 }
