@@ -75,13 +75,19 @@ pub fn MessageQueue(store: Store, place: NodeRef<Div>) -> impl IntoView {
 #[component]
 fn Item(store: Store, queue: Memo<Queue>, row_id: RowId, input: QueueInput) -> impl IntoView {
     let row = Memo::new(move |_| queue.read().rows.iter().find(|row| row.row_id == row_id).cloned());
-    let text =
-        move |of: fn(&Row) -> &str| move || row.read().as_ref().map(of).unwrap_or_default().to_string();
+    // The rows are computed on every tick. Writing an unchanged text would replace its node, and the browser would
+    // then match every `:has()` rule of the page again.
+    let text = move |of: fn(&Row) -> &str| {
+        Memo::new(move |_| row.read().as_ref().map(of).unwrap_or_default().to_string())
+    };
+    let route = text(|row| &row.route);
+    let status = text(|row| &row.status);
+    let fate = text(|row| row.fate.into());
     let id = Memo::new(move |_| row.read().as_ref()?.message());
     let clicks = ClickSeries::new();
     let pressed = move |event: MouseEvent| id.get_untracked().filter(|_| clicks.began_here(&event));
     let fault = move |label, name, command: fn(u64) -> Command| {
-        let name = store.fill(name, &args([("route", plain(untrack(text(|row| &row.route))))]));
+        let name = store.fill(name, &args([("route", plain(route.get_untracked()))]));
         let press = move |event: MouseEvent| {
             // The keyboard's focus goes on to the next row.
             if event.detail() > 0 {
@@ -99,7 +105,7 @@ fn Item(store: Store, queue: Memo<Queue>, row_id: RowId, input: QueueInput) -> i
     };
     let class = move || {
         let is_outlined = id.get().is_some() && store.outlined() == id.get().map(Selection::Message);
-        format!("{}{}", text(|row| row.fate.into())(), if is_outlined { " pointed" } else { "" })
+        format!("{}{}", fate.get(), if is_outlined { " pointed" } else { "" })
     };
     view! {
         <li class=class data-message=move || id.get()>
@@ -116,9 +122,9 @@ fn Item(store: Store, queue: Memo<Queue>, row_id: RowId, input: QueueInput) -> i
                 <svg class="symbol" viewBox="-16 -16 32 32" aria-hidden="true">
                     <ShapeGroup class="" shapes=Signal::derive(move || Vec::from_iter(row.get().map(|row| row.symbol)))/>
                 </svg>
-                <b prop:textContent=text(|row| &row.route)></b>
+                <b prop:textContent=route></b>
                 <span prop:textContent=text(|row| &row.content)></span>
-                <small prop:textContent=text(|row| &row.status)></small>
+                <small translate="no" hidden=move || status.read().is_empty()>{status}</small>
             </button>
             <Show when=move || id.get().is_some() && store.abilities().act && store.selected.read().is_none()>
                 {fault("button.drop", "queue.drop-this", |message| Command::Drop { message })}
