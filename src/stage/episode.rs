@@ -13,8 +13,14 @@ use model::frame::Stride;
 use player::host::url_params::Page;
 use player::{Action, ChosenLine};
 use scene::text::announcement;
+use scene::text::description::Detail;
 use scene::text::episode::{EpisodeView, LineView};
 use scene::text::headline::headline;
+
+/// Only the Raft view shows the indexes of entries.
+pub fn detail(store: Store) -> Detail {
+    if store.shows_raft() { Detail::Entries } else { Detail::Orders }
+}
 
 /// While a line is chosen, the run is back at its moment, but the whole episode stays.
 pub fn shown(store: Store) -> Memo<EpisodeView> {
@@ -24,12 +30,13 @@ pub fn shown(store: Store) -> Memo<EpisodeView> {
             return Some(if store.shows_raft() {
                 episode.with_reasons(frame, &words)
             } else {
-                EpisodeView { reasons: Vec::new(), source: None, ..episode }
+                episode.without_reasons()
             });
         }
-        let episode = EpisodeView::of(frame, &words)?;
+        let episode = EpisodeView::in_detail(frame, detail(store), &words)?;
         let is_prompted = frame.game.as_ref().is_some_and(|game| game.waits || game.ending.is_some());
         Some(match store.shows_raft() {
+            true if store.playing.get() => episode.with_passing_step(frame, &words),
             true => episode.with_step(frame, Stride::Raft, &words),
             false if store.playing.get() || is_prompted || store.page() == Page::Home => episode,
             false => episode.with_step(frame, Stride::Story, &words),
@@ -65,9 +72,10 @@ pub fn Lines(store: Store, episode: Memo<EpisodeView>) -> impl IntoView {
             let newest = || episode.with(|it| it.lines.last().map(|line| line.event_number));
             chosen.get().or_else(newest) == Some(event_number)
         };
+        let prominence = move || <&str>::from(episode.read().prominence(event_number));
         let part = |(text, class): (String, Option<String>)| view! { <span class=class>{text}</span> };
         view! {
-            <li>
+            <li class=prominence>
                 <button
                     type="button"
                     aria-current=move || (chosen.get() == Some(event_number)).then_some("step")
@@ -90,11 +98,22 @@ pub fn Lines(store: Store, episode: Memo<EpisodeView>) -> impl IntoView {
         if episode.with(|it| !it.lines.is_empty())
             && let Some(list) = list.get()
         {
-            let is_chosen = chosen.get().is_some();
-            request_animation_frame(move || reveal_current_line(&list, is_chosen));
+            let current = if chosen.get().is_some() {
+                "li:has([aria-current])"
+            } else if has_result(&episode.read()) {
+                "li.deciding"
+            } else {
+                "li:last-child"
+            };
+            request_animation_frame(move || reveal_line(&list, current));
         }
     });
     view! { <ol class="story-lines" node_ref=list><For each=move || episode.with(|it| it.lines.clone()) key=Clone::clone children=line/></ol> }
+}
+
+/// Whether the deciding line matters more than the last one.
+fn has_result(episode: &EpisodeView) -> bool {
+    episode.deciding_line().is_some() && !episode.is_at_step
 }
 
 /// Why the server of the current step has decided so. Only the Raft view has reasons.
@@ -108,8 +127,7 @@ fn reasons(store: Store, episode: &EpisodeView) -> Option<impl IntoView + use<>>
 }
 
 /// Scrolls the list, but not the page, until the current line and its reasons are in view.
-fn reveal_current_line(list: &Element, is_chosen: bool) {
-    let current = if is_chosen { "li:has([aria-current])" } else { "li:last-child" };
+fn reveal_line(list: &Element, current: &str) {
     let Ok(Some(line)) = list.query_selector(current) else { return };
     let view = list.get_bounding_client_rect();
     let line = line.get_bounding_client_rect();
@@ -121,11 +139,19 @@ fn reveal_current_line(list: &Element, is_chosen: bool) {
 #[component]
 pub fn Episode(store: Store) -> impl IntoView {
     let episode = shown(store);
-    // In a challenge, the heading is the goal, so the question stands above its lines.
-    let question =
-        move || store.lesson.get().and_then(|_| episode.with(|it| it.question.clone())).unwrap_or_default();
+    // In a challenge, the heading is the goal, and a narrow sandbox hides its heading. So there the question stands
+    // above its lines.
+    let question = Memo::new(move |_| match store.page() {
+        Page::Home => String::new(),
+        _ => episode.read().question.clone().unwrap_or_default(),
+    });
+    let repeats_heading = move || (store.page() == Page::Sandbox).then_some("true");
     let takeaway = Memo::new(move |_| episode.with(|it| it.takeaway.clone()));
     let hint = Memo::new(move |_| match store.lesson.get() {
+        _ if store.is_full(Page::Sandbox) && episode.read().question.is_some() => {
+            let hides_reasons = store.shows_raft() && store.playing.get();
+            if hides_reasons { store.text("episode.hint.reasons") } else { String::new() }
+        }
         _ if store.is_full(Page::Sandbox) => {
             let keys = if store.shows_raft() {
                 ["queue.hint-press", "queue.hint-marks"]
@@ -148,8 +174,8 @@ pub fn Episode(store: Store) -> impl IntoView {
     let now = frame_memo(store, move |frame| role().and_then(|_| headline(frame, &store.words())));
     let now = move || now.get().map(|headline| headline.into_texts().join(" "));
     view! {
-        <div class="episode" role=role aria-live="off" data-suggests=move || episode.with(|it| it.suggests)>
-            <p class="question" prop:textContent=question></p>
+        <div class="episode" class:settled=move || has_result(&episode.read()) && store.chosen_line().is_none() role=role aria-live="off" data-suggests=move || episode.with(|it| it.suggests)>
+            <p class="question" aria-hidden=repeats_heading prop:textContent=question></p>
             <Lines store episode/>
             <p class="takeaway" prop:textContent=move || takeaway.get()></p>
             <p class="extension" prop:textContent=move || extension.get()></p>

@@ -35,6 +35,7 @@ pub fn RingAndLogs(store: Store) -> impl IntoView {
     });
     let is_explained =
         Memo::new(move |_| store.shows_episode() || !store.playing.get() && !is_prompted.get());
+    let shows_result = super::result::is_shown(store);
     let (area, list) = (NodeRef::new(), NodeRef::new());
     let layout = layout(store, area, list);
     let stage = Memo::new(move |_| layout.with(|layout| layout.stage.clone()));
@@ -42,11 +43,14 @@ pub fn RingAndLogs(store: Store) -> impl IntoView {
     let selected = Memo::new(move |_| store.outlined());
     let scene = Memo::new(move |previous: Option<&Scene>| {
         let is_story = !store.shows_raft();
-        let is_explained =
-            !is_story && is_explained.get() && store.slide_caption().is_none_or(|it| it.is_step);
+        let is_explained = !is_story
+            && is_explained.get()
+            && !shows_result.get()
+            && store.slide_caption().is_none_or(|it| it.is_step);
         let focus = Focus {
             is_explained,
             is_story,
+            shows_result: shows_result.get(),
             can_act: store.has_menus(),
             selected: selected.get(),
             reduced_motion,

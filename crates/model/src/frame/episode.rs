@@ -41,9 +41,22 @@ impl Episode {
         self.lines.iter().filter(may_decide).max_by_key(|line| line.rank)
     }
 
-    /// The fact that the picture shows: the deciding one, or else the newest.
-    pub fn leading_fact(&self) -> Option<&Fact> {
-        self.deciding_line().or(self.lines.last()).map(|line| &line.fact)
+    /// The deciding line, if it is a cache hit whose server has not crashed since. The picture keeps its marks.
+    pub fn lasting_cache_hit(&self) -> Option<&EpisodeLine> {
+        let hit = self.deciding_line()?;
+        let Fact::FindsInCache { server, .. } = hit.fact else { return None };
+        let mut later_chips = self.lines_after(hit).flat_map(|line| &line.chips);
+        let has_crashed = later_chips.any(|chip| chip.server == server && chip.role == Role::Down);
+        if has_crashed { None } else { Some(hit) }
+    }
+
+    pub fn lines_after(&self, earlier: &EpisodeLine) -> impl Iterator<Item = &EpisodeLine> {
+        self.lines.iter().filter(|line| line.event_number > earlier.event_number)
+    }
+
+    /// The fact that the picture marks: a lasting cache hit, or else the newest.
+    pub fn marked_fact(&self) -> Option<&Fact> {
+        self.lasting_cache_hit().or(self.lines.last()).map(|line| &line.fact)
     }
 }
 

@@ -4,7 +4,7 @@
 //! The *rule line* above the picture gives the reasons for a step. A reason *cites* values, such as a server's term.
 //! Each of them is a [`Pin`], and the picture outlines it or writes it out.
 
-use model::frame::{ChangeKind, Frame, Pin, Progress, ProgressMarks, Role, Server};
+use model::frame::{ChangeKind, Episode, Fact, Frame, Pin, Progress, ProgressMarks, Role, Server};
 use model::ids::{ClientId, ServerId};
 use model::words::{Words, plain};
 
@@ -22,6 +22,8 @@ pub struct Focus {
     pub is_explained: bool,
     /// The sandbox's Story view has faces and purchases instead of terms, indexes and marks.
     pub is_story: bool,
+    /// The words give the result of an experiment, so a cache hit that has decided it stays marked.
+    pub shows_result: bool,
     /// Whether the links have scissors.
     pub can_act: bool,
     pub selected: Option<Selection>,
@@ -136,6 +138,21 @@ impl<'a> Canvas<'a> {
             ChangeKind::CacheHit { client, number } => Some(CacheHit { client, number }),
             _ => None,
         })
+    }
+
+    /// The episode, while the words give its result.
+    pub fn result(&self) -> Option<&'a Episode> {
+        if self.focus.shows_result { self.frame.episode.as_ref() } else { None }
+    }
+
+    /// The cache hit of this server that has decided the result.
+    pub fn lasting_cache_hit(&self, id: ServerId) -> Option<CacheHit> {
+        match self.result()?.lasting_cache_hit()?.fact {
+            Fact::FindsInCache { server, client, number } if server == id => {
+                Some(CacheHit { client, number })
+            }
+            _ => None,
+        }
     }
 
     /// `None` for a server that has left the cluster. Its last messages may still be in flight.

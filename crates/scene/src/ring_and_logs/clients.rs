@@ -9,7 +9,7 @@
 //!   status
 //! ```
 
-use model::frame::{Answer, Client, EntryKind, Fact, Request};
+use model::frame::{Answer, Client, EntryKind, Fact, Question, Request, Takeaway};
 use model::ids::ClientId;
 use model::shop::Item;
 
@@ -156,7 +156,7 @@ fn request_status(canvas: &Canvas, client: &Client, request: &Request) -> String
     if let Some(answer) = outcome
         && !request.waiting
     {
-        if headline_tells_of_cached_reply(canvas, client.id) {
+        if headline_tells_of_cached_reply(canvas, client.id) || result_is_one_charge(canvas, client.id) {
             return canvas.text("charged-once");
         }
         return format!("#{} {}", request.number, canvas.text(reply_name(answer, Some(request.kind))));
@@ -164,6 +164,12 @@ fn request_status(canvas: &Canvas, client: &Client, request: &Request) -> String
 
     let was_sent_before = request.tries > 1 || outcome.is_some();
     canvas.fill(if was_sent_before { "retries" } else { "waits-for" }, request.number)
+}
+
+fn result_is_one_charge(canvas: &Canvas, id: ClientId) -> bool {
+    let Some(episode) = canvas.result() else { return false };
+    episode.question == Question::Retry(id)
+        && matches!(episode.takeaway, Some(Takeaway::SavedReceipt | Takeaway::PaidOnce))
 }
 
 fn headline_tells_of_cached_reply(canvas: &Canvas, id: ClientId) -> bool {

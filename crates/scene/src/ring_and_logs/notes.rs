@@ -55,7 +55,8 @@ impl Notes {
         }
 
         // If the slot has no room, its words join the variables.
-        let appends_nothing = canvas.layout.panels.logs && answers_from_cache(canvas, server);
+        let appends_nothing = canvas.layout.panels.logs
+            && (answers_from_cache(canvas, server) || has_answered_from_cache(canvas, server));
         let unused_slot = if appends_nothing { unused_slot(canvas, server) } else { None };
         if appends_nothing && unused_slot.is_none() {
             texts.push(canvas.text("no-new-entry"));
@@ -90,6 +91,23 @@ fn keeps_vote(canvas: &Canvas, voter: &Server) -> bool {
 fn answers_from_cache(canvas: &Canvas, server: &Server) -> bool {
     let Some(step) = &canvas.frame.step else { return false };
     step.line.kind == EventKind::AnswersFromCache && canvas.cache_hit(server.id).is_some()
+}
+
+/// Whether the result is a cache hit of this server that has made no entry, and its log has not grown since.
+fn has_answered_from_cache(canvas: &Canvas, server: &Server) -> bool {
+    use EventKind::{Appends, ChangesMembers, Leads};
+    let Some(episode) = canvas.result() else { return false };
+    let (Some(line), Some(hit)) = (episode.lasting_cache_hit(), canvas.lasting_cache_hit(server.id)) else {
+        return false;
+    };
+
+    let entries = server
+        .log
+        .iter()
+        .filter(|entry| entry.client == Some(hit.client) && entry.number == Some(hit.number));
+    let has_grown =
+        episode.lines_after(line).any(|later| matches!(later.kind, Appends | ChangesMembers | Leads));
+    entries.count() <= 1 && !has_grown
 }
 
 /// `None` if its label does not fit.

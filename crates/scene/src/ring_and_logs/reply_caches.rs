@@ -107,7 +107,8 @@ fn shown_reply<'a>(canvas: &Canvas<'a>, server: &Server) -> Option<Shown<'a>> {
     let saved_here = canvas.frame.answers.iter().filter(|saved| saved.server == server.id);
     let candidates = saved_here.map(|saved| {
         let SavedAnswer { server, client, number, .. } = *saved;
-        let is_hit = canvas.cache_hit(server) == Some(CacheHit { client, number });
+        let is_hit = canvas.cache_hit(server).or(canvas.lasting_cache_hit(server))
+            == Some(CacheHit { client, number });
         let is_cited = canvas.is_cited(Pin::CacheRow { server, client, number });
         Shown { saved, is_hit, is_outlined: is_cited && !is_hit }
     });

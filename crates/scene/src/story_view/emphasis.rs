@@ -67,7 +67,7 @@ impl<'a> Emphasis<'a> {
 
     /// The arrow from a reply cache to the customer.
     pub fn saved_reply(&self, notes: &[Note]) -> Option<Arrow> {
-        let &Fact::FindsInCache { server, client, .. } = self.episode.newest_fact()? else { return None };
+        let &Fact::FindsInCache { server, client, .. } = self.episode.marked_fact()? else { return None };
         if self.is_disputed || self.layout.form.is_comparison() {
             return None;
         }
@@ -117,7 +117,7 @@ impl<'a> Emphasis<'a> {
 }
 
 fn is_hit(episode: &Episode) -> bool {
-    matches!(episode.newest_fact(), Some(Fact::FindsInCache { .. }))
+    matches!(episode.marked_fact(), Some(Fact::FindsInCache { .. }))
 }
 
 /// Turns the end of a reply's path towards the receipt in the customer's hand, and stops it just short of that.

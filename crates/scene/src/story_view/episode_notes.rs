@@ -179,14 +179,15 @@ fn log_and_cache(strip: &Strip, episode: &Episode, layout: &Layout) -> Vec<Note>
 
 /// The receipt that the newest line is about: lost, or returned from a reply cache.
 fn customers_receipt(episode: &Episode, frame: &Frame, layout: &Layout) -> Option<Note> {
-    let fact = episode.newest_fact()?;
+    let fact = episode.marked_fact()?;
     let client = frame.clients.iter().find(|client| Some(client.id) == fact.client())?;
     let Seat { anchor: at, facing, .. } = layout.seat(client.id)?;
     // After several tries, an earlier reply can answer the question while the saved one is still on its way.
     let is_under_way = frame.packets.iter().any(|it| [it.from, it.to].contains(&Endpoint::Client(client.id)));
-    let is_answered = matches!(episode.takeaway, Some(Takeaway::SavedReceipt | Takeaway::Done))
-        && !is_under_way
-        || frame.has_ended();
+    let is_answered =
+        matches!(episode.takeaway, Some(Takeaway::SavedReceipt | Takeaway::PaidOnce | Takeaway::Done))
+            && !is_under_way
+            || frame.has_ended();
     let is_hand_full = client.account.items.values().filter(|count| **count > 0).count() > 1;
     let has_count = client.account.items.values().any(|count| *count > 1);
     match *fact {

@@ -86,7 +86,7 @@ impl Strip {
 
 /// The strip of each server. Empty unless the layout has room for them.
 pub(super) fn strips(frame: &Frame, layout: &Layout) -> Vec<Strip> {
-    let hit = match frame.episode.as_ref().and_then(Episode::newest_fact) {
+    let hit = match frame.episode.as_ref().and_then(Episode::marked_fact) {
         Some(&Fact::FindsInCache { server, number, .. }) => Some((server, number)),
         _ => None,
     };

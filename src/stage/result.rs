@@ -1,0 +1,51 @@
+//! The result of an experiment on a page that has a single headline instead of the episode's list. The question, its
+//! answer and the deciding line take the headline's place until the next action.
+
+use leptos::prelude::*;
+
+use super::announcer::{Speaker, speak};
+use super::episode::detail;
+use crate::browser::page_config::attribute;
+use crate::store::Store;
+use crate::widgets::frame_memo;
+use model::frame::{Question, Stride};
+use player::host::url_params::Page;
+use scene::text::announcement::Sentence;
+use scene::text::episode::{EpisodeView, LineView};
+
+/// Whether the words give the result, in a list or in the headline's place. A slide or a host has words of its own,
+/// and somebody who steps by hand wants to read the step.
+pub fn is_shown(store: Store) -> Memo<bool> {
+    let has_own_words =
+        store.player.read_value().press().is_some() || attribute("data-controls").as_deref() == Some("none");
+    frame_memo(store, move |frame| {
+        let Some(episode) = &frame.episode else { return false };
+        let is_answered = episode.takeaway.is_some() && episode.question != Question::Arrival;
+        let is_experiment = matches!(store.page(), Page::Home | Page::Sandbox) && !has_own_words;
+        let stride = if store.shows_raft() { Stride::Raft } else { Stride::Story };
+        let is_at_step =
+            !store.playing.get() && frame.step.as_ref().is_some_and(|step| step.line.stride <= stride);
+        is_answered && is_experiment && !is_at_step
+    })
+}
+
+#[component]
+pub fn ExperimentResult(store: Store) -> impl IntoView {
+    let episode = frame_memo(store, move |frame| {
+        EpisodeView::in_detail(frame, detail(store), &store.words()).unwrap_or_default()
+    });
+    let question = Memo::new(move |_| episode.read().question.clone().unwrap_or_default());
+    let answer = Memo::new(move |_| episode.read().takeaway.clone());
+    let deciding_line =
+        Memo::new(move |_| episode.read().deciding_line().map(LineView::text).unwrap_or_default());
+    // The headline has told the deciding line when it happened.
+    speak(store, Speaker::Episode, move || {
+        vec![Sentence::plain(question.get()), Sentence::plain(answer.get())]
+    });
+    view! {
+        <div class="experiment-result">
+            <p><span prop:textContent=question></span>" "<b prop:textContent=answer></b></p>
+            <p prop:textContent=deciding_line></p>
+        </div>
+    }
+}
