@@ -238,11 +238,8 @@ impl Places {
             None => left_corner,
         };
         let servers = frame.servers.iter().enumerate().map(|(nth, server)| (server.id, ring.seat(nth)));
-        let stage = Layout::of_servers(space.size, ring.scale, servers.collect()).on_ring(
-            ring,
-            [used_left_corner, right_corner],
-            &[],
-        );
+        let stage = Layout::of_servers(space.size, ring.scale, servers.collect())
+            .on_ring(ring, [used_left_corner, right_corner]);
 
         let lanes = Lanes::to_ring(&seats, &ring, right_corner, area);
         Places { stage, seats, lanes, count_corners }

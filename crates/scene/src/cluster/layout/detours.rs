@@ -36,7 +36,6 @@ const FACE_SHARE: f64 = 0.65;
 
 /// With up to this many servers, none stands between a corner and the inside of the ring.
 const OPEN_RING_SERVERS_MAX: usize = 5;
-const RAFT_VIEW_OPEN_RING_SERVERS_MAX: usize = 3;
 
 /// How a route differs from a straight line. The default is not at all.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -66,8 +65,6 @@ const NO_APPROACH: Approach = Approach { route: None, clearance: f64::INFINITY }
 struct Obstacles {
     areas: Vec<Rect>,
     picture_size: Point,
-    /// The clearance is not measured near this point.
-    exempt: Option<Point>,
 }
 
 impl Layout {
@@ -111,8 +108,6 @@ impl Layout {
         let obstacles = Obstacles {
             areas: self.obstacle_areas(from, to),
             picture_size: Point::new(self.width, self.height),
-            // In the Raft view, a hand is so close to an obstacle that all routes would have the same clearance.
-            exempt: if self.is_raft_view() { hand } else { None },
         };
 
         // Customers sort after servers, so if there is one, it is `to`.
@@ -154,9 +149,6 @@ impl Layout {
 
     /// Whether a server may stand between this customer and the inside of the ring.
     fn may_need_approach(&self, customer: Endpoint) -> bool {
-        if self.is_raft_view() {
-            return self.servers.len() > RAFT_VIEW_OPEN_RING_SERVERS_MAX;
-        }
         let is_in_corner = !self.has_crowd() && customer != AT_THE_DOOR;
         !is_in_corner || self.servers.len() > OPEN_RING_SERVERS_MAX
     }
@@ -228,10 +220,6 @@ impl Obstacles {
         for nth in 1..SEGMENTS {
             let segment = nth * SEGMENT_STRIDE % SEGMENTS;
             let at = route.at(f64::from(segment) / f64::from(SEGMENTS));
-            if self.exempt.is_some_and(|exempt| exempt.distance(at) < 2.0 * CLEARANCE) {
-                continue;
-            }
-
             clearance = clearance.min(self.distance(at));
             if clearance <= floor {
                 return floor;

@@ -164,26 +164,10 @@ impl Layout {
         Layout { scale, servers, ..Layout::empty(Form::Wide, size) }
     }
 
-    /// Adds the Raft view's ring, and routes that avoid its two `corners`. Cheolsu's messages start at the first of
-    /// the `hands`, and everybody else's at the last.
-    pub(crate) fn on_ring(self, ring: Ring, corners: [Rect; 2], hands: &[Point]) -> Layout {
-        // The Raft view draws its customers itself, so Cheolsu gets the style of seat that takes the least room.
-        let mut clients = Vec::new();
-        if let Some(&anchor) = hands.first() {
-            let [left_corner, _] = corners;
-            let corner = Point::new(left_corner.left, left_corner.top);
-            let seat = Seat { style: CustomerStyle::Crowd, corner, anchor, facing: 1.0, has_name: true };
-            clients.push((ClientId::of_customer(1), seat));
-        }
-
-        let layout = Layout {
-            clients,
-            door: hands.last().copied(),
-            middle: ring.middle,
-            ring: Some(ring),
-            raft_view_corners: Some(corners),
-            ..self
-        };
+    /// Adds the Raft view's ring, and routes that avoid its two `corners`. That view routes its customers' messages itself.
+    pub(crate) fn on_ring(self, ring: Ring, corners: [Rect; 2]) -> Layout {
+        let layout =
+            Layout { middle: ring.middle, ring: Some(ring), raft_view_corners: Some(corners), ..self };
         layout.with_detours()
     }
 

@@ -89,14 +89,11 @@ impl Layout {
         let bend = if from <= to { detour.bend } else { -detour.bend };
         let control = from_at.middle(to_at).plus(right, lane_offset + bend);
 
-        // Each end moves sideways into the lane, and then by its inset towards the control point. In the Raft view, a
-        // customer can be so close that the control point lies inside the server, so the inset may go past it.
-        let may_pass_control = self.is_raft_view() && (is_client(from) || is_client(to));
+        // Each end moves sideways into the lane, and then by its inset towards the control point.
         let curve_end = |endpoint: Endpoint, at: Point| {
             let in_lane = at.plus(right, lane_offset);
             let ahead = at.direction_to(control);
-            let available =
-                if may_pass_control { from_at.distance(to_at) } else { in_lane.distance(control) };
+            let available = in_lane.distance(control);
             in_lane.plus(ahead, self.inset(endpoint, ahead).min(INSET_SHARE_MAX * available))
         };
         let start = curve_end(from, from_at);
