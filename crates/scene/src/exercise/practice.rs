@@ -33,7 +33,8 @@ enum Mark {
     Missed,
 }
 
-/// The screen of an exercise. It gives nothing away until the student's answer is `given`.
+/// The screen of an exercise. It gives nothing away until the student's answer is `given`, in rising order.
+/// `round` selects the round of the solution's history to draw.
 pub fn practice(
     exercise: &Exercise,
     given: Option<&[usize]>,

@@ -53,6 +53,7 @@ pub struct RaftLayout {
     pub stage: Layout,
     pub panels: Panels,
     pub(super) playback: Playback,
+    /// Whether the ring stands above the table, as on a phone.
     pub(super) is_upright: bool,
     /// The corners above the ring that are free for counts, from left to right.
     pub(super) count_corners: Vec<Rect>,

@@ -102,8 +102,8 @@ pub fn draw(frame: &Frame, layout: &RaftLayout, focus: Focus, words: &Words) -> 
         group("counts", counts_and_legend),
     ];
 
-    let Network { floors, bands, mut links, hidden_cuts, scissors } = network;
-    links.extend(hidden_cuts);
+    let Network { floors, bands, mut links, revealed_cuts, scissors } = network;
+    links.extend(revealed_cuts);
     Scene {
         floors,
         bands,

@@ -18,7 +18,7 @@ pub struct Network {
     pub bands: Vec<Shape>,
     pub links: Vec<LinkShape>,
     /// The cut links that appear only while their server is selected. Messages do not stop at them.
-    pub hidden_cuts: Vec<LinkShape>,
+    pub revealed_cuts: Vec<LinkShape>,
     pub scissors: Vec<Scissors>,
 }
 
@@ -30,13 +30,13 @@ impl Network {
 
         let wall = partition::wall(canvas.frame, &canvas.layout.stage);
         let links = links(canvas);
-        let hidden_cuts = hidden_cuts(canvas, &links, wall.as_ref());
-        let scissors = scissors::all(canvas, links.iter().chain(&hidden_cuts), wall.as_ref());
+        let revealed_cuts = revealed_cuts(canvas, &links, wall.as_ref());
+        let scissors = scissors::all(canvas, links.iter().chain(&revealed_cuts), wall.as_ref());
 
         let mut bands = remote::draw(canvas);
         bands.extend(links.iter().filter_map(|link| wire(canvas, link)));
 
-        Network { floors: floors(canvas, wall.as_ref()), bands, links, hidden_cuts, scissors }
+        Network { floors: floors(canvas, wall.as_ref()), bands, links, revealed_cuts, scissors }
     }
 }
 
@@ -56,7 +56,7 @@ fn links(canvas: &Canvas) -> Vec<LinkShape> {
 }
 
 /// The cut links of the selected server that the picture otherwise leaves out, because one end is isolated or down.
-fn hidden_cuts(canvas: &Canvas, shown: &[LinkShape], wall: Option<&Wall>) -> Vec<LinkShape> {
+fn revealed_cuts(canvas: &Canvas, shown: &[LinkShape], wall: Option<&Wall>) -> Vec<LinkShape> {
     let Some(selected) = canvas.selected_server() else { return Vec::new() };
     if !scissors::are_offered(canvas) {
         return Vec::new();
@@ -95,16 +95,17 @@ fn wire(canvas: &Canvas, link: &LinkShape) -> Option<Shape> {
     }
 
     let (one, other) = link.between?;
-    let has_broadcasts = broadcasts(canvas, one) || broadcasts(canvas, other);
+    let has_leader_or_candidate =
+        is_leader_or_candidate(canvas, one) || is_leader_or_candidate(canvas, other);
     let class = match canvas.selected_server() {
         Some(selected) if selected == one || selected == other => "wire shown",
-        None if canvas.layout.playback.is_live() && has_broadcasts => "wire",
+        None if canvas.layout.playback.is_live() && has_leader_or_candidate => "wire",
         _ => return None,
     };
     Some(path_shape(class, &path(&link.route)))
 }
 
-fn broadcasts(canvas: &Canvas, id: ServerId) -> bool {
+fn is_leader_or_candidate(canvas: &Canvas, id: ServerId) -> bool {
     canvas
         .frame
         .servers

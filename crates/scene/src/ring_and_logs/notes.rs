@@ -18,11 +18,13 @@ use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{Anchor, FONT, LINE, Label, bold_width};
 use crate::graphics::shape::Shape;
 
-/// The distance of the variables from the end of the log, from the tiles above them, and from the centre of a mark.
+/// From the end of the log, or of its unused slot, to the variables.
 const GAP_AFTER_LOG: f64 = 6.0;
+/// From the tiles to the variables below them.
 const GAP_BELOW_LOG: f64 = 2.5;
+/// From the centre of the mark for matchIndex or nextIndex to the variables.
 const GAP_AFTER_MARK: f64 = 12.0;
-/// The height that they need below a log.
+/// The height that the variables need below a log.
 const HEIGHT_BELOW_LOG: f64 = LINE + 4.0;
 /// The distance of a text from the ends of the log above it, or of the slot around it.
 const PADDING: f64 = 4.0;
@@ -56,7 +58,7 @@ impl Notes {
 
         // If the slot has no room, its words join the variables.
         let appends_nothing = canvas.layout.panels.logs
-            && (answers_from_cache(canvas, server) || has_answered_from_cache(canvas, server));
+            && (step_is_cache_hit(canvas, server) || result_is_cache_hit(canvas, server));
         let unused_slot = if appends_nothing { unused_slot(canvas, server) } else { None };
         if appends_nothing && unused_slot.is_none() {
             texts.push(canvas.text("no-new-entry"));
@@ -88,13 +90,14 @@ fn keeps_vote(canvas: &Canvas, voter: &Server) -> bool {
 }
 
 /// False for a duplicate that is caught only when it is applied, because that one does have an entry.
-fn answers_from_cache(canvas: &Canvas, server: &Server) -> bool {
+fn step_is_cache_hit(canvas: &Canvas, server: &Server) -> bool {
     let Some(step) = &canvas.frame.step else { return false };
     step.line.kind == EventKind::AnswersFromCache && canvas.cache_hit(server.id).is_some()
 }
 
-/// Whether the result is a cache hit of this server that has made no entry, and its log has not grown since.
-fn has_answered_from_cache(canvas: &Canvas, server: &Server) -> bool {
+/// Whether a cache hit of this server has decided the experiment whose result is shown. "No new entry" stays true
+/// only until a later line tells of an append, a membership change or a new leader.
+fn result_is_cache_hit(canvas: &Canvas, server: &Server) -> bool {
     use EventKind::{Appends, ChangesMembers, Leads};
     let Some(episode) = canvas.result() else { return false };
     let (Some(line), Some(hit)) = (episode.lasting_cache_hit(), canvas.lasting_cache_hit(server.id)) else {
@@ -107,6 +110,7 @@ fn has_answered_from_cache(canvas: &Canvas, server: &Server) -> bool {
         .filter(|entry| entry.client == Some(hit.client) && entry.number == Some(hit.number));
     let has_grown =
         episode.lines_after(line).any(|later| matches!(later.kind, Appends | ChangesMembers | Leads));
+    // One entry is the original request. A second would be the retry.
     entries.count() <= 1 && !has_grown
 }
 
@@ -145,7 +149,7 @@ fn below_log(canvas: &Canvas, server: &Server, texts: &[String], log_end: f64) -
         Some(progress) if canvas.marks.next_index => canvas.columns.x(progress.next) + GAP_AFTER_MARK,
         Some(progress) if canvas.marks.match_index => canvas.columns.x(progress.matched) + GAP_AFTER_MARK,
         _ => {
-            // End with the log. Below the first entry, "not on disk" would seem to describe that one.
+            // Right-align with the log's end. At the left, "not on disk" would seem to describe the first entry.
             let right = log_end.min(log.right()) - PADDING;
             let width = bold_width(&texts.join(SEPARATOR), FONT);
             (right - width).max(log.left + PADDING)

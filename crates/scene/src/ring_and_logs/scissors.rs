@@ -12,7 +12,7 @@ use crate::graphics::geometry::Point;
 use crate::graphics::icons;
 use crate::graphics::shape::{Shape, circle, group, path_shape};
 
-/// A larger ring has no room for scissors on working links.
+/// With more servers, scissors on working links would overlap. Those on cut links are always drawn.
 const SERVERS_MAX: usize = 5;
 
 /// The scissors stand at this fraction of a link.
@@ -33,6 +33,7 @@ pub struct Scissors {
 }
 
 impl Scissors {
+    /// Lost messages stop beside the scissors, so `SCISSORS_DISTANCE` in `stops.rs` must grow with this.
     pub const RADIUS: f64 = 15.0;
 
     pub(crate) fn paint(&self, words: &Words) -> Shape {
@@ -113,6 +114,7 @@ fn repair(frame: &Frame, wall: &Wall) -> Vec<Command> {
     }
 
     // A frame lists each direction of a faulty link, and one command heals both.
+    // A link can also be held, and `HealAll` would release it.
     let is_only_fault = 2 * heals.len() == frame.links.len() && frame.links.iter().all(|link| !link.held);
     if is_only_fault { vec![Command::HealAll] } else { heals }
 }

@@ -12,7 +12,9 @@
 //! └────────────────────────────────────┘
 //! ```
 //!
-//! Each combination of a top margin and a side margin gives one candidate ring. The largest that fits is chosen.
+//! Each combination of a top margin and a side margin gives one candidate ring. The first of
+//! `COMPROMISES` that any of them satisfies gets its largest ring. This is the Story view's ring; the other is in
+//! `ring_and_logs/ring_place.rs`.
 
 use model::ids::ServerId;
 use model::sort::SortFew;
@@ -34,7 +36,7 @@ const BOTTOM_MARGIN: f64 = 12.0;
 const STRIP_MARGIN: f64 = STRIP_COLUMNS_MAX as f64 * STRIP_STEP + STRIP_GAP;
 /// A phone has room for strips only beside the lower servers, and puts the others below their servers.
 const PHONE_STRIP_MARGIN: f64 = 54.0;
-/// The top margin that makes room for the top server's stock on a phone.
+/// The least top margin on a phone with two customers and at most three servers. It holds the top server's stock.
 const PHONE_STOCK_MARGIN: f64 = 72.0;
 
 /// Messages can pass the term only if the ring has at least this radius, in total and for each server.
