@@ -117,7 +117,13 @@ fn result_is_cache_hit(canvas: &Canvas, server: &Server) -> bool {
 /// `None` if its label does not fit.
 fn unused_slot(canvas: &Canvas, server: &Server) -> Option<UnusedSlot> {
     let log = canvas.log_area(server.id);
-    let left = canvas.columns.x_after(server.last_index) + BOX_INSET;
+    // The Story view draws only the entries that are orders.
+    let last_order = server.log.iter().rfind(|entry| entry.item.is_some());
+    let last_drawn = match last_order {
+        Some(order) if canvas.focus.is_story => order.index,
+        _ => server.last_index,
+    };
+    let left = canvas.columns.x_after(last_drawn) + BOX_INSET;
     let area = Rect { left, width: (log.right() - left).min(SLOT_WIDTH_MAX), ..log };
     let label = Label::fitting([canvas.text("no-new-entry")], area.center(), area.width - 2.0 * PADDING)?;
     Some(UnusedSlot { area, label: label.bold() })

@@ -42,7 +42,8 @@ fn cut_off(sim: &Sim, groups: &[Vec<ServerId>]) -> Option<Fact> {
     sides.retain(|side| !side.is_empty());
 
     let [first, second] = sides.as_slice() else { return None };
-    let smaller = if second.len() < first.len() { second } else { first };
+    // Of two equal sides, the picture marks the one with the first server.
+    let smaller = std::cmp::min_by_key(first, second, |side| (side.len(), side.iter().min().copied()));
     Some(Fact::CutOff { servers: smaller.clone() })
 }
 
