@@ -6,7 +6,8 @@ const earlyDeck = (() => {
   const html = document.documentElement;
   const host = early.query.get('host');
   let isInDeck = html.matches('.framed') && (host === 'slides' || host === 'deck');
-  const isActive = () => isInDeck && !('ready' in html.dataset);
+  // On a page without a stage, such as an exercise, no app takes over.
+  const isActive = () => isInDeck && !(html.dataset.page && 'ready' in html.dataset);
 
   /** Firefox gives no focus to an iframe that is still fading in, so this tries for several animation frames. */
   function takeClicker(frames = 10) {

@@ -133,3 +133,10 @@ test('the clicker turns the slide while a panel is open', async ({ page }) => {
     await expect(page.locator('section.present'), key).toHaveText('After');
   }
 });
+
+test('an exercise gives the clicker back after a click', async ({ page }) => {
+  await page.goto(`${deckWith(`<section data-background-iframe="${SITE}en/exercises/?embed=1&seed=1&host=slides" data-background-interactive></section>`)}#/1`);
+  await (await loaded(page, 1)).getByRole('button', { name: 'New logs' }).click();
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('section.present')).toHaveText('After');
+});
