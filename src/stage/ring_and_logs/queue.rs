@@ -82,6 +82,9 @@ fn Item(store: Store, queue: Memo<Queue>, row_id: RowId, input: QueueInput) -> i
     };
     let route = text(|row| &row.route);
     let status = text(|row| &row.status);
+    // Nobody can listen to a running countdown. Time waits as soon as a row has the focus.
+    let description =
+        move || if store.is_moving() { None } else { row.read().as_ref().map(Row::description) };
     let fate = text(|row| row.fate.into());
     let id = Memo::new(move |_| row.read().as_ref()?.message());
     let clicks = ClickSeries::new();
@@ -113,7 +116,7 @@ fn Item(store: Store, queue: Memo<Queue>, row_id: RowId, input: QueueInput) -> i
                 type="button"
                 class="pick"
                 aria-label=text(|row| &row.name)
-                aria-description=move || row.read().as_ref().map(Row::description)
+                aria-description=description
                 aria-haspopup=move || id.get().map(|_| "dialog")
                 disabled=move || row.read().as_ref().is_some_and(|row| row.fate == Fate::Dropped)
                 tabindex=move || if input.tab_stop.get() == Some(row_id) { "0" } else { "-1" }
