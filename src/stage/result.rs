@@ -1,5 +1,5 @@
 //! The result of an experiment on a page that has a single headline instead of the episode's list. The question, its
-//! answer and the deciding line take the headline's place until the next action.
+//! answer, the press and the deciding line take the headline's place until the next action.
 
 use leptos::prelude::*;
 
@@ -11,7 +11,7 @@ use crate::widgets::frame_memo;
 use model::frame::{Question, Stride};
 use player::host::url_params::Page;
 use scene::text::announcement::Sentence;
-use scene::text::episode::{EpisodeView, LineView};
+use scene::text::episode::EpisodeView;
 
 /// Whether the words give the result, in a list or in the headline's place. A slide or a host has words of its own,
 /// and somebody who steps by hand wants to read the step.
@@ -36,16 +36,15 @@ pub fn ExperimentResult(store: Store) -> impl IntoView {
     });
     let question = Memo::new(move |_| episode.read().question.clone().unwrap_or_default());
     let answer = Memo::new(move |_| episode.read().takeaway.clone());
-    let deciding_line =
-        Memo::new(move |_| episode.read().deciding_line().map(LineView::text).unwrap_or_default());
-    // The headline has told the deciding line when it happened.
+    let summary = Memo::new(move |_| episode.read().summary());
+    // The headline has told those lines when they happened.
     speak(store, Speaker::Episode, move || {
         vec![Sentence::plain(question.get()), Sentence::plain(answer.get())]
     });
     view! {
         <div class="experiment-result">
             <p><span prop:textContent=question></span>" "<b prop:textContent=answer></b></p>
-            <p prop:textContent=deciding_line></p>
+            <p prop:textContent=summary></p>
         </div>
     }
 }

@@ -396,7 +396,7 @@ const TAKEAWAYS: &[(&str, Claim)] = &[
     }),
     ("Cheolsu gets his sword.", has_paid_once),
     ("No. He gets the saved reply.", has_paid_once),
-    ("No. Cheolsu pays only once.", has_paid_once),
+    ("No. Cheolsu pays only once", has_paid_once),
     ("New leader. The sale survived.", |frame, _| {
         newest_leader(frame).is_some_and(|it| has_order(frame, it))
     }),

@@ -58,7 +58,7 @@ fn a_duplicated_request_makes_no_second_entry() {
             "Leader C copies #2 to every log.",
             "* C already has #2: no new entry.",
             "3 of 5 servers have #2: committed.",
-            "No. Cheolsu pays only once.",
+            "No. Cheolsu pays only once for #2.",
         ]
     );
 }

@@ -193,7 +193,9 @@ pub enum Takeaway {
     /// His retry was answered from a reply cache.
     SavedReceipt,
     /// A repeated order was charged once, and the line about that is no cache hit of Cheolsu's.
-    PaidOnce,
+    PaidOnce {
+        number: u64,
+    },
     SaleSurvived,
     /// The new leader lacks his newest order.
     OrderMissed,

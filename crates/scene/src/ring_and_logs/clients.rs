@@ -169,7 +169,7 @@ fn request_status(canvas: &Canvas, client: &Client, request: &Request) -> String
 fn result_is_one_charge(canvas: &Canvas, id: ClientId) -> bool {
     let Some(episode) = canvas.result() else { return false };
     episode.question == Question::Retry(id)
-        && matches!(episode.takeaway, Some(Takeaway::SavedReceipt | Takeaway::PaidOnce))
+        && matches!(episode.takeaway, Some(Takeaway::SavedReceipt | Takeaway::PaidOnce { .. }))
 }
 
 fn headline_tells_of_cached_reply(canvas: &Canvas, id: ClientId) -> bool {

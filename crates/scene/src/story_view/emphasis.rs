@@ -158,7 +158,7 @@ fn in_episode(client: ClientShape, episode: &Episode, layout: &Layout) -> Client
     // On a phone, a longer bubble would cover the crown.
     let relief = if layout.form.is_small() { "say.paid-once-short" } else { "say.paid-once" };
     let slogan = match episode.takeaway {
-        Some(Takeaway::SavedReceipt | Takeaway::PaidOnce) if is_subject => Some(relief),
+        Some(Takeaway::SavedReceipt | Takeaway::PaidOnce { .. }) if is_subject => Some(relief),
         Some(Takeaway::Done) if is_subject && is_hit(episode) => Some(relief),
         Some(_) if is_unsure => Some("say.did-i-pay"),
         _ => None,

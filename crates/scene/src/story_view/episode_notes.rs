@@ -185,7 +185,7 @@ fn customers_receipt(episode: &Episode, frame: &Frame, layout: &Layout) -> Optio
     // After several tries, an earlier reply can answer the question while the saved one is still on its way.
     let is_under_way = frame.packets.iter().any(|it| [it.from, it.to].contains(&Endpoint::Client(client.id)));
     let is_answered =
-        matches!(episode.takeaway, Some(Takeaway::SavedReceipt | Takeaway::PaidOnce | Takeaway::Done))
+        matches!(episode.takeaway, Some(Takeaway::SavedReceipt | Takeaway::PaidOnce { .. } | Takeaway::Done))
             && !is_under_way
             || frame.has_ended();
     let is_hand_full = client.account.items.values().filter(|count| **count > 0).count() > 1;

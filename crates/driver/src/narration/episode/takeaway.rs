@@ -167,7 +167,7 @@ impl Episodes {
         Some(if is_cached && self.answered.contains(&order) {
             Takeaway::SavedReceipt
         } else {
-            Takeaway::PaidOnce
+            Takeaway::PaidOnce { number: confirmed.number.0 }
         })
     }
 

@@ -88,6 +88,7 @@ fn text_name(takeaway: Takeaway, episode: &Episode) -> &'static str {
 
 fn values(takeaway: Takeaway, question: Question, frame: &Frame, words: &Words) -> Args {
     match takeaway {
+        Takeaway::PaidOnce { number } => args([("number", plain(number))]),
         Takeaway::Bought { count } => args([("count", plain(count))]),
         Takeaway::PaidAgain { client, first, last, times } => args([
             ("name", plain(words.customer(client))),

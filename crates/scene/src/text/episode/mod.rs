@@ -144,6 +144,14 @@ impl EpisodeView {
         self.lines.iter().find(|line| self.prominence(line.event_number) == Prominence::Deciding)
     }
 
+    /// The press that has asked the question and the deciding line, as one text.
+    pub fn summary(&self) -> String {
+        let is_needed = |line: &&LineView| {
+            matches!(self.prominence(line.event_number), Prominence::Asking | Prominence::Deciding)
+        };
+        self.lines.iter().filter(is_needed).map(LineView::text).collect::<Vec<_>>().join(" ")
+    }
+
     /// Adds the step that the Raft view is playing, until there is an answer. It passes too quickly for its reasons
     /// to be read.
     pub fn with_passing_step(mut self, frame: &Frame, words: &Words) -> EpisodeView {

@@ -13,6 +13,8 @@ const KEPT_LINES: usize = 5;
 pub enum Prominence {
     /// It stands beside the answer on any screen.
     Deciding,
+    /// The press that has asked the question. It stands before the deciding line wherever there is room.
+    Asking,
     Kept,
     /// The least important of the kept lines, for which the home page has no row on a phone.
     Spare,
@@ -23,6 +25,7 @@ pub enum Prominence {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Trimming {
     deciding: Option<u64>,
+    asking: Option<u64>,
     spare: Option<u64>,
     trimmed: Vec<u64>,
 }
@@ -47,7 +50,12 @@ impl Trimming {
         let trimmed = (0..surplus).filter_map(|_| take_least_important()).collect();
         let spare = if episode.lines.len() >= KEPT_LINES { take_least_important() } else { None };
 
-        let mut trimming = Trimming { deciding: deciding.map(|line| line.event_number), spare, trimmed };
+        let mut trimming = Trimming {
+            deciding: deciding.map(|line| line.event_number),
+            asking: asking_press.map(|line| line.event_number),
+            spare,
+            trimmed,
+        };
         if episode.takeaway.is_none()
             && let Some(current) = episode.lines.last()
         {
@@ -64,6 +72,8 @@ impl Trimming {
     pub fn prominence(&self, line: u64) -> Prominence {
         if self.deciding == Some(line) {
             Prominence::Deciding
+        } else if self.asking == Some(line) {
+            Prominence::Asking
         } else if self.trimmed.contains(&line) {
             Prominence::Trimmed
         } else if self.spare == Some(line) {
