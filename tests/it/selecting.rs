@@ -129,7 +129,7 @@ fn no_selection_moves_a_server_a_heading_or_a_tile() {
         let is_story = rng.below(2) == 0;
         let places = |selected| {
             let focus =
-                Focus { selected, is_story, is_explained: !is_story, can_act: true, reduced_motion: false };
+                Focus { selected, is_story, is_explained: !is_story, can_act: true, ..Focus::default() };
             let scene = draw(frame, &layout, focus, &WORDS);
             let fixed = ["headings", "tile", "requesters", "cache"]
                 .map(|class| format!("{:?}", with_class(&scene.overlay, class)));
