@@ -6,8 +6,8 @@ use std::sync::Mutex;
 
 use model::command::{Command, Timed};
 use model::frame::{
-    Answer, ChangeKind, DiskSpeed, Entry, EntryKind, EventKind, Frame, MainButton, Question, Request, Role,
-    Server, Stride,
+    Answer, ChangeKind, DiskSpeed, Entry, EntryKind, EventKind, Fact, Frame, MainButton, Origin, Question,
+    Request, Role, Server, Stride,
 };
 use model::ids::{Endpoint, ServerId};
 use model::lesson::LessonId;
@@ -214,6 +214,17 @@ fn request(frame: &Frame) -> &Request {
     &frame.clients[0].requests[0]
 }
 
+/// The newest request, unless the question has outlasted later orders.
+fn request_in_question(frame: &Frame) -> &Request {
+    let lines = &frame.episode.as_ref().unwrap().lines;
+    match lines.iter().rfind(|line| line.origin == Origin::AskingPress).map(|line| &line.fact) {
+        Some(Fact::Resends { number, .. } | Fact::Duplicates { number, .. }) => {
+            frame.clients[0].requests.iter().find(|request| request.number == *number).unwrap()
+        }
+        _ => request(frame),
+    }
+}
+
 /// Whether a server has the newest order in its log.
 fn has_order(frame: &Frame, server: &Server) -> bool {
     server.log.iter().any(|entry| entry.number == Some(request(frame).number))
@@ -233,7 +244,8 @@ fn is_broken(frame: &Frame, name: PromiseId) -> bool {
 
 /// He has a receipt, and has paid for no more swords than he has ordered.
 fn has_paid_once(frame: &Frame, _: &[&str]) -> bool {
-    let Request { number, waiting, answer, .. } = *request(frame);
+    let Request { waiting, answer, .. } = *request_in_question(frame);
+    let number = request(frame).number;
     let swords = frame.clients[0].account.items[&Item::LegendarySword];
     // A repeated retry leaves the answer in place while it is under way.
     let has_retried_again =
@@ -394,7 +406,7 @@ const TAKEAWAYS: &[(&str, Claim)] = &[
     ("He cannot tell if he paid.", |frame, _| {
         !request(frame).waiting && request(frame).answer == Some(Answer::Unknown)
     }),
-    ("Cheolsu gets his sword.", has_paid_once),
+    ("He gets his sword.", has_paid_once),
     ("No. He gets the saved reply.", has_paid_once),
     ("No. Cheolsu pays only once", has_paid_once),
     ("New leader. The sale survived.", |frame, _| {
@@ -452,7 +464,7 @@ const TAKEAWAYS: &[(&str, Claim)] = &[
 
 /// How each question may be answered. A stuck cluster and a violation answer any of them.
 const ANSWERS: &[(&str, &[&str])] = &[
-    ("Will he get another sword?", &["Cheolsu gets", "He cannot tell", "The shop says"]),
+    ("Will he get another sword?", &["He gets", "Cheolsu gets", "He cannot tell", "The shop says"]),
     (
         "Will Cheolsu pay twice?",
         &["No. He", "No. Cheolsu", "Yes. Cheolsu paid", "He cannot tell", "The shop says"],
@@ -637,7 +649,7 @@ const REASONS: &[&str] = &[
     "only once",
     "Yes. The request",
     "answers #",
-    "commits #",
+    " commits ",
     "charged again",
     "charges",
     "purchase is lost",

@@ -47,6 +47,8 @@ impl Episodes {
         let is_arrival = [self.episode.question, question].contains(&Question::Arrival);
         if !self.is_retry_open() && (self.is_settled() || is_arrival) {
             self.start_list(question);
+        } else if !keeps_question {
+            self.episode.follows_lost_reply = false;
         }
         self.episode.takeaway = None;
         self.since = event.number;
