@@ -56,6 +56,7 @@ struct ViolationName {
 }
 
 impl Diagram {
+    /// Draws the texts within `span`, and hides the marks that stick out of `visible`. `axis.rs` spaces the ticks.
     pub(super) fn draw_rulers(&self, span: &Range<f64>, visible: &Range<f64>, words: &Words) -> Vec<Shape> {
         let mut marks = Vec::new();
         for fold in self.axis.folds(span) {

@@ -40,7 +40,7 @@ fn describe_with_leader(sim: &Sim, node: &Node) -> Fact {
     if let Some((server, _)) = sim.leaders().find(|(server, _)| is_old_leader(sim, *server)) {
         return Fact::OldLeader { server };
     }
-    if node.is_making_way() || !reaches_majority(sim, node) {
+    if node.is_making_way() || !sends_to_majority(sim, node) {
         return election(sim).unwrap_or(Fact::Silence { leader });
     }
 
@@ -59,7 +59,7 @@ fn describe_with_leader(sim: &Sim, node: &Node) -> Fact {
     if node.members().count() == 1 { Fact::Alone { leader } } else { Fact::Heartbeats { leader } }
 }
 
-/// If a crash leaves too few servers of a cluster running, says that instead. Any other fact stays as it is.
+/// Replaces `Crashes` with `Stuck` if too few servers are left running, unless the cluster has only one member. Any other fact stays as it is.
 pub fn or_consequence(sim: &Sim, fact: Fact) -> Fact {
     if matches!(fact, Fact::Crashes { .. })
         && let Some(state) = describe(sim)
@@ -95,6 +95,7 @@ pub fn sale(sim: &Sim, leader: ServerId, index: Index) -> Option<Fact> {
         return None;
     }
 
+    // `holders` counts only copies on disk, for which a wrong rule does not wait.
     let copies = node.holders(index).max(1);
     let members = node.members().count();
     let is_on_majority = members > 1 && 2 * copies > members;
@@ -210,7 +211,7 @@ fn is_copying(leader: &Node) -> bool {
 }
 
 /// Whether a leader is sending, and has links to a majority. The receivers need not be running.
-fn reaches_majority(sim: &Sim, leader: &Node) -> bool {
+fn sends_to_majority(sim: &Sim, leader: &Node) -> bool {
     let linked = leader.members().iter().filter(|member| has_link(sim, leader, *member));
     !sim.server(leader.config().id).paused && leader.members().is_quorum(linked)
 }

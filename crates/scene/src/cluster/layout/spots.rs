@@ -1,11 +1,12 @@
 //! Finds a *spot* for a server's count of votes or copies: beside the server or, without room there, inside the ring.
 //!
 //! For a server at the upper right of the ring, the candidates lie like this. They are numbered from best to worst.
+//! The *strip* shows the server's newest purchases and its reply cache.
 //!
 //! ```text
-//!                            3. diagonally, away from the middle
+//!                            3. outwards, and vertically away from the middle
 //!                   server   strip   2. beyond the strip
-//!     inside                 1. diagonally, towards the middle
+//!     inside                 1. outwards, and vertically towards the middle
 //! ```
 
 use super::Layout;
@@ -72,15 +73,15 @@ impl Layout {
 
         let diagonal_x = server.x + outwards * DIAGONAL_DISTANCE;
         let beyond_strip_x = server.x + outwards * (reach + BEYOND_STRIP_DISTANCE);
-        let towards_middle = -from_middle.y.signum() * (reach + HEIGHT / 2.0) + NUDGE;
+        let towards_middle = -from_middle.y.signum() * (reach + HEIGHT / 2.0);
 
         // For a server at the very top or bottom, the first candidate would lie on the ring.
         let mut spots = Vec::new();
         if from_middle.x.abs() >= TOLERANCE {
-            spots.push(self.spot_around(diagonal_x, server.y + towards_middle));
+            spots.push(self.spot_around(diagonal_x, server.y + towards_middle + NUDGE));
         }
         spots.push(self.spot_around(beyond_strip_x, server.y - NUDGE));
-        spots.push(self.spot_around(diagonal_x, server.y - towards_middle));
+        spots.push(self.spot_around(diagonal_x, server.y - towards_middle - NUDGE));
         spots
     }
 
