@@ -24,6 +24,9 @@ const TOLD_ONCE: &[EventKind] = &[
 impl Episodes {
     /// Makes a line the newest one, unless the list has it.
     pub(super) fn add(&mut self, sim: &Sim, mut line: EpisodeLine) {
+        if line.rank == Rank::Harm && matches!(line.fact, Fact::ChargesAgain { .. }) {
+            return self.add_charge(sim, line);
+        }
         if self.count_repetition(&line) || line.origin == Origin::Cluster && self.has_told(sim, &line) {
             return;
         }
@@ -49,14 +52,20 @@ impl Episodes {
         self.episode.lines.push(EpisodeLine { chips: chips(sim), ..line });
     }
 
+    /// Each further charge is news, so its line moves to the end, and counts them.
+    fn add_charge(&mut self, sim: &Sim, mut line: EpisodeLine) {
+        if let Some(nth) = self.episode.lines.iter().position(|old| says_the_same(old, &line)) {
+            line.times = self.episode.lines.remove(nth).times.saturating_add(1);
+        }
+        self.since = line.event_number;
+        self.push(sim, line);
+    }
+
     /// Counts a repeated retry, or what became of it, on its first line. That takes no time to read, so it does not
     /// postpone the answer. Returns false if there is no such line.
     fn count_repetition(&mut self, line: &EpisodeLine) -> bool {
         let is_counted = matches!(line.rank, Rank::DuplicateRecognized)
-            || matches!(
-                line.fact,
-                Fact::Resends { .. } | Fact::Duplicates { .. } | Fact::ChargesAgain { .. }
-            );
+            || matches!(line.fact, Fact::Resends { .. } | Fact::Duplicates { .. });
         if !is_counted || self.subject.is_some() {
             return false;
         }
