@@ -133,6 +133,8 @@ pub fn position(shape: &PacketShape, moment: Moment) -> Point {
 pub fn message_near(scene: &Scene, at: Point, reach: f64, moment: Moment, since: Time) -> Option<u64> {
     const SAMPLES: i64 = 12;
     let distance = |shape: &PacketShape| {
+        // Heartbeats sweep every link so often that their trails would catch half of the presses on it.
+        let since = if shape.packet.kind.is_heartbeat() { moment.now } else { since };
         let span = moment.now.since(since.max(shape.packet.sent)).us() as i64;
         let times = (0..=SAMPLES).map(|nth| Time::from_us(moment.now.us() - span * nth / SAMPLES));
         let distances = times.map(|now| position(shape, Moment { now, ..moment }).distance(at));
@@ -209,11 +211,19 @@ mod tests {
     }
 
     #[test]
-    fn a_press_hits_where_a_message_has_just_been() {
-        let shape = PacketShape { path: vec![Point::new(0.0, 0.0), Point::new(400.0, 0.0)], ..packet(0, 4) };
-        let scene = Scene { packets: vec![shape], ..Scene::default() };
-        let hits = |x| message_near(&scene, Point::new(x, 0.0), 20.0, at(3), Time::from_ms(1)).is_some();
-        assert_eq!([50.0, 100.0, 210.0, 300.0, 350.0].map(hits), [false, true, true, true, false]);
+    fn a_press_hits_where_a_message_has_just_been_unless_it_is_a_heartbeat() {
+        use model::frame::MessageKind::{Append, Heartbeat};
+        for (kind, has_trail) in [(Append, true), (Heartbeat, false)] {
+            let mut shape =
+                PacketShape { path: vec![Point::new(0.0, 0.0), Point::new(400.0, 0.0)], ..packet(0, 4) };
+            shape.packet.kind = kind;
+            let scene = Scene { packets: vec![shape], ..Scene::default() };
+            let hits = |x| message_near(&scene, Point::new(x, 0.0), 20.0, at(3), Time::from_ms(1)).is_some();
+            assert_eq!(
+                [50.0, 100.0, 210.0, 300.0, 350.0].map(hits),
+                [false, has_trail, has_trail, true, false]
+            );
+        }
     }
 
     #[test]
