@@ -73,7 +73,8 @@
     onClick('hide-answer', hideAnswer);
     onClick('check-logs', checkLogs);
     onClick('practice', () => isAsking() || change({ seed: freshSeed() }));
-    onClick('new-logs', () => change({ seed: freshSeed() }));
+    // A double click on "Check my answer" must not discard its result.
+    onClick('new-logs', ({ detail }) => (given && detail === 2) || change({ seed: freshSeed() }));
     onClick('check-answer', checkAnswer);
     onClick('hand-out', share);
     addEventListener('online', update);
@@ -97,7 +98,7 @@
 
   /**
    * @param {string} id
-   * @param {() => unknown} action
+   * @param {(event: MouseEvent) => unknown} action
    */
   function onClick(id, action) {
     byId(id).addEventListener('click', action);
@@ -339,7 +340,17 @@
       Object.assign(label.firstElementChild ?? {}, { disabled: Boolean(given) });
       Object.assign(label.lastElementChild ?? {}, { textContent: mark });
     });
-    byId('check-answer').ariaDisabled = String(Boolean(given));
+    showMainAction();
+  }
+
+  /** Once the answer is checked, "New logs" takes the place of "Check my answer", and its focus. */
+  function showMainAction() {
+    const check = byId('check-answer');
+    const next = byId('new-logs');
+    const hadFocus = document.activeElement?.matches('#check-answer, #new-logs.main');
+    check.hidden = Boolean(given);
+    next.className = `btn practising ${given ? 'main large' : 'plain'}`;
+    if (hadFocus) (given ? next : check).focus({ preventScroll: true });
   }
 
   /**

@@ -84,6 +84,7 @@ test('a seed gives an exercise, and checking it marks the mistakes', { tag: '@co
   await expect(verdict(page)).toHaveText('Not quite. B, C, D could win.');
   await expect(page.locator('#choices label')).toHaveText(['A wrong', 'B correct', 'C missed', 'D missed', 'E']);
   await expect(page.getByRole('status').getByText(/^A: no, only/), 'the reason').toBeInViewport();
+  await expect(page.locator('.actions .main:visible')).toHaveText(['New logs']);
   await page.getByRole('button', { name: 'What is safe?' }).click();
   await expect(page.getByRole('heading', { name: 'Which entries are safe?' })).toBeVisible();
   await expect(verdict(page)).toBeEmpty();
