@@ -86,7 +86,7 @@ pub fn Choices(store: Store, word: Word) -> impl IntoView {
             return;
         };
         store.condition_targets.update(|before| *before = chosen_servers.or(std::mem::take(before)));
-        store.shows_latency.update(|shows| *shows |= !commands.is_empty());
+        store.shows_latency.update(|shows| *shows |= !commands.is_empty() && word != Word::Snapshots);
         store.dispatch(Action::Commands(commands));
         store.dispatch(Action::Play);
     };

@@ -111,6 +111,7 @@ impl LatencyTracker {
             is_unavailable: self.down_since.is_some(),
             regions: options.regions.iter().map(region).collect(),
             loss_percent: options.loss_percent,
+            snapshot_every: options.snapshot_every,
             heartbeat: options.heartbeat,
             election: options.election,
         }

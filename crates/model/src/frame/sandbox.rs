@@ -25,6 +25,8 @@ pub struct SandboxMeasurements {
     /// Groups of servers that are far from all others.
     pub regions: Vec<Region>,
     pub loss_percent: u8,
+    /// The number of entries after which a server takes a snapshot. 0 means never.
+    pub snapshot_every: u32,
     pub heartbeat: Span,
     /// The shortest election timeout.
     pub election: Span,

@@ -1,5 +1,5 @@
-//! The editable "what if" sentences of the sandbox, which set disk speed, distance between regions and
-//! packet loss. Each choice carries the commands that apply it. [`super::latency`] shows the resulting
+//! The editable "what if" sentences of the sandbox, which set disk speed, distance between regions,
+//! packet loss and snapshots. Each choice carries the commands that apply it. [`super::latency`] shows the resulting
 //! latency.
 
 use model::command::Command;
@@ -20,14 +20,16 @@ pub enum Word {
     Region,
     Distance,
     Loss,
+    Snapshots,
 }
 
-const WORDS: [(&str, Word); 5] = [
+const WORDS: [(&str, Word); 6] = [
     ("server", Word::Server),
     ("disk", Word::Disk),
     ("region", Word::Region),
     ("distance", Word::Distance),
     ("loss", Word::Loss),
+    ("snapshots", Word::Snapshots),
 ];
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,7 +44,7 @@ pub struct Choice {
     pub is_current: bool,
     pub chosen_servers: ChosenServers,
     /// The commands that apply this choice, if it needs any. The last is a purchase, which shows the
-    /// effect on latency.
+    /// effect.
     pub commands: Vec<Command>,
 }
 
@@ -68,6 +70,9 @@ const SLOW_MS: u32 = 100;
 const PINGS_MS: [u32; 3] = [0, 70, 200];
 
 const LOSSES_PERCENT: [u8; 3] = [0, 1, 10];
+
+/// The choices for the number of entries between two snapshots.
+const SNAPSHOT_INTERVALS: [u32; 2] = [0, 3];
 
 /// The current conditions of the sandbox, from which the sentences and their choices are derived.
 pub struct Conditions<'a> {
@@ -108,10 +113,10 @@ impl<'a> Conditions<'a> {
         })
     }
 
-    /// The three sentences, split into fixed text and editable words.
-    pub fn sentences(&self) -> [Vec<Segment>; 3] {
+    /// The sentences, split into fixed text and editable words.
+    pub fn sentences(&self) -> [Vec<Segment>; 4] {
         let distance = if self.region.len() == 1 { "what-if.distance-one" } else { "what-if.distance" };
-        ["what-if.disk", distance, "what-if.loss"].map(|key| {
+        ["what-if.disk", distance, "what-if.loss", "setup.snapshots"].map(|key| {
             // A single server has no other region.
             if key == distance && self.region.is_empty() {
                 return Vec::new();
@@ -131,7 +136,7 @@ impl<'a> Conditions<'a> {
             Word::Disk => Condition::Disk,
             Word::Distance => Condition::Distance,
             Word::Loss => Condition::Loss,
-            Word::Server | Word::Region => return false,
+            Word::Server | Word::Region | Word::Snapshots => return false,
         };
         self.sandbox.delay_causes.contains(&condition)
     }
@@ -150,6 +155,7 @@ impl<'a> Conditions<'a> {
             Word::Region => server_list(&self.region, |id| id.to_string(), self.words),
             Word::Distance => self.distance_label(self.ping_ms),
             Word::Loss => self.percent(self.sandbox.loss_percent),
+            Word::Snapshots => self.snapshots_label(self.sandbox.snapshot_every),
         }
     }
 
@@ -232,6 +238,23 @@ impl<'a> Conditions<'a> {
                 };
                 LOSSES_PERCENT.map(of_percent).into()
             }
+            Word::Snapshots => SNAPSHOT_INTERVALS.map(|interval| self.snapshots_choice(interval)).into(),
+        }
+    }
+
+    fn snapshots_choice(&self, interval: u32) -> Choice {
+        Choice {
+            label: self.snapshots_label(interval),
+            is_current: interval == self.sandbox.snapshot_every,
+            chosen_servers: ChosenServers::default(),
+            commands: vec![Command::Option { name: "snapshot-every".to_string(), value: interval }, buy()],
+        }
+    }
+
+    fn snapshots_label(&self, interval: u32) -> String {
+        match interval {
+            0 => self.words.text("setup.no-snapshots").to_string(),
+            _ => self.words.fill("setup.snapshot-every", &args([("count", plain(interval))])),
         }
     }
 
