@@ -15,6 +15,7 @@ use wasm_bindgen_futures::{JsFuture, future_to_promise};
 use crate::browser::start_script;
 use crate::host;
 use crate::pages::{editor, rulebook};
+use crate::selection::experiments::Experiments;
 use crate::selection::panel::Panel;
 use crate::selection::past_actions::PastActions;
 use crate::share;
@@ -51,7 +52,7 @@ pub enum PageView {
 #[derive(Clone, Copy)]
 pub enum PanelView {
     Selection,
-    PastActions,
+    ExperimentsAndActions,
 }
 
 /// Views that need the Raft view.
@@ -155,7 +156,7 @@ fn build_own(store: Store, own: PageView) -> Result<AnyView, SplitLoaderError> {
 fn build_panel(store: Store, part: PanelView) -> Result<AnyView, SplitLoaderError> {
     Ok(match part {
         PanelView::Selection => view! { <Panel store/> }.into_any(),
-        PanelView::PastActions => view! { <PastActions store/> }.into_any(),
+        PanelView::ExperimentsAndActions => view! { <Experiments store/><PastActions store/> }.into_any(),
     })
 }
 

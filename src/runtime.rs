@@ -16,14 +16,14 @@ use crate::browser::handover::Handover;
 use crate::browser::history::push_run_entry;
 use crate::browser::page_config::{is_framed, set_attribute};
 use crate::browser::worker::{OnReply, WorkerClient};
-use crate::browser::{session_state, solver};
+use crate::browser::{kept_run, session_state, solver};
 use crate::store::Store;
 use crate::store::hunt::HuntBudget;
 use model::frame::Frame;
 use model::ids::ClientId;
 use model::time::Time;
 use player::host::url_params::Page;
-use player::{Effect, Input, Mode, NoticeKind, Player};
+use player::{Action, Effect, Input, Mode, Notice, NoticeKind, Player};
 use scene::selection::Selection;
 
 /// The page keeps only the newest lines of the event list.
@@ -85,6 +85,8 @@ impl Runtime {
             Effect::Hunt(Some(start)) => store.hunt_client.get_value().begin(start, HuntBudget::default()),
             Effect::Hunt(None) => store.hunt_client.get_value().reset(),
             Effect::Save(session) => session_state::write(&store.settings.read_value(), &session),
+            Effect::KeepRun(bookmark) => kept_run::write(&bookmark),
+            Effect::OfferKeptRun => offer_kept_run(store),
             Effect::Ready => crate::pages::mount_page(store),
             Effect::Opened => forget_run(store),
             Effect::Frame(frame) => show_frame(store, *frame),
@@ -103,6 +105,14 @@ impl Runtime {
             }
             Effect::Events(_) | Effect::Answer(_) => self.to_host.get()(store, effect),
         }
+    }
+}
+
+/// A notice about the URL's own run matters more.
+fn offer_kept_run(store: Store) {
+    if let Some(bookmark) = kept_run::read() {
+        let kind = NoticeKind::KeptRun(Action::Restore(bookmark));
+        store.notice.write().get_or_insert(Notice { text: store.text("setup.restarted"), kind });
     }
 }
 
@@ -125,6 +135,7 @@ fn publish(store: Store, player: &Player) {
     set(store.speed, player.speed());
     set(store.pace, player.pace());
     set(store.view, player.view());
+    set(store.experiment, player.experiment());
     set(store.shows_raft, player.shows_raft());
     set(store.shows_logs, player.shows_logs());
     set(store.shows_episode, player.shows_episode());

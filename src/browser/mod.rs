@@ -5,6 +5,7 @@ pub mod files;
 pub mod handover;
 pub mod history;
 pub mod image_export;
+pub mod kept_run;
 pub mod page_config;
 pub mod session_state;
 pub mod site;
@@ -29,6 +30,11 @@ pub fn fresh_saboteur_seed() -> u32 {
 /// `None` where the browser forbids storage, as in a sandboxed frame.
 pub fn local_storage() -> Option<Storage> {
     window().local_storage().ok().flatten()
+}
+
+/// The same for the storage that lasts as long as the tab.
+fn session_storage() -> Option<Storage> {
+    window().session_storage().ok().flatten()
 }
 
 pub fn mount<V: IntoView + 'static>(id: &str, view: impl FnOnce() -> V + 'static) {

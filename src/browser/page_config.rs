@@ -2,11 +2,12 @@
 //! and the display state, for the start script and the style sheets.
 
 use leptos::prelude::{document, window};
+use serde::Serialize;
 use serde::de::DeserializeOwned;
 use web_sys::UrlSearchParams;
 
 use super::{fresh_seed, session_state, start_script};
-use model::wire::unpack;
+use model::wire::{pack, unpack};
 use player::host::url_params::{PageContext, read, shared_run};
 use player::{Early, PageData, Visit};
 
@@ -47,6 +48,10 @@ fn page_data() -> Option<PageData> {
 pub fn unpack_base64<T: DeserializeOwned>(base64: &str) -> Option<T> {
     let text = window().atob(base64).ok()?;
     unpack(&text.chars().map(|character| character as u8).collect::<Vec<u8>>()).ok()
+}
+
+pub fn pack_base64(value: &impl Serialize) -> Option<String> {
+    window().btoa(&pack(value).into_iter().map(char::from).collect::<String>()).ok()
 }
 
 pub fn is_framed() -> bool {

@@ -5,10 +5,9 @@
 use js_sys::{JSON, Reflect};
 use leptos::prelude::*;
 use wasm_bindgen::JsValue;
-use web_sys::Storage;
 
-use super::page_config::{attribute, unpack_base64};
-use model::wire::pack;
+use super::page_config::{attribute, pack_base64, unpack_base64};
+use super::session_storage;
 use player::Session;
 use player::host::url_params::Settings;
 
@@ -17,25 +16,22 @@ fn storage_key(settings: &Settings) -> Option<String> {
     settings.id.as_ref().map(|id| format!("playground {id}"))
 }
 
-/// Returns `None` in a sandboxed iframe without storage access, in which case nothing is saved.
-fn storage() -> Option<Storage> {
-    window().session_storage().ok().flatten()
-}
-
 /// The property that holds the bookmark. No other build can read it, so it is named after this one.
 fn bookmark_key() -> JsValue {
     format!("bookmark-{}", attribute("data-build").unwrap_or_default()).into()
 }
 
 pub fn read(settings: &Settings) -> Option<Session> {
-    let text = take_passed_on().or_else(|| storage()?.get_item(&storage_key(settings)?).ok()?)?;
+    let text = take_passed_on().or_else(|| session_storage()?.get_item(&storage_key(settings)?).ok()?)?;
     let value = JSON::parse(&text).ok()?;
     let bookmark = Reflect::get(&value, &bookmark_key()).ok().and_then(|it| unpack_base64(&it.as_string()?));
     Some(Session { bookmark, ..serde_wasm_bindgen::from_value(value).ok()? })
 }
 
 pub fn write(settings: &Settings, session: &Session) {
-    if let (Some(key), Some(storage), Some(text)) = (storage_key(settings), storage(), to_json(session)) {
+    if let (Some(key), Some(storage), Some(text)) =
+        (storage_key(settings), session_storage(), to_json(session))
+    {
         // If the storage is full, the older run stays.
         let _ = storage.set_item(&key, &text);
     }
@@ -43,15 +39,15 @@ pub fn write(settings: &Settings, session: &Session) {
 
 /// Leaves a session for the next visit of this URL, which is the same page in another language.
 pub fn pass_on(url: &str, session: &Session) {
-    if let (Some(storage), Some(text)) = (storage(), to_json(session)) {
+    if let (Some(storage), Some(text)) = (session_storage(), to_json(session)) {
         let _ = storage.set_item(&passed_on_key(url), &text);
     }
 }
 
 fn take_passed_on() -> Option<String> {
     let key = passed_on_key(&window().location().href().ok()?);
-    let text = storage()?.get_item(&key).ok()??;
-    storage()?.remove_item(&key).ok()?;
+    let text = session_storage()?.get_item(&key).ok()??;
+    session_storage()?.remove_item(&key).ok()?;
     Some(text)
 }
 
@@ -61,7 +57,6 @@ fn passed_on_key(url: &str) -> String {
 
 fn to_json(session: &Session) -> Option<String> {
     let value = serde_wasm_bindgen::to_value(session).ok()?;
-    let bytes: String = pack(session.bookmark.as_ref()?).into_iter().map(char::from).collect();
-    Reflect::set(&value, &bookmark_key(), &window().btoa(&bytes).ok()?.into()).ok()?;
+    Reflect::set(&value, &bookmark_key(), &pack_base64(session.bookmark.as_deref()?)?.into()).ok()?;
     JSON::stringify(&value).ok()?.as_string()
 }

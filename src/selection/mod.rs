@@ -6,6 +6,7 @@ mod closer_look;
 mod conditions;
 mod details;
 mod disk;
+pub mod experiments;
 mod latency;
 pub mod panel;
 pub mod past_actions;

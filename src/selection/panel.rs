@@ -7,6 +7,7 @@ use leptos::web_sys::{Element, KeyboardEvent, ScrollIntoViewOptions, ScrollLogic
 use super::buttons::Actions;
 use super::closer_look::DiskAndEvents;
 use super::details::Details;
+use super::experiments::Questions;
 use super::setup::{LatencyBesideRing, Setup};
 use super::split::Split;
 use super::{PANEL_ID, close, end_choice};
@@ -15,12 +16,12 @@ use crate::store::Store;
 use crate::widgets::focus::{focus_server, focus_stage_if_lost, focus_without_scroll, is_focus_lost};
 use crate::widgets::{Icon, clock_memo, frame_memo, on_press_outside};
 use model::words::plain;
-use player::host::url_params::Page;
+use player::host::url_params::{Page, StageView};
 use scene::selection::{Inspection, Selection, Viewer, inspect};
 use scene::text::labels::{self, args};
 
 /// A press on anything else is a press on empty space.
-const CONTROLS: &str = ".selection, .cluster, .queue, .playback, dialog, button, label, select";
+const CONTROLS: &str = ".selection, .cluster, .queue, .experiment, .playback, dialog, button, label, select";
 
 #[component]
 pub fn Panel(store: Store) -> impl IntoView {
@@ -57,6 +58,7 @@ fn Opened(store: Store, target: Selection) -> impl IntoView {
     let body = match target {
         Selection::Split => view! { <Split store/> }.into_any(),
         Selection::Setup => view! { <Setup store/> }.into_any(),
+        Selection::Experiments => view! { <Questions store/> }.into_any(),
         _ => view! {
             <Actions store target shown/>
             <Details store shown>
@@ -90,6 +92,7 @@ fn viewer(store: Store, target: Selection) -> Viewer {
         client: store.client.get(),
         item: store.item.get(),
         shows_raft: store.shows_raft(),
+        shows_ring: store.view.get() != StageView::Timeline,
         is_sandbox: store.page() == Page::Sandbox,
         can_act: if target.message().is_some() { store.abilities().act } else { store.has_menus() },
     }
@@ -111,6 +114,7 @@ fn identity(store: Store, target: Selection, shown: &Inspection) -> (&'static st
         Selection::Customer(_) => ("customer", "region", title),
         Selection::Split => ("split", "dialog", title),
         Selection::Setup => ("setup", "region", title),
+        Selection::Experiments => ("experiments", "region", title),
     }
 }
 
@@ -154,7 +158,7 @@ fn move_focus(store: Store, target: Selection, panel: NodeRef<Div>) {
     Effect::new(move |_| {
         let Some(panel) = panel.get() else { return };
         if !stays {
-            let item = panel.query_selector("[role=menuitem]").ok().flatten();
+            let item = panel.query_selector("[role=menuitem], .of-experiments li button").ok().flatten();
             focus_without_scroll(item.as_ref().unwrap_or(&panel));
         }
         // In a frame, this would scroll the host too.

@@ -7,13 +7,12 @@ use crate::store::Store;
 use crate::widgets::{Icon, frame_memo};
 use player::Action;
 use scene::cluster::focus_target;
-use scene::sandbox::past_actions::{latest, listed};
+use scene::sandbox::past_actions::listed;
 
 #[component]
 pub fn PastActions(store: Store) -> impl IntoView {
     let servers = frame_memo(store, focus_target::ids);
     let all = Memo::new(move |_| listed(&store.marks.read().actions, &servers.get(), &store.words()));
-    let shown = Memo::new(move |_| latest(&all.read()).to_vec());
     let action = move |(event_number, text): (u64, String)| {
         let is_ahead = frame_memo(store, move |frame| frame.event_count < event_number);
         view! {
@@ -40,9 +39,9 @@ pub fn PastActions(store: Store) -> impl IntoView {
                 <button type="button" class="start-over" on:click=move |_| store.dispatch(Action::StartOver)>
                     <Icon name="start-over"/>{store.text("button.start-over")}
                 </button>
-                <ol aria-labelledby="past-actions" class:shortened=move || { shown.read().len() < all.read().len() }>
-                    <For each=move || shown.get() key=Clone::clone children=action/>
-                </ol>
+                <div class="trail">
+                    <ol aria-labelledby="past-actions"><For each=move || all.get() key=Clone::clone children=action/></ol>
+                </div>
             </Show>
         </div>
     }

@@ -93,7 +93,8 @@ pub fn Lines(store: Store, episode: Memo<EpisodeView>) -> impl IntoView {
     on_cleanup(move || listener.remove());
     Effect::new(move |_| {
         resized.track();
-        // A lesson's ending takes room from the list.
+        // A lesson's ending and an experiment's answer take room from the list.
+        store.experiment.track();
         store.playing.track();
         if episode.with(|it| !it.lines.is_empty())
             && let Some(list) = list.get()
@@ -152,14 +153,7 @@ pub fn Episode(store: Store) -> impl IntoView {
             let hides_reasons = store.shows_raft() && store.playing.get();
             if hides_reasons { store.text("episode.hint.reasons") } else { String::new() }
         }
-        _ if store.is_full(Page::Sandbox) => {
-            let keys = if store.shows_raft() {
-                ["queue.hint-press", "queue.hint-marks"]
-            } else {
-                ["queue.hint-press", "queue.hint-drag"]
-            };
-            keys.map(|key| store.text(key)).join("\n")
-        }
+        _ if store.is_full(Page::Sandbox) => store.text("queue.hint-press"),
         Some(_) => String::new(),
         None => episode.with(|it| it.hint.clone()),
     });

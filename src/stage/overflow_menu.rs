@@ -20,6 +20,7 @@ use player::Action;
 use player::host::url_params::{Page, StageView, Theme};
 use scene::cluster::symbol_key::{self, SAMPLE_SIZE};
 use scene::graphics::shape::Shape;
+use scene::selection::Selection;
 
 const KEYS: [&str; 7] = ["play", "step", "undo", "servers", "actions", "speed", "more"];
 
@@ -106,6 +107,7 @@ pub fn Opened(store: Store) -> impl IntoView {
             {(!is_sandbox || !store.shows_episode()).then(|| view! { <AddServer store/> })}
             // Where the playback bar has no room for it.
             {is_sandbox.then(|| view! { <MakeSlide store/> })}
+            {store.offers_experiments().then(|| view! { <OpenExperiments store/> })}
             <SymbolKey store/>
             <Speed store/>
             {(is_raft && store.abilities().customers).then(|| view! { <Customer store/> })}
@@ -138,6 +140,16 @@ fn key_help(store: Store, name: &str) -> String {
         return store.text("view.key-press");
     }
     store.text(&format!("view.key-{name}"))
+}
+
+/// A narrow window has room for the offer only until the first action.
+#[component]
+fn OpenExperiments(store: Store) -> impl IntoView {
+    let open = move |_| {
+        store.overflow_open.set(false);
+        store.selected.set(Some(Selection::Experiments));
+    };
+    view! { <button type="button" class="big open-experiments" on:click=open>{store.text("experiment.name")}</button> }
 }
 
 #[component]

@@ -33,6 +33,7 @@ pub fn Notice(store: Store) -> impl IntoView {
             NoticeKind::Plain | NoticeKind::MissingPart { is_gone: false } => return None,
             NoticeKind::MissingPart { is_gone: true } => ("card.reload", None),
             NoticeKind::TooLong(action) => ("share.open-anyway", Some(action)),
+            NoticeKind::KeptRun(action) => ("setup.undo", Some(action)),
             NoticeKind::Replaced(action) => {
                 set_timeout(move || drop(store.notice.write().take_if(|shown| *shown == notice)), UNDO_OFFER);
                 ("setup.undo", Some(action))

@@ -1,23 +1,44 @@
-//! Follows the steps of "Things to try" (`sandbox.try` in `locales/`), and expects what the Raft paper predicts.
+//! Follows the steps of "Things to try" (`sandbox.try` in `locales/`), and checks what each answer claims.
 
 use model::command::Command;
 use model::frame::MessageKind::{Answer, Append};
 use model::frame::{Extension, Fact, Frame, Role, Takeaway};
-use player::Action;
+use model::shop::Item;
+use player::host::url_params::FREE_PLAY;
+use player::{Action, Visit};
+use scene::cluster::partition::suggested_groups;
+use scene::sandbox::experiments::{Experiment, NUMBERS};
 use scene::selection::Selection;
-use tests::CHEOLSU;
+use tests::{CHEOLSU, words};
 
 use crate::support::hands::{BUY, WORDS, id, in_flight, leaders, server, terms};
-use crate::support::screen::Screen;
+use crate::support::screen::{Screen, visit};
 
 const HEAL: Action = Action::Command(Command::HealAll);
 
-/// An experiment returns `None` as soon as a step is impossible or has another result.
+/// The sandbox after a visitor has chosen a question. All of them open the same run.
+fn chosen() -> Screen {
+    let mut screen = Screen::visited("", 7);
+    screen.press(Action::StartExperiment(1));
+    assert!(screen.notice.is_some(), "it offers the previous run");
+    screen
+}
+
+/// An experiment returns `None` as soon as a step is impossible or has another result. A student's own timing changes
+/// the run, so it must also work with nearly all other seeds.
 #[track_caller]
 fn works(experiment: impl Fn(&mut Screen) -> Option<()>) {
-    let failed: Vec<u32> =
-        (1..=20).filter(|seed| experiment(&mut Screen::free_play(*seed)).is_none()).collect();
+    assert!(experiment(&mut chosen()).is_some(), "it fails in its own run");
+    let fails = |seed: &u32| {
+        let mut screen = Screen::free_play(*seed);
+        screen.push(Action::Pause).and_then(|()| experiment(&mut screen)).is_none()
+    };
+    let failed: Vec<u32> = (1..=20).filter(fails).collect();
     assert!(failed.len() <= 1, "it fails with the seeds {failed:?}");
+}
+
+fn copies_of_entry_4(frame: &Frame) -> usize {
+    frame.servers.iter().filter(|it| it.last_index == 4).count()
 }
 
 fn expect(holds: bool) -> Option<()> {
@@ -29,7 +50,6 @@ fn has_leader(frame: &Frame) -> bool {
 }
 
 fn buy_until_sent(screen: &mut Screen) -> Option<()> {
-    screen.push(Action::Pause)?;
     screen.push(BUY)?;
     screen.step_until(|frame| terms(frame, 'C').len() == 4)?;
     expect(in_flight(&screen.frame, Append).len() == 4)
@@ -55,8 +75,10 @@ fn an_entry_that_only_the_leader_has_is_overwritten() {
         screen.push(Action::Crash)?;
         screen.play_until(has_leader)?;
         expect(terms(&screen.frame, 'C') == [1; 4])?;
+        expect(screen.frame.servers.iter().all(|it| it.commit_index <= 3))?;
         screen.push(Action::BringBack)?;
-        screen.play_until(|frame| terms(frame, 'C').get(3) > Some(&1))
+        screen.play_until(|frame| terms(frame, 'C').get(3) > Some(&1))?;
+        screen.play_until(|frame| frame.clients[0].account.items.get(&Item::LegendarySword) == Some(&2))
     });
 }
 
@@ -66,20 +88,24 @@ fn terms_rise_without_a_leader_until_a_majority_is_back() {
         (0..3).try_for_each(|_| screen.push(Action::Crash))?;
         screen.play_until(|frame| has_leader(frame) || server(frame, 'E').term >= 4)?;
         expect(!has_leader(&screen.frame))?;
-        (0..3).try_for_each(|_| screen.push(Action::BringBack))?;
-        screen.play_until(|frame| has_leader(frame) && frame.servers.iter().all(|it| it.leader.is_some()))
+        screen.push(Action::BringBack)?;
+        screen.play_until(has_leader)?;
+        expect(['B', 'C'].iter().all(|it| server(&screen.frame, *it).role == Role::Down))
     });
 }
 
 #[test]
 fn a_follower_catches_up() {
+    let matched =
+        |frame: &Frame| Some(frame.leader()?.progress.iter().find(|it| it.server == id('A'))?.matched);
     works(|screen| {
         screen.on('A', "Crash")?;
+        screen.push(Action::Play)?;
         (0..3).try_for_each(|_| screen.push(BUY))?;
         screen.play_until(|frame| server(frame, 'C').commit_index == 6)?;
-        expect(terms(&screen.frame, 'A').len() == 3)?;
+        expect(terms(&screen.frame, 'A').len() == 3 && matched(&screen.frame) == Some(3))?;
         screen.push(Action::BringBack)?;
-        screen.play_until(|frame| terms(frame, 'A') == [1; 6])
+        screen.play_until(|frame| terms(frame, 'A') == [1; 6] && matched(frame) == Some(6))
     });
 }
 
@@ -88,14 +114,18 @@ fn drop_three_appends(screen: &mut Screen) -> Option<()> {
         screen.drop_first(Append)?;
         expect(in_flight(&screen.frame, Append).len() == left)?;
     }
-    let copies = |frame: &Frame| frame.servers.iter().filter(|it| it.last_index == 4).count();
-    screen.step_until(|frame| copies(frame) > 1)?;
-    expect(copies(&screen.frame) == 2 && server(&screen.frame, 'C').commit_index == 3)
+    screen.step_until(|frame| copies_of_entry_4(frame) > 1)?;
+    expect(copies_of_entry_4(&screen.frame) == 2 && server(&screen.frame, 'C').commit_index == 3)
 }
 
 #[test]
-fn one_of_four_appends_travels_on() {
-    works(|screen| buy_until_sent(screen).and_then(|()| drop_three_appends(screen)));
+fn two_copies_are_not_enough_to_commit() {
+    works(|screen| {
+        buy_until_sent(screen)?;
+        drop_three_appends(screen)?;
+        screen.play_until(|frame| server(frame, 'C').commit_index == 4)?;
+        expect(copies_of_entry_4(&screen.frame) >= 3)
+    });
 }
 
 #[test]
@@ -116,42 +146,48 @@ fn one_of_four_appends_travels_on_in_the_plain_sandbox_too() {
 #[test]
 fn the_entry_of_a_leader_in_the_minority_is_replaced() {
     works(|screen| {
+        expect(suggested_groups(&screen.frame)[1] == ['C', 'D'].map(id))?;
         screen.split("ABE|CD")?;
         screen.play_until(|frame| leaders(frame).len() == 2)?;
         let new = leaders(&screen.frame).into_iter().find(|leader| *leader != 'C')?;
         screen.on('C', "Buy here")?;
         screen.on(new, "Buy here")?;
         screen.play_until(|frame| terms(frame, 'D') == [1; 4] && server(frame, new).commit_index >= 5)?;
+        let old = server(&screen.frame, 'C');
+        expect(old.commit_index == 3 && old.term < server(&screen.frame, new).term)?;
         screen.push(HEAL)?;
         screen.play_until(|frame| ['C', 'D'].iter().all(|it| terms(frame, *it) == terms(frame, new)))?;
-        expect(terms(&screen.frame, 'C')[3] > 1)
+        expect(terms(&screen.frame, 'C')[3] > 1 && leaders(&screen.frame) == [new])
     });
 }
 
 #[test]
-fn two_candidates_split_the_vote_within_five_tries() {
-    works(|screen| {
-        ["AB", "AD", "AE", "BD", "BE"].into_iter().find_map(|pair| {
-            screen.push(Action::StartOver)?;
-            screen.push(Action::Pause)?;
-            screen.push(Action::Crash)?;
-            pair.chars().try_for_each(|follower| screen.on(follower, "Time out now"))?;
-            screen.play_until(|frame| {
-                has_leader(frame) || matches!(frame.headline, Some((Fact::SplitVote, _)))
-            })?;
-            expect(!has_leader(&screen.frame))
-        })
-    });
+fn two_candidates_split_the_vote_on_the_first_try() {
+    let candidates = ['A', 'B'];
+    let mut screen = chosen();
+    screen.push(Action::Crash).unwrap();
+    for candidate in candidates {
+        screen.on(candidate, "Time out now").unwrap();
+    }
+    screen.play_until(|frame| matches!(frame.headline, Some((Fact::SplitVote, _)))).unwrap();
+    for candidate in candidates {
+        let voters = screen.frame.servers.iter().filter(|it| it.voted_for == Some(id(candidate)));
+        assert_eq!(voters.count(), 2);
+    }
+    screen.play_until(has_leader).unwrap();
+    assert!(screen.frame.leader().unwrap().term > 2);
 }
 
 fn cut_one_link(screen: &mut Screen) -> Option<()> {
-    screen.choose(Selection::Link(id('A'), id('C')), "Cut")
+    screen.choose(Selection::Link(id('A'), id('C')), "Cut both ways")
 }
 
 #[test]
 fn one_cut_link_deposes_the_leader() {
     works(|screen| {
         cut_one_link(screen)?;
+        screen.play_until(|frame| server(frame, 'A').term == 2)?;
+        expect(leaders(&screen.frame) == ['C'])?;
         screen.play_until(|frame| server(frame, 'C').role == Role::Follower && server(frame, 'C').term > 1)
     });
 }
@@ -160,12 +196,12 @@ fn one_cut_link_deposes_the_leader() {
 fn the_reply_cache_answers_a_retry() {
     works(|screen| {
         buy_until_sent(screen)?;
-        screen.step_until(|frame| !in_flight(frame, Answer).is_empty())?;
+        screen.step_until(|frame| server(frame, 'C').commit_index == 4)?;
         screen.drop_first(Answer)?;
         screen.push(Action::Command(Command::Retry { client: CHEOLSU }))?;
         screen
             .play_until(|frame| frame.episode.as_ref().unwrap().takeaway == Some(Takeaway::SavedReceipt))?;
-        expect(screen.frame.clients[0].account.money == 980_000)
+        expect(screen.frame.clients[0].account.money == 980_000 && copies_of_entry_4(&screen.frame) == 5)
     });
 }
 
@@ -173,29 +209,30 @@ fn the_reply_cache_answers_a_retry() {
 fn figure_8_overwrites_an_entry_that_a_majority_has() {
     let fourth =
         |frame: &Frame| ['A', 'B', 'C', 'D', 'E'].map(|it| terms(frame, it).get(3).copied().unwrap_or(0));
-    fn return_and_campaign(screen: &mut Screen, server: char) -> Option<()> {
-        ["Restart", "Time out now", "Time out now"].into_iter().try_for_each(|label| screen.on(server, label))
+    fn time_out_twice(screen: &mut Screen, server: char) -> Option<()> {
+        (0..2).try_for_each(|_| screen.on(server, "Time out now"))
     }
     works(|screen| {
-        screen.push(Action::Pause)?;
         screen.split("BC|ADE")?;
         screen.push(BUY)?;
         screen.step_until(|frame| fourth(frame) == [0, 1, 1, 0, 0])?;
-        screen.on('C', "Crash")?;
+        screen.push(Action::Crash)?;
 
         screen.on('E', "Time out now")?;
         screen.step_until(|frame| leaders(frame) == ['E'])?;
         screen.split("ABC|D|E")?;
-        screen.on('E', "Crash")?;
+        screen.push(Action::Crash)?;
+        screen.push(Action::BringBack)?;
 
-        return_and_campaign(screen, 'C')?;
+        time_out_twice(screen, 'C')?;
         screen.step_until(|frame| leaders(frame) == ['C'])?;
         screen.on('B', "Cut off")?;
         screen.step_until(|frame| fourth(frame) == [1, 1, 1, 0, 2])?;
 
-        screen.on('C', "Crash")?;
+        screen.push(Action::BringBack)?;
+        screen.push(Action::Crash)?;
         screen.push(HEAL)?;
-        return_and_campaign(screen, 'E')?;
+        time_out_twice(screen, 'E')?;
         screen.play_until(|frame| fourth(frame) == [2, 2, 1, 2, 2])?;
         let decides = "* A and B overwrite entry 4 (#2). It had 3 copies, but no commit.";
         expect(screen.result().iter().any(|line| line == decides))
@@ -224,4 +261,55 @@ fn the_words_name_the_extension_that_decides_an_experiment() {
     let mut screen = Screen::visited("", 1);
     screen.push(Action::Crash).and_then(|()| screen.play_until(has_leader)).unwrap();
     assert_eq!(decided_by(&screen.frame), None, "this election ends as in the paper");
+}
+
+#[test]
+fn the_steps_quote_only_the_names_of_buttons() {
+    for (lang, quotes) in [("en", ['“', '”']), ("ko", ['‘', '’'])] {
+        let words = words(lang);
+        let buttons = words.iter().filter(|(key, _)| key.starts_with("button.") || key.starts_with("setup."));
+        let names: Vec<String> = buttons
+            .flat_map(|(_, name)| ["A", "B", "C", "E"].map(|it| name.replace("{server}", it)))
+            .collect();
+        for step in NUMBERS.flat_map(|number| Experiment::read(number, &words).unwrap().steps) {
+            for quoted in step.split(quotes).skip(1).step_by(2) {
+                assert!(names.iter().any(|name| name == quoted), "{quoted} in {step}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_link_opens_the_same_run_and_only_play_moves_it() {
+    let mut screen =
+        Screen::new(Visit { random_seed: 9, ..visit(&format!("sandbox{FREE_PLAY}&try=1&motion=reduce")) });
+    assert_eq!(screen.player.opening(), chosen().player.opening());
+    screen.push(Action::Crash).unwrap();
+    assert!(!screen.player.is_playing());
+}
+
+#[test]
+fn undo_and_starting_over_keep_the_experiment() {
+    for action in [Action::Undo, Action::StartOver] {
+        let mut screen = chosen();
+        screen.push(Action::Play).and_then(|()| screen.push(action)).unwrap();
+        assert!(screen.player.experiment().is_some() && !screen.player.is_playing());
+    }
+}
+
+#[test]
+fn only_a_touched_run_is_kept_for_the_next_visit() {
+    let mut before = chosen();
+    before.push(Action::Play).and_then(|()| before.push(Action::Pause)).unwrap();
+    assert_eq!(before.kept_run, None);
+    before.push(Action::Crash).unwrap();
+
+    let mut screen = Screen::free_play(2);
+    screen.press(Action::Restore(before.kept_run.unwrap()));
+    assert_eq!(screen.frame.servers, before.frame.servers);
+    assert_eq!(screen.player.experiment(), before.player.experiment());
+
+    let mut embedded = Screen::visited("?embed=1&paper=1", 1);
+    embedded.push(Action::Crash).unwrap();
+    assert_eq!(embedded.kept_run, None);
 }

@@ -27,9 +27,13 @@ const BROWSER_CODE: [&str; 6] = [
     "crates/recording/src",
 ];
 
-/// Three pages receive further texts: a part of the paths of their code, and the prefix of those keys.
-const PAGE_TEXTS: [(&str, &str); 3] =
-    [("editor", "write."), ("exercise", "solver."), ("recording", "recording.")];
+/// Four pages receive further texts: a part of the paths of their code, and the prefix of those keys.
+const PAGE_TEXTS: [(&str, &str); 4] = [
+    ("editor", "write."),
+    ("exercise", "solver."),
+    ("experiments", "sandbox.try."),
+    ("recording", "recording."),
+];
 
 /// The keys of the texts that every page receives.
 fn shared_keys() -> BTreeSet<String> {

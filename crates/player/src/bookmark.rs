@@ -1,14 +1,14 @@
-//! Puts a run aside and takes it up again: for an iframe that is unloaded, for the user's own run during a
+//! Puts a run aside and takes it up again: for a page that is unloaded, for the user's own run during a
 //! counterexample, and for undoing a set-up. A [`Bookmark`] has the whole state, so restoring only assigns it.
 
 use model::time::Time;
 use model::wire::{FrameReply, SavedRun, Start, ToWorker};
 use serde::{Deserialize, Serialize};
 
-use crate::host::url_params::StageView;
+use crate::host::url_params::{Page, StageView};
 use crate::task::Task;
 use crate::worker::Purpose;
-use crate::{Action, Effect, Hold, Mode, Player, Session, Source};
+use crate::{Action, Effect, ExperimentPage, Hold, Mode, Player, Session, Source};
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Bookmark {
@@ -18,6 +18,7 @@ pub struct Bookmark {
     mode: Mode,
     hold: Option<SavedHold>,
     view: StageView,
+    pub(crate) experiment: Option<ExperimentPage>,
 }
 
 /// A [`Hold`] without its words and frames, which the run gives again.
@@ -47,7 +48,7 @@ impl Player {
         let source = self.source.clone();
         let opening = self.opening.clone();
         let mode = self.mode.clone();
-        Bookmark { run, source, opening, mode, hold, view: self.view }
+        Bookmark { run, source, opening, mode, hold, view: self.view, experiment: self.experiment }
     }
 
     pub(crate) fn restore(&mut self, bookmark: Box<Bookmark>) {
@@ -56,10 +57,11 @@ impl Player {
     }
 
     pub(crate) fn finish_restoring(&mut self, bookmark: Bookmark, done: FrameReply) {
-        let Bookmark { source, opening, mode, hold, view, .. } = bookmark;
+        let Bookmark { source, opening, mode, hold, view, experiment, .. } = bookmark;
         self.show_opened(done);
         self.source = source;
         self.opening = opening;
+        self.experiment = experiment;
         self.enter(mode);
         self.then_do(Action::ShowView(view));
         match hold {
@@ -77,10 +79,27 @@ impl Player {
         }
     }
 
-    /// A deck may unload the iframe without notice, so its session is saved between any two actions.
+    /// A page may be unloaded without notice, so its run is saved between any two actions.
     pub(crate) fn keep_session(&mut self) {
-        if self.visit.settings.id.is_some() && self.worker.abilities.share && self.tasks.is_empty() {
+        if !self.worker.abilities.share || !self.tasks.is_empty() {
+            return;
+        }
+        if self.visit.settings.id.is_some() {
             self.tasks.push_back(Task::Send(ToWorker::Save, Purpose::Session));
+        } else if self.keeps_run() && self.worker.is_loaded {
+            self.tasks.push_back(Task::Send(ToWorker::Save, Purpose::KeepRun));
+        }
+    }
+
+    /// Whether this is free play on the sandbox's own page.
+    pub(crate) fn keeps_run(&self) -> bool {
+        self.visit.data.page == Page::Sandbox && !self.visit.settings.is_embedded && self.mode == Mode::Free
+    }
+
+    /// A run that the user has only watched must not replace the one that they have worked on.
+    pub(crate) fn keep_if_touched(&mut self, run: SavedRun) {
+        if run.start.commands != self.opening.commands {
+            self.emit(Effect::KeepRun(Box::new(self.bookmark(run))));
         }
     }
 

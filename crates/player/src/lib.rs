@@ -11,6 +11,7 @@ mod bookmark;
 mod clock;
 mod counterexample;
 mod earlier_session;
+mod experiment;
 pub mod host;
 mod mode;
 mod notice;
@@ -35,6 +36,7 @@ use model::words::Words;
 pub use action::Action;
 pub use bookmark::Bookmark;
 use clock::Clock;
+pub use experiment::ExperimentPage;
 use host::commands::{Answer, HostState};
 use host::url_params::StageView;
 pub use mode::{ChangedWord, ChosenLine, Hold, Mode};
@@ -68,6 +70,10 @@ pub enum Effect {
     /// Starts the hunt for a counterexample, or with `None` abandons it.
     Hunt(Option<Start>),
     Save(Session),
+    /// Stores the sandbox's run for the next visit in this tab.
+    KeepRun(Box<Bookmark>),
+    /// Offers that run back, if there is one.
+    OfferKeptRun,
     /// The first run is open, so the page can show its stage.
     Ready,
     /// Another run has replaced the previous one.
@@ -99,6 +105,7 @@ pub struct Player {
     mode: Mode,
     hold: Option<Hold>,
     view: StageView,
+    experiment: Option<ExperimentPage>,
     /// The run that a new set-up has replaced. Undo brings it back.
     replaced: Option<Box<Bookmark>>,
     /// The newest frame. It is empty until the first run is open.
@@ -124,6 +131,7 @@ impl Player {
             hold: None,
             replaced: None,
             view: visit.settings.view,
+            experiment: visit.settings.experiment.map(ExperimentPage::first),
             frame: Frame::default(),
             clock: Clock::new(visit.settings.speed),
             worker: WorkerState::default(),

@@ -15,6 +15,8 @@ pub enum NoticeKind {
     TooLong(Action),
     /// A new set-up has replaced the run. The action brings it back.
     Replaced(Action),
+    /// An earlier visit in this tab has left a run. The action brings it back.
+    KeptRun(Action),
     /// A part of the app did not load. If it `is_gone`, a newer deployment has removed it.
     MissingPart {
         is_gone: bool,

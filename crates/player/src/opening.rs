@@ -76,6 +76,9 @@ impl Player {
             Mode::Question(step) => self.show_step(step),
             _ => self.then(Task::Open(self.visit.source())),
         }
+        if self.keeps_run() {
+            self.then(Task::OfferKeptRun);
+        }
         if is_last {
             self.then(Task::JumpToPress(u16::MAX));
         } else if matches!(self.mode, Mode::Slide { .. }) && presses_once && self.visit.early.press.is_none()
@@ -261,6 +264,10 @@ impl Player {
 
     /// "Start over", and the host's `reset`.
     pub(crate) fn start_over(&mut self, asker: Asker) {
+        // Its first step expects a paused run.
+        if self.experiment.is_some() {
+            self.pause();
+        }
         let is_own_run = self.source == self.visit.source();
         match (&self.mode, asker) {
             (Mode::Slide { .. }, Asker::User) => self.then(Task::Open(self.visit.source())),

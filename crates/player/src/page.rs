@@ -10,7 +10,7 @@ use scene::rulebook::home_rule::WRONG_CHOICES;
 use serde::{Deserialize, Serialize};
 
 use crate::host::url_params::{Opening, Page, Settings, StageView};
-use crate::{Bookmark, ChangedWord, Mode, Source};
+use crate::{Bookmark, ChangedWord, Mode, Source, experiment};
 
 /// What the build hands to the app.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -126,6 +126,13 @@ impl Visit {
         if let Some(presses) = &mut self.settings.presses {
             // It may come from a later release.
             presses.topic.take_if(|topic| words.get(&format!("topic.{topic}.title")).is_none());
+        }
+        if !matches!(self.settings.opening, Opening::Paper) || self.settings.is_embedded {
+            self.settings.experiment = None;
+        }
+        if self.settings.experiment.is_some() && self.link.is_none() {
+            self.settings.seed.get_or_insert(experiment::SEED);
+            self.settings.autoplay = false;
         }
         self.random_seed = self.session.as_ref().and_then(|session| session.seed).unwrap_or(self.random_seed);
         self

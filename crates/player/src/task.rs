@@ -29,6 +29,7 @@ pub enum Task {
     KeepForUndo(Box<Bookmark>),
     /// Answers the host's command, if there is one.
     Answer,
+    OfferKeptRun,
     Ready,
     /// Updates the slider's marks, the timeline and the saved session.
     Refresh,
@@ -87,6 +88,7 @@ impl Player {
             Task::Notify(notice) => self.notify(notice),
             Task::KeepForUndo(before) => self.replaced = Some(before),
             Task::Answer => self.ask_for_answer(),
+            Task::OfferKeptRun => self.emit(Effect::OfferKeptRun),
             Task::Ready => self.emit(Effect::Ready),
             Task::Refresh => self.refresh(),
         }

@@ -25,6 +25,10 @@ pub enum Purpose {
     Session,
     /// Saves the run before this one replaces it, to offer it back.
     SetUp(Start),
+    /// The same before the experiment with this number.
+    Experiment(u8),
+    /// Saves the sandbox's run for the next visit.
+    KeepRun,
     /// Saves the user's own run before a counterexample replaces it.
     KeepOwnRun,
     Answer,
@@ -114,6 +118,8 @@ impl Player {
                 self.emit(Effect::Save(self.session(run, file)))
             }
             (Purpose::SetUp(start), FromWorker::Saved { run, .. }) => self.replace_with_undo(start, run),
+            (Purpose::Experiment(number), FromWorker::Saved { run, .. }) => self.open_experiment(number, run),
+            (Purpose::KeepRun, FromWorker::Saved { run, .. }) => self.keep_if_touched(run),
             (Purpose::KeepOwnRun, FromWorker::Saved { run, .. }) => self.keep_own_run(run),
             (Purpose::Answer, FromWorker::Done(done)) => self.answer(Ok(done)),
             (Purpose::Page { .. }, reply) => self.emit(Effect::Reply(Box::new(reply))),

@@ -18,6 +18,7 @@ pub fn own(language: &Language, kind: PageKind) -> Result<Markup> {
     let own = match kind {
         PageKind::Editor => "write.".to_string(),
         PageKind::YourRaft => "recording.".to_string(),
+        PageKind::Sandbox => "sandbox.try.".to_string(),
         PageKind::Lesson(id) => format!("{id}.game."),
         _ => "card.".to_string(),
     };

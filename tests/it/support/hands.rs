@@ -47,6 +47,7 @@ pub fn offered(frame: &Frame, target: Selection) -> Vec<(String, Vec<Command>)> 
         client: CHEOLSU,
         item: Item::LegendarySword,
         shows_raft: true,
+        shows_ring: true,
         is_sandbox: true,
         can_act: true,
     };

@@ -12,7 +12,9 @@ use model::wire::{Counterexample, HuntStatus, Start, ToWorker};
 use model::words::Words;
 use player::host::commands::Answer;
 use player::host::url_params::{self, Page, PageContext};
-use player::{Action, ClassQuestion, Effect, Input, Notice, PageData, Player, Session, Source, Visit};
+use player::{
+    Action, Bookmark, ClassQuestion, Effect, Input, Notice, PageData, Player, Session, Source, Visit,
+};
 use scene::editor::tasks::TASKS;
 use scene::rulebook::home_rule::WRONG_CHOICES;
 use scene::text::episode::{EpisodeView, LineView};
@@ -92,6 +94,7 @@ pub struct Screen {
     frames: u64,
     pub notice: Option<Notice>,
     pub session: Option<Session>,
+    pub kept_run: Option<Box<Bookmark>>,
     pub answers: Vec<Answer>,
     pub is_hunting: bool,
     /// The screen time so far, and that of one animation frame.
@@ -109,6 +112,7 @@ impl Screen {
             frames: 0,
             notice: None,
             session: None,
+            kept_run: None,
             answers: Vec::new(),
             is_hunting: false,
             now_ms: 0.0,
@@ -147,6 +151,7 @@ impl Screen {
                 }
                 Effect::Notice(notice) => self.notice = notice,
                 Effect::Save(session) => self.session = Some(session),
+                Effect::KeepRun(bookmark) => self.kept_run = Some(bookmark),
                 Effect::Answer(answer) => self.answers.push(answer),
                 Effect::Hunt(start) => self.is_hunting = start.is_some(),
                 _ => {}

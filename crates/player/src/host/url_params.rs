@@ -9,6 +9,7 @@ use model::ids::SERVERS_MAX;
 use model::lesson::LessonId;
 use model::rules::Rule;
 use model::time::{AT_MS_MAX, Time};
+use scene::sandbox::experiments;
 use scene::slide::panels::Panels;
 use scene::slide::presses::Presses;
 use scene::slide::{DeckSlide, parse_name, parse_stride};
@@ -113,6 +114,8 @@ pub struct Settings {
     pub logs: Option<String>,
     /// Open the dialog "Make a slide".
     pub makes_slide: bool,
+    /// The number of the experiment whose steps stand beside the picture.
+    pub experiment: Option<u8>,
     pub view: StageView,
     /// The parts of the Raft view.
     pub panels: Panels,
@@ -315,6 +318,8 @@ impl Reader<'_> {
             opens_at_cause: self.switch("cause", false),
             logs,
             makes_slide: self.switch("make-slide", false),
+            experiment: self
+                .one("try", |text| text.parse().ok().filter(|it| experiments::NUMBERS.contains(it))),
             view: view.unwrap_or_default(),
             panels: self.one("panels", Panels::parse).unwrap_or(Panels::ALL),
             presses,

@@ -6,7 +6,6 @@ use model::ids::ServerId;
 use model::wire::Start;
 use model::words::{Words, plain};
 
-use crate::graphics::label::regular_width;
 use crate::text::labels::{self, args};
 
 /// Each action after the sandbox's opening, with the number of its event. Equal ones in a row are counted.
@@ -22,22 +21,6 @@ pub fn listed(actions: &[PastAction], servers: &[ServerId], words: &Words) -> Ve
         _ => (equal[0].0, format!("{} ×{}", equal[0].1, equal.len())),
     };
     named.chunk_by(|one, next| one.1 == next.1).map(counted).collect()
-}
-
-/// The newest actions, as many as two lines hold.
-pub fn latest(listed: &[(u64, String)]) -> &[(u64, String)] {
-    const LINE_EMS: f64 = 21.0;
-    const SEPARATOR_EMS: f64 = 1.0;
-    let (mut lines, mut used) = (1, 0.0);
-    let fitting = listed.iter().rev().take_while(|(_, text)| {
-        let width = regular_width(text, 1.0) + SEPARATOR_EMS;
-        if used + width > LINE_EMS {
-            (lines, used) = (lines + 1, SEPARATOR_EMS);
-        }
-        used += width;
-        lines <= 2
-    });
-    &listed[listed.len() - fitting.count()..]
 }
 
 fn name(action: &PastAction, servers: &[ServerId], words: &Words) -> String {

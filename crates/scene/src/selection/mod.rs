@@ -37,6 +37,8 @@ pub enum Selection {
     Customer(ClientId),
     Split,
     Setup,
+    /// The questions of "Things to try".
+    Experiments,
 }
 
 impl Selection {
@@ -64,6 +66,8 @@ pub struct Viewer {
     pub client: ClientId,
     pub item: Item,
     pub shows_raft: bool,
+    /// False in the Timeline.
+    pub shows_ring: bool,
     pub is_sandbox: bool,
     pub can_act: bool,
 }
@@ -151,7 +155,8 @@ impl Button {
     }
 }
 
-/// `None` if the target no longer exists. The page adds the forms of "Split network" and "Set-up".
+/// `None` if the target no longer exists. The page adds the forms of "Split network", "Set-up" and
+/// "Things to try".
 pub fn inspect(frame: &Frame, target: Selection, viewer: Viewer, words: &Words) -> Option<Inspection> {
     let titled = |key| Inspection { title: words.text(key).to_string(), ..Inspection::default() };
     let mut found = match target {
@@ -161,8 +166,12 @@ pub fn inspect(frame: &Frame, target: Selection, viewer: Viewer, words: &Words) 
         Selection::Link(one, other) => link::inspect(frame, one, other, words)?,
         Selection::Entry(index) => entry::inspect(frame, index, words)?,
         Selection::Customer(id) => customer::inspect(frame, id, words),
+        Selection::Split if !viewer.shows_ring => titled("setup.split"),
         Selection::Split => {
             Inspection { state: words.text("setup.split-how").to_string(), ..titled("setup.split") }
+        }
+        Selection::Experiments => {
+            Inspection { state: words.text("experiment.fresh-run").to_string(), ..titled("experiment.name") }
         }
         Selection::Setup => {
             Inspection { state: last_wait(frame, words).unwrap_or_default(), ..titled("setup.name") }

@@ -7,6 +7,7 @@ const VIEWER: Viewer = Viewer {
     client: ClientId::of_customer(1),
     item: Item::LegendarySword,
     shows_raft: true,
+    shows_ring: true,
     is_sandbox: true,
     can_act: true,
 };

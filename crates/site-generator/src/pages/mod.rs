@@ -12,6 +12,7 @@ mod grading;
 pub mod home_counterexample;
 mod homework;
 mod incidents;
+mod lab_sheet;
 mod lecturers;
 pub mod lesson;
 pub mod lesson_list;
@@ -264,11 +265,8 @@ impl Site<'_> {
                         section #panels {}
                     }
                     PageKind::Sandbox => {
+                        (lab_sheet::section(words))
                         section #panels {}
-                        section.below {
-                            h2 { (words.text("parts.try")) }
-                            (experiments(words))
-                        }
                     }
                     PageKind::Editor => { (questions(words)) }
                     _ => { section #panels {} }
@@ -368,15 +366,6 @@ pub fn noscript_note(words: &Words) -> Markup {
 fn list_items(words: &Words, key: &str) -> Markup {
     let prefix = format!("{key}.");
     html! { @for (key, text) in words.iter() { @if key.starts_with(&prefix) { li { (text) } } } }
-}
-
-/// Questions for the sandbox, each with its steps. `tests/it/experiments.rs` follows the same steps.
-fn experiments(words: &Words) -> Markup {
-    let text = |nth: u8, part: &str| words.text(&format!("sandbox.try.{nth}.{part}"));
-    html! {
-        p { (words.text("sandbox.try.before")) " " a href=(FREE_PLAY) { (words.text("sandbox.try.open")) } }
-        ol.experiments { @for nth in 1..=10 { li { strong { (text(nth, "question")) } " " (text(nth, "steps")) } } }
-    }
 }
 
 /// The rulebook as plain text, shown until the app replaces it with the editable version.

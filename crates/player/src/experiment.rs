@@ -1,0 +1,41 @@
+//! "Things to try". Only the user turns the steps. The player keeps their position so that a bookmark includes it.
+
+use model::wire::{SavedRun, Start, ToWorker};
+use serde::{Deserialize, Serialize};
+
+use crate::host::url_params::StageView;
+use crate::worker::Purpose;
+use crate::{Action, Player};
+
+/// Every experiment begins paused with this seed, so that the same presses give everybody the same split vote.
+pub(crate) const SEED: u32 = 1;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ExperimentPage {
+    pub number: u8,
+    /// Counted from 0. The answer follows the last step.
+    pub step: usize,
+}
+
+impl ExperimentPage {
+    pub(crate) fn first(number: u8) -> ExperimentPage {
+        ExperimentPage { number, step: 0 }
+    }
+}
+
+impl Player {
+    pub fn experiment(&self) -> Option<ExperimentPage> {
+        self.experiment
+    }
+
+    pub(crate) fn start_experiment(&mut self, number: u8) {
+        self.pause();
+        self.then_send(ToWorker::Save, Purpose::Experiment(number));
+    }
+
+    pub(crate) fn open_experiment(&mut self, number: u8, before: SavedRun) {
+        self.replace_with_undo(Start::paper(SEED), before);
+        self.then_do(Action::ShowView(StageView::Raft));
+        self.then_do(Action::ShowExperiment(Some(ExperimentPage::first(number))));
+    }
+}

@@ -1,0 +1,53 @@
+// "Things to try", and the run that outlasts a reload. tests/it/experiments.rs follows the steps of each experiment.
+import AxeBuilder from '@axe-core/playwright';
+import { Playground } from '../support/page.mjs';
+import { test, expect } from '../support/test.mjs';
+
+const FREE_PLAY = { view: 'raft', paper: 1 };
+
+const button = (page, name) => page.getByRole('button', { name, exact: true });
+const keptRun = page => page.evaluate(() => sessionStorage.getItem('playground.sandbox'));
+
+for (const viewport of [{ width: 1280, height: 680 }, { width: 390, height: 664 }]) {
+  test(`the keyboard leads from the offer to an answer without scrolling, at ${viewport.width} px`, async ({ page }) => {
+    await page.setViewportSize(viewport);
+    await Playground.open(page, 'en/sandbox/', FREE_PLAY);
+    await page.getByRole('button', { name: /^Things to try/ }).press('Enter');
+    await expect(page.getByRole('button', { name: /^10 Can/ })).toBeInViewport({ ratio: 0.9 });
+    for (const key of ['ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
+
+    const card = page.getByRole('region', { name: /^3\. Can two/ });
+    await expect(button(card, 'Next')).toBeFocused();
+    for (const text of ['“Play”', '“Bring A back”', 'needs 3 of 5 votes']) {
+      await page.keyboard.press('Enter');
+      await expect(card.getByText(text)).toBeInViewport({ ratio: 1 });
+    }
+    expect(await page.evaluate(() => scrollY)).toBe(0);
+    expect((await new AxeBuilder({ page }).include('.experiment').analyze()).violations).toEqual([]);
+  });
+}
+
+test('a reload offers the previous run with its step, unless the stored run is damaged', async ({ page }) => {
+  await Playground.open(page, 'en/sandbox/', { ...FREE_PLAY, try: 7 });
+  await button(page, 'Next').click();
+  await button(page, 'Crash leader').click();
+  await expect.poll(() => keptRun(page)).toBeTruthy();
+  await page.reload();
+  await expect(page.locator('.experiment')).toContainText('1/3');
+  await button(page, 'Back to the previous run').click();
+  await expect(button(page, 'Bring C back')).toBeVisible();
+  await expect(page.locator('.experiment')).toContainText('2/3');
+
+  await page.addInitScript(text => sessionStorage.setItem('playground.sandbox', text), `1${await keptRun(page)}`);
+  await page.reload();
+  await expect(page.locator('.experiment')).toBeVisible();
+  await expect(button(page, 'Back to the previous run')).toBeHidden();
+});
+
+test('"Set-up" turns on snapshots', async ({ page }) => {
+  await Playground.open(page, 'en/sandbox/', FREE_PLAY);
+  for (const name of ['Set-up', 'off', 'taken every 3 entries']) await button(page, name).click();
+  await expect(page.getByRole('group', { name: 'What if?' })).toContainText('Snapshots are taken every 3 entries.');
+  await button(page, 'Events').click();
+  await expect(page.getByRole('log', { name: 'Events' })).toContainText(/A .* a snapshot/);
+});
