@@ -129,8 +129,9 @@ fn AccountCell(
     cell: Memo<Option<(Account, bool)>>,
 ) -> impl IntoView {
     let money = Memo::new(move |_| cell.with(|cell| cell.as_ref().map(|(account, _)| account.money)));
-    let amount = move || money.get().map_or_else(|| store.text("table.is-down"), labels::grouped);
-    let in_full = move || money.get().map(|won| labels::money(won, &store.words()) + " ");
+    let amount = move || {
+        money.get().map_or_else(|| store.text("table.is-down"), |won| labels::money(won, &store.words()))
+    };
     let item_counts = Item::ALL.map(|item| {
         let count = Memo::new(move |_| {
             cell.with(|cell| cell.as_ref().map(|(account, _)| account.items.get(&item).copied().unwrap_or(0)))
@@ -139,8 +140,7 @@ fn AccountCell(
     });
     view! {
         <td class:differs=move || cell.with(|cell| cell.as_ref().is_some_and(|(_, differs)| *differs))>
-            <span class="money" aria-hidden=move || money.get().map(|_| "true") prop:textContent=amount></span>
-            <span class="unseen" prop:textContent=in_full></span>
+            <span class="money" prop:textContent=amount></span>" "
             <span class="goods">{item_counts.collect_view()}</span>
         </td>
     }
@@ -157,8 +157,8 @@ fn ItemCount(
     view! {
         <span class="count" class:none=move || count.get().unwrap_or(0) == 0>
             <EntryIcon name=item.name()/>
-            <span class="unseen">{name}" "</span>
-            <span prop:textContent=move || count.get().map(|count| count.to_string())></span>
+            <span class="unseen" prop:textContent=move || count.get().map(|count| format!("{name} {count}"))></span>
+            <span aria-hidden="true" prop:textContent=move || count.get().map(|count| format!("×{}", labels::grouped(count)))></span>
         </span>
     }
 }

@@ -1,7 +1,6 @@
-//! The logs panel of "Look inside", with a row per server and a column per index. A cell's number and
-//! color show the entry's term, its border shows how safely the entry is stored, and a thick line
-//! shows the commit index. Markers below a follower's log show the leader's match index and next
-//! index for it.
+//! The logs panel of "Look inside", with a row per server and a column per index. It has the stage's
+//! marks: a cell's number and color show the entry's term, ✓ that it is committed, and ● and ▲ the leader's
+//! matchIndex and nextIndex.
 //!
 //! Long logs are shown through a fixed-width window, which follows the newest entries until the user
 //! moves it.
@@ -72,6 +71,7 @@ pub fn Logs(store: Store) -> impl IntoView {
                     </tbody>
                 </table>
             </div>
+            <p class="nothing" aria-hidden="true">{store.text("inspect.logs-legend")}</p>
             <CommitRule store/>
         </section>
     }
@@ -203,7 +203,7 @@ fn cell(store: Store, server: &Server, found: &Entry) -> Cell {
     Cell {
         class: paint::entry_class(server, found),
         term: found.term,
-        icon: labels::entry_icon(found),
+        icon: found.item.map_or("", |item| item.name()),
         text: labels::cell(server, found, &store.words()),
     }
 }
@@ -231,17 +231,10 @@ fn LogRow(
                 server.entry(index).map(|entry| cell(store, server, entry))
             })
         });
-        let at_mark = Memo::new(move |_| {
-            server.with(|server| {
-                server
-                    .as_ref()
-                    .is_some_and(|server| server.commit_index == first.get() + nth)
-            })
-        });
         let known = move |select: fn(&Progress) -> u64| {
             Memo::new(move |_| known.with(|known| known.as_ref().map(select)) == Some(first.get() + nth))
         };
-        view! { <LogCell shown at_mark matched=known(|progress| progress.matched) next=known(|progress| progress.next)/> }
+        view! { <LogCell shown matched=known(|progress| progress.matched) next=known(|progress| progress.next)/> }
     });
     view! {
         <tr>
@@ -254,8 +247,6 @@ fn LogRow(
 #[component]
 fn LogCell(
     shown: Memo<Option<Cell>>,
-    /// The commit index is right after this entry.
-    at_mark: Memo<bool>,
     /// The leader knows that the logs match up to here.
     matched: Memo<bool>,
     /// The leader will send this entry next.
@@ -265,7 +256,7 @@ fn LogCell(
         move || shown.with(|cell| cell.as_ref().map_or("no-entry".to_string(), |cell| cell.class.clone()));
     let icon = Signal::derive(move || shown.with(|cell| cell.as_ref().map_or("", |cell| cell.icon)));
     view! {
-        <td class:at-mark=at_mark class:is-matched=matched class:is-next=next>
+        <td class:is-matched=matched class:is-next=next>
             <span class=class aria-hidden="true" translate="no">
                 {move || shown.with(|cell| cell.as_ref().map(|cell| cell.term.to_string()))}
                 <EntryIcon name=icon/>

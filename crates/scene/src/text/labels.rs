@@ -132,15 +132,6 @@ pub fn cell(server: &Server, log_entry: &Entry, words: &Words) -> String {
     words.fill("log.cell", &args)
 }
 
-/// The name of the icon for a log entry.
-pub fn entry_icon(entry: &Entry) -> &'static str {
-    match (entry.kind, entry.item) {
-        (EntryKind::Buy | EntryKind::Sell, Some(item)) => item.name(),
-        (EntryKind::Open, _) => "open",
-        _ => "empty",
-    }
-}
-
 /// Formats a time with millisecond precision: "12.345 s".
 pub fn time(time: Time, words: &Words) -> String {
     seconds(time, 3, words)
