@@ -249,3 +249,19 @@ fn an_election_fills_the_picture_with_its_terms_and_messages_named_once() {
         assert_eq!(counts, [1, 1, 1, 1, pre_votes, 0], "{texts:?}");
     }
 }
+
+#[test]
+fn the_lanes_of_a_minority_are_shaded_until_the_network_heals() {
+    let mut world = World::start(Start::paper(1));
+    let groups = ["ABE", "CD"].map(|group| group.chars().map(crate::support::hands::id).collect());
+    world.act(Command::Partition { groups: groups.into(), customers: None });
+    world.advance(4_000);
+    world.act(Command::HealAll);
+    let healed_at = world.frame().at;
+    world.advance(8_000);
+
+    let diagram = Diagram::new(world.timeline().into(), View::default());
+    let shades = |span| format!("{:?}", diagram.draw(&span, &words("en"))).matches("cut-off-lane").count();
+    let healed = diagram.axis.at(healed_at);
+    assert_eq!([0.0..healed, healed + 1.0..diagram.axis.length].map(shades), [2, 0]);
+}

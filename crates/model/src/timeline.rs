@@ -21,6 +21,8 @@ pub struct Timeline {
     pub messages: Vec<Message>,
     /// Commands that concern no server in particular, such as a partition.
     pub global_events: Vec<Line>,
+    /// Each change of the cut links, in order.
+    pub cuts: Vec<Cuts>,
     /// Whether each promise was kept up to the end.
     pub promises: Vec<Promise>,
     /// How far the run has been simulated.
@@ -31,6 +33,15 @@ pub struct Timeline {
     pub proof: Vec<usize>,
     /// Only in a recording: the factor by which times are stretched, the same as in its frames.
     pub slowdown: Option<u32>,
+}
+
+/// The links that are cut from an event onward.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Cuts {
+    pub event_number: u64,
+    pub at: Time,
+    /// Each with its sender and its receiver.
+    pub links: Vec<(Endpoint, Endpoint)>,
 }
 
 /// An event at one server or customer.
@@ -106,7 +117,7 @@ impl Timeline {
     fn with(&self, steps: Vec<LaneStep>, messages: Vec<Message>) -> Timeline {
         let (lanes, global_events) = (self.lanes.clone(), self.global_events.clone());
         let (promises, proof) = (self.promises.clone(), self.proof.clone());
-        Timeline { lanes, steps, messages, global_events, promises, proof, ..*self }
+        Timeline { lanes, steps, messages, global_events, cuts: self.cuts.clone(), promises, proof, ..*self }
     }
 
     pub fn change_since(&self, old: &Timeline) -> TimelineChange {

@@ -14,7 +14,7 @@ use leptos::web_sys::MouseEvent;
 use super::episode;
 use crate::store::Store;
 use crate::widgets::shapes::ShapeGroup;
-use crate::widgets::{around_target, aspect_ratio, clock_memo};
+use crate::widgets::{around_target, aspect_ratio, clock_memo, frame_memo};
 use details::{EventDetails, sentence};
 use export::ExportButtons;
 use model::timeline::Timeline;
@@ -153,6 +153,8 @@ fn selection(store: Store, told: Memo<Told>) -> RwSignal<Option<usize>> {
 
 fn told(store: Store) -> Memo<Told> {
     let episode = episode::shown(store);
+    // A lesson has an ending instead of a takeaway.
+    let has_ended = frame_memo(store, |frame| frame.has_ended());
     Memo::new(move |_| {
         let episode = episode.read();
         let lines = episode
@@ -164,7 +166,8 @@ fn told(store: Store) -> Memo<Told> {
             Some(_) => episode.lines.last().map(|line| line.at),
             None => store.frame.with_untracked(|frame| Some(frame.episode.as_ref()?.lines.last()?.at)),
         };
-        Told { lines: lines.collect(), ended_at: last.filter(|_| !episode.takeaway.is_empty()) }
+        let is_over = has_ended.get() || !episode.takeaway.is_empty();
+        Told { lines: lines.collect(), ended_at: if is_over { last } else { None } }
     })
 }
 

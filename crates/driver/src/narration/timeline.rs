@@ -7,7 +7,7 @@ use model::ids::{Endpoint, SERVERS_MAX, ServerId};
 use model::shop::Item;
 use model::sorted::{SortedMap, SortedSet};
 use model::time::Time;
-use model::timeline::{LaneStep, Message, Timeline};
+use model::timeline::{Cuts, LaneStep, Message, Timeline};
 use raft::Payload;
 use raft::shop::Trade;
 use simulation::promise::Promises;
@@ -41,6 +41,7 @@ impl TimelineRecorder {
             recorder.add_step(sim, sim.now(), lane, None, clock);
         }
         recorder.add_messages(sim, None);
+        recorder.add_cuts(sim);
         recorder
     }
 
@@ -52,6 +53,7 @@ impl TimelineRecorder {
         self.timeline.steps.truncate(self.step_events.len());
         self.timeline.messages.truncate(self.message_events.len());
         self.timeline.global_events.retain(|line| line.event_number <= count);
+        self.timeline.cuts.retain(|cuts| cuts.event_number <= count);
         self.in_flight = SortedMap::default();
         for (id, _) in sim.network().flights() {
             if let Ok(nth) = self.message_events.binary_search_by_key(&id, |(_, id)| *id) {
@@ -121,6 +123,18 @@ impl TimelineRecorder {
         }
         self.timeline.global_events.extend(line.filter(|_| matches!(event.cause, Cause::Command(_))));
         self.add_messages(sim, copied);
+        if matches!(event.cause, Cause::Command(_)) {
+            self.add_cuts(sim);
+        }
+    }
+
+    /// Records the cut links, if they have changed.
+    fn add_cuts(&mut self, sim: &Sim) {
+        let cut = sim.network().faulty_links().filter(|(.., link)| link.cut);
+        let links: Vec<_> = cut.map(|(from, to, _)| (from, to)).collect();
+        if self.timeline.cuts.last().is_none_or(|before| before.links != links) {
+            self.timeline.cuts.push(Cuts { event_number: sim.event_count(), at: sim.now(), links });
+        }
     }
 
     /// Records the end of the message that this event delivered or lost, if any. Returns its index in

@@ -26,9 +26,13 @@ impl Wall {
 /// The groups of servers between which every link is cut in both directions. Without a partition, there is
 /// one.
 pub fn groups(frame: &Frame) -> Vec<Vec<ServerId>> {
+    groups_among(&Vec::from_iter(frame.server_ids()), &|from, to| frame.is_cut(from, to))
+}
+
+fn groups_among(servers: &[ServerId], is_cut: &dyn Fn(ServerId, ServerId) -> bool) -> Vec<Vec<ServerId>> {
     let mut groups: Vec<Vec<ServerId>> = Vec::new();
-    for id in frame.server_ids() {
-        let is_linked = |other: &ServerId| !frame.is_cut(id, *other) || !frame.is_cut(*other, id);
+    for &id in servers {
+        let is_linked = |other: &ServerId| !is_cut(id, *other) || !is_cut(*other, id);
         let joined = groups.extract_if(.., |group| group.iter().any(is_linked));
         let mut group: Vec<ServerId> = joined.flatten().chain([id]).collect();
         group.sort_few_by_key(|item| *item);
@@ -44,9 +48,15 @@ pub fn cut_off(frame: &Frame) -> Vec<ServerId> {
     if frame.links.is_empty() {
         return Vec::new();
     }
+    cut_off_among(&Vec::from_iter(frame.server_ids()), &|from, to| frame.is_cut(from, to))
+}
 
-    let rest = groups(frame).into_iter().max_by_key(Vec::len).unwrap_or_default();
-    frame.server_ids().filter(|id| !rest.contains(id)).collect()
+pub(crate) fn cut_off_among(
+    servers: &[ServerId],
+    is_cut: &dyn Fn(ServerId, ServerId) -> bool,
+) -> Vec<ServerId> {
+    let rest = groups_among(servers, is_cut).into_iter().max_by_key(Vec::len).unwrap_or_default();
+    servers.iter().copied().filter(|id| !rest.contains(id)).collect()
 }
 
 /// The groups that "Split network" begins with: the present ones, or else the largest minority around the leader.

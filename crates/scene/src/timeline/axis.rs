@@ -32,6 +32,8 @@ const FITTED_MARGINS: f64 = 2.5;
 
 /// The least distance between two ticks.
 const TICK_GAP: f64 = 100.0;
+/// The least distance between a tick and the middle of a fold, so that their texts stay apart.
+const FOLD_CLEARANCE: f64 = 50.0;
 
 /// The lengths along the axis that do not depend on time.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -47,6 +49,11 @@ pub struct Spacing {
 impl Spacing {
     pub const HORIZONTAL: Spacing = Spacing { header: 60.0, margin: 34.0, shade: 56.0 };
     pub const VERTICAL: Spacing = Spacing { header: 50.0, margin: 21.0, shade: 20.0 };
+
+    /// For an episode whose folds would leave no room for its events. A shade still holds its duration.
+    fn tight(self) -> Spacing {
+        Spacing { margin: 12.0, shade: self.shade.min(42.0), ..self }
+    }
 
     fn fold(self) -> f64 {
         self.shade + 2.0 * self.margin
@@ -104,19 +111,26 @@ impl TimeAxis {
     pub(super) fn fitted(self, period: &Range<Time>, room_length: f64) -> TimeAxis {
         // Only the segments change their length.
         let span = self.at(period.start)..self.at(period.end);
-        let folds_length = self.spacing.fold() * self.folds(&span).len() as f64;
-        let segments_length = span.end - span.start - folds_length;
-        let available =
-            room_length - self.spacing.header - FITTED_MARGINS * self.spacing.margin - folds_length;
+        let fold_count = self.folds(&span).len() as f64;
+        let segments_length = span.end - span.start - self.spacing.fold() * fold_count;
 
-        // A single instant cannot be stretched, and a very long period scrolls instead.
-        let zoom = available / segments_length;
-        if segments_length < 1.0 || zoom < ZOOM_MIN {
+        // A single instant cannot be stretched.
+        if segments_length < 1.0 {
             return self;
         }
 
-        let periods = self.segments.iter().map(|segment| segment.period.clone()).collect();
-        TimeAxis::of_periods(periods, self.units_per_us * zoom.min(ZOOM_MAX), self.spacing)
+        for spacing in [self.spacing, self.spacing.tight()] {
+            let available =
+                room_length - spacing.header - FITTED_MARGINS * spacing.margin - spacing.fold() * fold_count;
+            let zoom = available / segments_length;
+            if zoom >= ZOOM_MIN {
+                let periods = self.segments.iter().map(|segment| segment.period.clone()).collect();
+                return TimeAxis::of_periods(periods, self.units_per_us * zoom.min(ZOOM_MAX), spacing);
+            }
+        }
+
+        // A very long period scrolls instead.
+        self
     }
 
     /// The axis with enough space at its end to scroll this time to the beginning of the room.
@@ -183,6 +197,10 @@ impl TimeAxis {
             let last = end_us.div_euclid(tick_us);
             ticks.extend((first..=last).map(|nth| Time::from_us(nth * tick_us)));
         }
+
+        let folds = self.folds(&(span.start - FOLD_CLEARANCE..span.end + FOLD_CLEARANCE));
+        ticks
+            .retain(|tick| folds.iter().all(|fold| (fold.position - self.at(*tick)).abs() >= FOLD_CLEARANCE));
         ticks
     }
 

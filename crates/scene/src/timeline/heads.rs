@@ -26,8 +26,8 @@ use crate::text::labels;
 /// The heads stand this far from the middle of the header, towards their lanes.
 const HEAD_SHIFT: f64 = 5.0;
 
-/// A server of full size would need a lane of this width.
-const FULL_SIZE_LANE_WIDTH: f64 = 80.0;
+/// A server of full size would need a lane of this width, with its crown.
+const FULL_SIZE_LANE_WIDTH: f64 = 90.0;
 /// Larger servers would not fit into the header.
 const HORIZONTAL_SCALE_MAX: f64 = 0.66;
 const VERTICAL_SCALE_MAX: f64 = 0.52;
@@ -90,7 +90,7 @@ impl Diagram {
     }
 
     /// The state of a lane at a position, or its first state if it begins later.
-    fn state_at(&self, lane: usize, position: f64) -> State {
+    pub(super) fn state_at(&self, lane: usize, position: f64) -> State {
         let begun = self.bands.partition_point(|band| self.axis.at(band.period.start) <= position);
         let current = self.bands[..begun].iter().rfind(|band| band.lane == lane);
         let first = self.bands.iter().find(|band| band.lane == lane);

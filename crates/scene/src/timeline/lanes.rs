@@ -95,6 +95,7 @@ impl Diagram {
         for fold in self.axis.folds(span) {
             shapes.push(rectangle("idle", self.place_shade(&fold), SHADE_CORNER_RADIUS));
         }
+        shapes.extend(self.draw_partitions(span));
         for band in self.bands_in(span) {
             shapes.push(self.place_stroke(&band).paint());
         }

@@ -24,6 +24,7 @@ mod heads;
 mod lanes;
 mod messages;
 mod numbers;
+mod partitions;
 mod rulers;
 mod steps;
 mod term_names;

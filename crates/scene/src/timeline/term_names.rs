@@ -1,4 +1,4 @@
-//! Names each visible term once, at the earliest free place on one of its bands.
+//! Names each visible term once, at the earliest free place on one of its bands. So it does for the lanes that are cut off.
 //!
 //! ```text
 //!             ├─────── search length ───────┤
@@ -48,9 +48,14 @@ impl Diagram {
         let mut taken: Vec<Rect> = self.place_numbers().iter().map(Number::area).collect();
         taken.extend(captions.iter().filter(|caption| !caption.is_hidden).map(|caption| caption.area));
 
-        let mut names = Vec::new();
+        let mut wanted = Vec::new();
         for (term, bands) in self.bands_by_term(visible) {
-            let text = words.fill("history.term", &args([("term", plain(term))]));
+            wanted.push((words.fill("history.term", &args([("term", plain(term))])), bands));
+        }
+        wanted.push((words.text("history.cut-off").to_string(), self.cut_off_in(visible)));
+
+        let mut names = Vec::new();
+        for (text, bands) in wanted {
             let width = regular_width(&text, TEXT_SIZE);
             if let Some(area) = self.best_term_place(&bands, width, &taken) {
                 taken.push(area);
