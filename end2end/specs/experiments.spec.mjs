@@ -48,6 +48,5 @@ test('"Set-up" turns on snapshots', async ({ page }) => {
   await Playground.open(page, 'en/sandbox/', FREE_PLAY);
   for (const name of ['Set-up', 'off', 'taken every 3 entries']) await button(page, name).click();
   await expect(page.getByRole('group', { name: 'What if?' })).toContainText('Snapshots are taken every 3 entries.');
-  await button(page, 'Events').click();
   await expect(page.getByRole('log', { name: 'Events' })).toContainText(/A .* a snapshot/);
 });

@@ -11,7 +11,7 @@ pub fn section(words: &Words) -> Markup {
         ol { @for experiment in &experiments { li { b { (experiment.answer) } " " (experiment.reason) } } }
     };
     html! {
-        section.lab-sheet {
+        section.lab-sheet id="things-to-try" {
             h2 { (words.text("experiment.name")) }
             p { (words.text("sandbox.sheet.before")) }
             ol.experiments {
