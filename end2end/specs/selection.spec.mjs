@@ -96,7 +96,7 @@ test('the keyboard drops and delays in the list, and keeps its place', async ({ 
   await expect(rows.nth(2)).toContainText('1.0 s');
   await expect(page.getByRole('list', { name: 'Your actions' }).getByRole('button')).toHaveText(['ordered #2', /^dropped C/, /^delayed C/]);
   await page.keyboard.press('Tab');
-  await expect(button(page, 'Undo')).toBeFocused();
+  await expect(page.locator('#button-experiments')).toBeFocused();
   await expect(waits(page)).toHaveCount(0);
 });
 
@@ -107,7 +107,7 @@ test('Tab passes through the list while the run plays', async ({ page }) => {
     await button(page, 'Cheolsu').press('Tab');
     await expect(waits(page)).toBeVisible();
     await page.locator('.pick:focus').press('Tab');
-    await expect(button(page, 'Start with empty logs')).toBeFocused();
+    await expect(page.locator('#button-experiments')).toBeFocused();
     await expect(playground.button('pause')).toBeVisible();
   }
 });
