@@ -84,6 +84,8 @@ impl Camera {
         }
         scene.notes.retain(|note| match note {
             Note::Count { majority, .. } => majority.counted == Counted::Votes && self.shows(Part::Ballots),
+            // Several candidates share one tally.
+            Note::Captions { .. } => self.shows(Part::Ballots),
             Note::CutOff(_) => true,
             Note::LostReceipt { .. } | Note::SavedReceipt { .. } => self.shows(Part::Receipts),
             _ => false,
