@@ -109,6 +109,7 @@
       faces: ['0', '1'],
     };
     html.classList.toggle('embed', asks || query.get('embed') === '1');
+    html.classList.toggle('paper-run', query.get('paper') === '1');
     html.classList.toggle('in-lecture', query.has('deck'));
     html.classList.toggle('framed', window.parent !== window);
     html.classList.toggle('in-deck', window.parent !== window && ['slides', 'deck'].includes(query.get('host')));

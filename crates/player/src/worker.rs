@@ -8,7 +8,7 @@ use model::time::Time;
 use model::wire::{Abilities, FrameReply, FromWorker, Start, ToWorker};
 
 use crate::host::url_params::{Page, StageView};
-use crate::{Bookmark, Effect, Notice, Player, Source};
+use crate::{Action, Bookmark, Effect, Notice, Player, Source};
 
 /// Why a request was sent.
 pub enum Purpose {
@@ -54,8 +54,8 @@ pub struct WorkerState {
     pub engine: u32,
     pub abilities: Abilities,
     pub is_loaded: bool,
-    /// Whether a command or a move has come before that.
-    pub has_early_press: bool,
+    /// The presses that have come before that.
+    pub early_presses: Vec<Action>,
     /// Whether the run has changed since the marks were requested.
     pub has_news: bool,
     pub has_timeline: bool,
@@ -81,7 +81,7 @@ impl Player {
 
     /// Whether a press has had no effect yet, because the worker is still loading.
     pub fn waits_for_worker(&self) -> bool {
-        !self.worker.is_loaded && self.worker.has_early_press
+        !self.worker.is_loaded && !self.worker.early_presses.is_empty()
     }
 
     pub(crate) fn send(&mut self, request: ToWorker, purpose: Purpose) {

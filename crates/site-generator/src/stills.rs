@@ -71,15 +71,21 @@ pub fn still(kind: PageKind, words: &Words) -> Result<Markup> {
         return arrival(words);
     }
     if kind == PageKind::Sandbox {
-        return sandbox(words);
+        let (usual, paper) = (start(kind), Start::paper(SEED));
+        let embedded = Start { seed: SEED, ..Start::default() };
+        return Ok(html! {
+            (sandbox("without-paper", usual, embedded, words)?) (sandbox("with-paper", paper.clone(), paper, words)?)
+        });
     }
     let frame = first_frame(start(kind))?;
     Ok(html! { div.stage tabindex="-1" { (banner(unnamed_note(&frame, words))) (pictures(&frame, words)) } })
 }
 
-/// The sandbox's page has the logs in its Story view, and a frame does not. The style sheet shows the right one.
-fn sandbox(words: &Words) -> Result<Markup> {
-    let frame = Frame { packets: Vec::new(), ..first_frame(start(PageKind::Sandbox))? };
+/// The sandbox's page has the logs in its Story view, and a frame does not. Both open another run with `paper=1`.
+/// The style sheet shows the right one.
+fn sandbox(class: &str, of_page: Start, of_frame: Start, words: &Words) -> Result<Markup> {
+    let frame = Frame { packets: Vec::new(), ..first_frame(of_page)? };
+    let embedded = Frame { packets: Vec::new(), ..first_frame(of_frame)? };
     let with_logs = |width, height, list| {
         let viewport = Viewport {
             width,
@@ -97,11 +103,11 @@ fn sandbox(words: &Words) -> Result<Markup> {
         ))
     };
     Ok(html! {
-        div.stage.of-page tabindex="-1" {
+        div.stage.of-page.(class) tabindex="-1" {
             div.pictures { (with_logs(878.0, 536.0, Point::new(421.0, 172.0))) }
             div.pictures.for-phones { (with_logs(378.0, 350.0, Point::default())) }
         }
-        div.stage.of-frame tabindex="-1" { (pictures(&frame, words)) }
+        div.stage.of-frame.(class) tabindex="-1" { (pictures(&embedded, words)) }
     })
 }
 
