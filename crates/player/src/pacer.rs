@@ -11,11 +11,13 @@
 //! - The *cruising* speed shows one heartbeat a second. Once the sentence has been read and only routine messages
 //!   fly, the pacer *hurries* instead, so that any wait takes the same short time.
 //!
-//! A repetition gets no reading time and no flight time: see [`super::repetitions`]. The same rules apply on every
-//! page. A speed that the user has chosen replaces them all.
+//! A repetition gets no reading time and no flight time: see [`super::repetitions`]. Nor does a *detour*, which is
+//! whatever one of the longer games still does without a word, well after its sentence has been read. A speed that the
+//! user has chosen replaces all these rules.
 
 use model::frame::{Episode, Fact, Frame, Outlook, Packet, Role, Stride};
 use model::ids::Endpoint;
+use model::lesson::LessonId;
 use model::time::{Span, Time};
 use model::wire::ToWorker;
 
@@ -37,6 +39,8 @@ const ROUTINE_MS: f64 = 400.0;
 const WAIT_MS: f64 = 1_200.0;
 /// Without a running timer, a wait shows nothing.
 const STILL_WAIT_MS: f64 = 400.0;
+/// A detour begins after this long. With its hurried wait and the next cause, no sentence stands for six seconds.
+const DETOUR_AFTER_MS: f64 = 3_000.0;
 /// A presenter waits for each step, so playing up to it takes a time within these limits.
 const STEP_MS_MIN: f64 = 400.0;
 const STEP_MS_MAX: f64 = 900.0;
@@ -215,6 +219,9 @@ impl Pacer {
         let mut routine = Vec::new();
         for packet in flying(frame) {
             let is_cause = sentence.outlook.cause_sent == Some(packet.sent) && !sentence.is_repetition;
+            if is_detour(sentence, frame) && !is_cause {
+                continue;
+            }
             if is_cause || !is_routine(packet, frame) && !self.repetitions.see_message(packet) {
                 news.push(packet);
             } else if is_routine(packet, frame) {
@@ -224,6 +231,14 @@ impl Pacer {
         let routine_ms = if sentence.outlook.watched_until.is_some() { MESSAGE_MS } else { ROUTINE_MS };
         Flights { news: flight_speed(news, MESSAGE_MS), routine: flight_speed(routine, routine_ms) }
     }
+}
+
+/// The other lessons are about their messages, so they show each one.
+fn is_detour(sentence: Sentence, frame: &Frame) -> bool {
+    let Some(game) = &frame.game else { return false };
+    let has_detours = matches!(game.lesson, LessonId::IdempotentReceiver | LessonId::NewMachines)
+        || LessonId::INCIDENTS.contains(&game.lesson);
+    has_detours && game.ending.is_none() && sentence.shown_ms > DETOUR_AFTER_MS
 }
 
 fn counts_customers(frame: &Frame) -> bool {
