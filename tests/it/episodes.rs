@@ -644,6 +644,7 @@ fn however_the_network_stays_split_no_line_piles_up() {
 /// Parts of the sentences that say why an account has changed.
 const REASONS: &[&str] = &[
     "tells",
+    " confirms ",
     "gets his sword",
     "saved reply",
     "only once",
@@ -690,6 +691,17 @@ fn named_orders(text: &str) -> Vec<u64> {
     orders
 }
 
+/// Lesson 8 does not draw Yeonghui, and the shields of the lesson on members only keep the shop busy.
+fn customers_in_story(before: &Frame, frame: &Frame) -> usize {
+    let swords =
+        |frame: &Frame| frame.clients[0].account.items.get(&Item::LegendarySword).copied().unwrap_or(0);
+    match frame.game.as_ref().map(|game| game.lesson) {
+        Some(LessonId::HighWaterMark) => 1,
+        Some(LessonId::NewMachines) if !before.clients.is_empty() && swords(before) == swords(frame) => 0,
+        _ => 2,
+    }
+}
+
 /// The rules that this episode breaks, among those that concern more than one sentence.
 fn broken_rules(before: &Frame, frame: &Frame, episode: &EpisodeView) -> Vec<&'static str> {
     let lines: Vec<String> = episode.lines.iter().map(LineView::text).collect();
@@ -698,10 +710,12 @@ fn broken_rules(before: &Frame, frame: &Frame, episode: &EpisodeView) -> Vec<&'s
     let is_new_episode = chapter(before) != chapter(frame)
         || frame.event_count < before.event_count
         || old == 0 && frame.game.is_none();
-    let has_changed = before.clients.iter().zip(&frame.clients).take(2).any(|(old, new)| {
-        (old.account.money, old.account.items.values().sum::<i64>())
-            != (new.account.money, new.account.items.values().sum())
-    });
+    let has_changed = before.clients.iter().zip(&frame.clients).take(customers_in_story(before, frame)).any(
+        |(old, new)| {
+            (old.account.money, old.account.items.values().sum::<i64>())
+                != (new.account.money, new.account.items.values().sum())
+        },
+    );
     let mut news = lines[old..].iter().chain([&episode.takeaway]);
     let is_explained = news.any(|text| REASONS.iter().any(|reason| text.contains(reason)))
         || frame.game.is_some() && lines.last().is_some_and(|line| line.contains("reply cache"))

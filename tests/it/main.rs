@@ -10,6 +10,7 @@ mod colours;
 mod completeness;
 mod contract;
 mod disks;
+mod endings;
 mod episodes;
 mod evidence;
 mod experiments;

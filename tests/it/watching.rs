@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use driver::lesson::Lesson;
-use model::frame::{Fact, Frame, MainButton, MessageKind, Packet};
+use model::frame::{Fact, Frame, MessageKind, Packet};
 use model::lesson::LessonId;
 use model::time::Time;
 use model::wire::Start;
@@ -24,11 +24,14 @@ use search::parallel_for_each;
 use tests::{rule, words};
 
 use crate::support::claims::names_index;
+use crate::support::lessons::main_press;
 use crate::support::screen::{Screen, find};
 
 const FLIGHT_MS_MIN: f64 = 500.0;
 const READING_MS_MIN: f64 = 1_900.0;
 const STILLNESS_MS_MAX: f64 = 3_000.0;
+/// For the games whose detours the pacer hurries through.
+const SILENCE_MS_MAX: f64 = 6_000.0;
 
 /// Limits in seconds, at about twice the lengths that `report` prints. They only catch a regression, so hurry nothing
 /// for them.
@@ -65,6 +68,8 @@ struct Viewing {
     /// The same for each kind of message that has arrived.
     flights_ms: BTreeMap<MessageKind, Vec<f64>>,
     length_ms: f64,
+    /// The longest time for which the run has played without new words.
+    silence_ms: f64,
     faults: Vec<String>,
 }
 
@@ -79,6 +84,7 @@ impl Viewing {
             self.faults.push(format!("a press brings several lines: {:?}", lines(&screen.frame)));
         }
         let (mut changed_ms, mut line_ms) = (screen.now_ms, f64::NEG_INFINITY);
+        let mut told_ms = screen.now_ms;
         while screen.player.is_playing() && !is_over(&screen.frame) {
             let before = screen.frame.clone();
             screen.tick();
@@ -93,6 +99,10 @@ impl Viewing {
             }
             if added > 0 {
                 line_ms = screen.now_ms;
+            }
+            self.silence_ms = self.silence_ms.max(screen.now_ms - told_ms);
+            if sentences(&before) != sentences(&screen.frame) {
+                told_ms = screen.now_ms;
             }
             if has_moved(&before, &screen.frame) || sentences(&before) != sentences(&screen.frame) {
                 changed_ms = screen.now_ms;
@@ -177,7 +187,11 @@ impl Viewing {
             format!("{} {:.2}", kind.name(), all[all.len() / 2] / 1_000.0)
         });
         let medians = medians.collect::<Vec<_>>().join(", ");
-        println!("{name}: {:.0} s; {medians}", self.length_ms / 1_000.0);
+        println!(
+            "{name}: {:.0} s, silent for {:.1} s; {medians}",
+            self.length_ms / 1_000.0,
+            self.silence_ms / 1_000.0
+        );
         assert!(self.length_ms < 1_000.0 * length_limit(name), "{name} has become much longer");
         assert!(self.faults.is_empty(), "{name}: {:#?}", self.faults);
     }
@@ -226,15 +240,6 @@ fn open(url: &str) -> Screen {
     screen
 }
 
-/// `None` at the end of the lesson.
-fn main_press(frame: &Frame) -> Option<Action> {
-    match frame.game.as_ref()?.main_button.clone() {
-        Some(MainButton::Move(name)) => Some(Action::MakeMove(name)),
-        Some(MainButton::Resume(_)) | None => Some(Action::Play),
-        Some(button) => Some(Action::LoadChapter(Box::new(button.start()?.clone()))),
-    }
-}
-
 /// Presses only the main button. Returns the lines that stand at each ending.
 fn play_by_main_button(lesson: LessonId) -> Vec<String> {
     let (mut screen, mut viewing, mut endings) = (open(lesson.name()), Viewing::default(), Vec::new());
@@ -246,6 +251,12 @@ fn play_by_main_button(lesson: LessonId) -> Vec<String> {
         viewing.watch(&mut screen, press, |_| false);
     }
     assert!(screen.frame.game.as_ref().is_some_and(|game| game.is_complete()), "{lesson}");
+    let has_detours = [&[LessonId::IdempotentReceiver, LessonId::NewMachines], LessonId::INCIDENTS]
+        .concat()
+        .contains(&lesson);
+    if has_detours && viewing.silence_ms > SILENCE_MS_MAX {
+        viewing.faults.push(format!("nothing new to read for {:.0} ms", viewing.silence_ms));
+    }
     viewing.report(lesson.name());
     endings
 }
@@ -256,6 +267,9 @@ fn the_eye_can_follow_every_lesson_and_incident_to_its_subject() {
     parallel_for_each(0..lessons.len() as u32, |nth| {
         let lesson = lessons[nth as usize];
         let endings = play_by_main_button(lesson);
+        for (_, word) in BACKGROUNDS.iter().filter(|(of, _)| *of == lesson) {
+            assert!(!endings.iter().any(|it| it.contains(word)), "{lesson}: {endings:#?}");
+        }
         for (_, ending, line) in SUBJECTS.iter().filter(|(of, ..)| *of == lesson) {
             assert!(
                 endings.iter().any(|it| it.starts_with(ending) && it.contains(line)),
@@ -265,6 +279,10 @@ fn the_eye_can_follow_every_lesson_and_incident_to_its_subject() {
     });
 }
 
+/// Words that no line of a lesson may have.
+const BACKGROUNDS: &[(LessonId, &str)] =
+    &[(LessonId::HighWaterMark, "Yeonghui"), (LessonId::NewMachines, "Bought!")];
+
 /// An ending, and a line that must still stand when it is reached.
 const SUBJECTS: &[(LessonId, &str, &str)] = &[
     (LessonId::WriteAheadLog, "half", "A saves the payment first."),
@@ -272,14 +290,17 @@ const SUBJECTS: &[(LessonId, &str, &str)] = &[
     (LessonId::LeaderAndFollowers, "ask-a", "on to its leader A."),
     (LessonId::Heartbeat, "two-winners", "votes a second time"),
     (LessonId::Heartbeat, "split", "already voted."),
+    (LessonId::GenerationClock, "two-truths", "leader B lacks Cheolsu’s 2 swords."),
     (LessonId::GenerationClock, "stepped-down", "A hears of term 2 and steps down."),
     (LessonId::MajorityQuorum, "too-early", "lacks Cheolsu’s sword."),
     (LessonId::MajorityQuorum, "safe", "whose log is behind."),
     (LessonId::HighWaterMark, "shown", "B shows Cheolsu ₩80,000."),
+    (LessonId::HighWaterMark, "told", "A confirms Cheolsu’s shield"),
     (LessonId::UpdateQueue, "one-line", "in its queue."),
     (LessonId::IdempotentReceiver, "twice", "The shop charges Cheolsu again."),
     (LessonId::IdempotentReceiver, "twice", "order #1"),
     (LessonId::IdempotentReceiver, "receipt", "in its reply cache"),
+    (LessonId::IdempotentReceiver, "receipt", "A is down, so the order goes to B."),
     (LessonId::Boss, "overwritten", "votes for E, whose log is newer."),
     (LessonId::Boss, "overwritten", "C deletes Cheolsu’s sword."),
     (LessonId::NewMachines, "closed", "A, B and C crash."),

@@ -82,6 +82,11 @@ impl LessonId {
         self as u8 + 1
     }
 
+    /// `None` for the last lesson and for an incident.
+    pub fn next(self) -> Option<LessonId> {
+        LessonId::ALL.get(usize::from(self.number())).copied()
+    }
+
     /// The extra views that the page shows for this lesson.
     pub const fn focuses(self) -> &'static [LessonFocus] {
         match self {

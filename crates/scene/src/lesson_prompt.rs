@@ -10,19 +10,25 @@ use crate::story_view::lesson_pictures::single_server::people;
 use crate::story_view::lesson_pictures::throughput;
 use crate::text::Wording;
 use crate::text::headline::headline;
-use crate::text::labels::{args, grouped};
+use crate::text::labels::{args, grouped, server_list};
 
 /// The card's sentence and its explanation. `None` while the game plays without offering a move.
 pub fn prompt(frame: &Frame, words: &Words) -> Option<Wording> {
     let (game, args) = (frame.game.as_ref()?, values(frame, words));
     let text = |part: String| words.fill(&game.text_key(&part), &args);
+    if game.is_off_course {
+        return Some(Wording {
+            sentence: words.text("game.off-course").to_string(),
+            explanation: words.text("game.off-course-more").to_string(),
+        });
+    }
     if let Some(ending) = &game.ending {
         return Some(Wording {
             sentence: text(format!("ending-{ending}")),
             explanation: text(format!("ending-{ending}-more")),
         });
     }
-    // Without an ending, the game offers another try only when all servers are down.
+    // Otherwise, the game offers another try only when all servers are down.
     if game.main_button == Some(MainButton::Again) {
         return headline(frame, words);
     }
@@ -86,6 +92,9 @@ fn values(frame: &Frame, words: &Words) -> Args {
         ("line", plain(queue_length)),
     ]);
     args.extend(throughput::text_args(frame, words));
+    for (name, servers) in frame.game.iter().flat_map(|game| &game.named_servers) {
+        args.insert(name.clone(), plain(server_list(servers, |id| id.to_string(), words)));
+    }
     args
 }
 
@@ -126,6 +135,8 @@ mod tests {
             ending: ending.map(str::to_string),
             speed_percent: None,
             pauses: false,
+            named_servers: Vec::new(),
+            is_off_course: false,
         }
     }
 

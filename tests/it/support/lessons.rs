@@ -4,6 +4,7 @@ use model::frame::{Frame, MainButton, Stride};
 use model::lesson::LessonId;
 use model::time::{Span, Time};
 use model::wire::{FromWorker, Start, ToWorker};
+use player::Action;
 
 /// Plays each chapter of a lesson by its main button, and passes each frame after an event to `look`.
 pub fn play_lesson(lesson: LessonId, mut look: impl FnMut(&Frame)) {
@@ -34,4 +35,13 @@ pub fn play_lesson(lesson: LessonId, mut look: impl FnMut(&Frame)) {
 
 pub fn lessons_and_incidents() -> Vec<LessonId> {
     LessonId::ALL.iter().chain(LessonId::INCIDENTS).copied().collect()
+}
+
+/// `None` at the end of the lesson.
+pub fn main_press(frame: &Frame) -> Option<Action> {
+    match frame.game.as_ref()?.main_button.clone() {
+        Some(MainButton::Move(name)) => Some(Action::MakeMove(name)),
+        Some(MainButton::Resume(_)) | None => Some(Action::Play),
+        Some(button) => Some(Action::LoadChapter(Box::new(button.start()?.clone()))),
+    }
 }

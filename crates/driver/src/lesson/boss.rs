@@ -26,7 +26,7 @@ pub const LESSON: Lesson = Lesson {
         switch: Some(Rule::Commit(Commit::OwnTerm)),
         moves: &[
             // This move has no steps; it only resumes time.
-            Move { name: "go", ..Move::BUTTON },
+            Move { name: "go", has_its_servers: |now| now.has_majority(), ..Move::BUTTON },
             // Exactly one move of each pair is possible at a time, so each server always offers one.
             decision(
                 "crash-a",

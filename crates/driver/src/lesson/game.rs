@@ -9,6 +9,7 @@ use model::ids::{ClientId, ServerId};
 use model::promise::PromiseId;
 use model::rules::Rule;
 use model::time::Span;
+use raft::decisions::is_majority;
 use raft::shop::{Account, Outcome};
 use simulation::promise::Promises;
 use simulation::sim::{Answer, Request, Sim};
@@ -81,6 +82,9 @@ pub struct Move {
     /// Whether the move remains available after an ending, so that it can lead to another.
     pub outlasts_ending: bool,
     pub is_possible: fn(&Situation) -> bool,
+    /// Whether the servers that the move relies on can play their part. If not, the page does not offer it. Playback
+    /// pauses all the same, so that a saved run keeps its steps.
+    pub has_its_servers: fn(&Situation) -> bool,
     /// Returns the steps that carry out the move. The number is the slider's value, or 0 for a button.
     pub steps: fn(&Sim, u32) -> Vec<LessonStep>,
 }
@@ -94,6 +98,7 @@ impl Move {
         is_live: false,
         outlasts_ending: false,
         is_possible: |_| true,
+        has_its_servers: |_| true,
         steps: |_, _| Vec::new(),
     };
 
@@ -209,6 +214,18 @@ impl Situation<'_> {
     /// The winner of an election, once that may end the game.
     pub fn winner(&self) -> Option<ServerId> {
         if self.may_end_early { self.sim.leader() } else { self.settled_leader() }
+    }
+
+    /// Also if another server leads a newer term.
+    pub fn leads(&self, server: ServerId) -> bool {
+        self.sim.leaders().any(|(id, _)| id == server)
+    }
+
+    /// Whether a majority of the members is running.
+    pub fn has_majority(&self) -> bool {
+        let members = self.sim.members();
+        let running = members.iter().filter(|server| self.is_up(*server)).count();
+        is_majority(running as i64, members.count().into())
     }
 
     pub fn is_up(&self, server: ServerId) -> bool {

@@ -37,6 +37,7 @@ pub const LESSON: Lesson = Lesson {
         moves: &[
             Move {
                 name: "ask-a",
+                has_its_servers: |now| now.leads(A) && now.leads(B),
                 server: Some(A),
                 is_possible: |now| !has_asked(now, A) && !has_asked(now, B),
                 steps: |sim, _| order(sim, A),
@@ -44,6 +45,7 @@ pub const LESSON: Lesson = Lesson {
             },
             Move {
                 name: "ask-b",
+                has_its_servers: |now| now.leads(A) && now.leads(B),
                 server: Some(B),
                 is_possible: |now| !has_asked(now, A) && !has_asked(now, B),
                 steps: |sim, _| order(sim, B),

@@ -36,11 +36,30 @@ pub const LESSON: Lesson = Lesson {
                 steps: |_, _| vec![LessonStep::Do(Command::Crash { server: A })],
                 ..Move::BUTTON
             },
-            Move { server: Some(B), ..bet("b", |_, _| vec![LessonStep::Do(Command::Bet { server: B })]) },
-            Move { server: Some(C), ..bet("c", |_, _| vec![LessonStep::Do(Command::Bet { server: C })]) },
-            Move { server: Some(D), ..bet("d", |_, _| vec![LessonStep::Do(Command::Bet { server: D })]) },
-            Move { server: Some(E), ..bet("e", |_, _| vec![LessonStep::Do(Command::Bet { server: E })]) },
-            bet("together", together),
+            Move {
+                server: Some(B),
+                has_its_servers: |now| now.is_up(B),
+                ..bet("b", |_, _| vec![LessonStep::Do(Command::Bet { server: B })])
+            },
+            Move {
+                server: Some(C),
+                has_its_servers: |now| now.is_up(C),
+                ..bet("c", |_, _| vec![LessonStep::Do(Command::Bet { server: C })])
+            },
+            Move {
+                server: Some(D),
+                has_its_servers: |now| now.is_up(D),
+                ..bet("d", |_, _| vec![LessonStep::Do(Command::Bet { server: D })])
+            },
+            Move {
+                server: Some(E),
+                has_its_servers: |now| now.is_up(E),
+                ..bet("e", |_, _| vec![LessonStep::Do(Command::Bet { server: E })])
+            },
+            Move {
+                has_its_servers: |now| [B, C, D, E].into_iter().all(|id| now.is_up(id)),
+                ..bet("together", together)
+            },
         ],
         endings: &[
             good_ending("elected", "crash"),

@@ -37,12 +37,19 @@ pub const LESSON: Lesson = Lesson {
         moves: &[
             Move {
                 name: "final",
+                has_its_servers: |now| now.leads(A),
                 slider_values: &[2, 3, 4, 5],
                 is_possible: is_undecided,
                 steps: declare,
                 ..Move::BUTTON
             },
-            Move { name: "ask-b", is_possible: is_undecided, steps: ask_b, ..Move::BUTTON },
+            Move {
+                name: "ask-b",
+                has_its_servers: |now| now.leads(A) && now.is_up(B),
+                is_possible: is_undecided,
+                steps: ask_b,
+                ..Move::BUTTON
+            },
         ],
         endings: &[
             breaks(PromiseId::DoneIsKept, "too-far", "final-5"),

@@ -52,6 +52,7 @@ pub const LESSON: Lesson = Lesson {
             },
             Move {
                 name: "ask-again",
+                has_its_servers: |now| now.is_up(A),
                 // Cheolsu can retry even if the reply was not dropped.
                 is_possible: |now| has_to_decide(now) || now.bought(CHEOLSU) == Some(1),
                 steps: |_, _| vec![LessonStep::Do(Command::Retry { client: CHEOLSU })],

@@ -36,6 +36,7 @@ pub const LESSON: Lesson = Lesson {
             },
             Move {
                 name: "in-turn",
+                has_its_servers: |now| now.is_up(D),
                 is_possible: has_not_bought,
                 steps: |_, _| vec![sword(), LessonStep::After(|sim, _| has_purchase(sim, D)), shield()],
                 ..Move::BUTTON

@@ -42,6 +42,7 @@ pub const LESSON: Lesson = Lesson {
         moves: &[
             Move {
                 name: "bought",
+                has_its_servers: |now| now.leads(A),
                 is_live: true,
                 is_possible: |now| {
                     !has_declared(now) && now.answers(CHEOLSU).is_none() && newest_sale(now.sim).is_some()

@@ -40,12 +40,14 @@ pub const LESSON: Lesson = Lesson {
         moves: &[
             Move {
                 name: "join",
+                has_its_servers: |now| now.has_majority(),
                 is_possible: |now| is_quiet(now) && new(now.sim).count() < NEW,
                 steps: |_, _| with_purchase(Command::AddServer),
                 ..Move::BUTTON
             },
             Move {
                 name: "leave",
+                has_its_servers: |now| now.has_majority(),
                 is_possible: |now| is_quiet(now) && now.sim.members().count() > 1,
                 steps: |sim, _| {
                     let leave = |server| with_purchase(Command::RemoveServer { server });

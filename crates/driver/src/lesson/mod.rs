@@ -9,6 +9,7 @@ mod batching;
 mod boss;
 mod busy_shop;
 mod chapter;
+pub(crate) mod claims;
 mod crash_challenge;
 mod first_release;
 mod game;

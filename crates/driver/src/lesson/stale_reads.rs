@@ -27,11 +27,22 @@ pub const LESSON: Lesson = Lesson {
         opening,
         switch: Some(Rule::Reads(Reads::Confirmed)),
         moves: &[
-            Move { name: "cut", is_possible: |now| !is_cut(now), steps: cut_off_a, ..Move::BUTTON },
+            Move {
+                name: "cut",
+                has_its_servers: can_replace_a,
+                is_possible: |now| !is_cut(now),
+                steps: cut_off_a,
+                ..Move::BUTTON
+            },
             BUY,
             Move { name: "both", steps: |sim, _| [order(sim), read_at(Some(A))].concat(), ..BUY },
             READ,
-            Move { name: "read-new", steps: |sim, _| read_at(sim.leader()), ..READ },
+            Move {
+                name: "read-new",
+                has_its_servers: |now| now.sim.leader().is_some_and(|leader| leader != A),
+                steps: |sim, _| read_at(sim.leader()),
+                ..READ
+            },
         ],
         endings: &[
             breaks(PromiseId::LatestIsLatest, "stale", "cut buy read"),
@@ -51,6 +62,7 @@ pub const LESSON: Lesson = Lesson {
             Move { name: "leased", is_possible: is_opening, steps: |_, _| read_at(Some(A)), ..Move::BUTTON },
             Move {
                 name: "compare",
+                has_its_servers: |now| now.leads(A),
                 is_possible: |now| now.done.len() == 1 && stock_shown(now).is_some(),
                 steps: |_, _| {
                     [vec![LessonStep::Do(Command::Rule(Rule::Reads(Reads::Confirmed)))], read_at(Some(A))]
@@ -70,7 +82,13 @@ pub const LESSON: Lesson = Lesson {
                 steps: |_, _| set_clock(ClockRate::SLOWEST_SAFE),
                 ..Move::BUTTON
             },
-            Move { name: "cut", is_possible: has_just_renewed_lease, steps: cut_off_a, ..Move::BUTTON },
+            Move {
+                name: "cut",
+                has_its_servers: can_replace_a,
+                is_possible: has_just_renewed_lease,
+                steps: cut_off_a,
+                ..Move::BUTTON
+            },
             BUY,
             READ,
         ],
@@ -101,6 +119,7 @@ pub const LESSON: Lesson = Lesson {
 
 const BUY: Move = Move {
     name: "buy",
+    has_its_servers: |now| now.leads(A) && now.has_majority(),
     is_possible: |now| {
         now.settled_leader().is_some_and(|leader| leader != A) && now.requests(CHEOLSU).is_empty()
     },
@@ -111,6 +130,7 @@ const BUY: Move = Move {
 /// Yeonghui reads a moment after Cheolsu's reply, so that the timeline shows a gap between the two.
 const READ: Move = Move {
     name: "read",
+    has_its_servers: |now| now.leads(A),
     is_possible: |now| now.bought(CHEOLSU) == Some(1) && now.idle_for(800) && !has_read(now),
     steps: |_, _| read_at(Some(A)),
     ..Move::BUTTON
@@ -166,6 +186,10 @@ fn set_clock(rate: ClockRate) -> Vec<LessonStep> {
 
 fn is_opening(now: &Situation) -> bool {
     now.done.is_empty()
+}
+
+fn can_replace_a(now: &Situation) -> bool {
+    now.leads(A) && now.is_up(B) && now.is_up(C)
 }
 
 fn is_cut(now: &Situation) -> bool {

@@ -1,6 +1,7 @@
 //! Runs a lesson's game on top of the driver. It resolves the prepared opening, offers and executes the
 //! player's moves, and reports which ending was reached.
 
+use crate::lesson::claims::{self, Names};
 use crate::lesson::{Game, Lesson, Move, Resolved, Situation, resolve};
 use model::command::Refusal;
 use model::frame::{self, Slider, Stride};
@@ -8,6 +9,7 @@ use model::time::{Span, Time};
 use model::wire::{Part, Start};
 
 use super::Driver;
+use crate::narration::episode::Episodes;
 use crate::observed_run::Run;
 
 impl Driver {
@@ -58,6 +60,12 @@ impl Driver {
         (self.game()?.ending)(&self.situation())
     }
 
+    /// `None` without an ending, or if its texts are not true of the run.
+    pub(super) fn names_of_ending(&self) -> Option<Names> {
+        let lines = self.run.episodes.as_ref().map(Episodes::lines).unwrap_or_default();
+        claims::check(self.start.lesson?, self.ending()?, &self.situation(), lines)
+    }
+
     /// Whether the game has ended with a broken promise.
     pub(super) fn has_ended_badly(&self) -> bool {
         let ending = self.ending();
@@ -68,7 +76,9 @@ impl Driver {
     pub(super) fn game_frame(&self) -> Option<frame::Game> {
         let game = self.game()?;
         let ending = self.ending().map(str::to_string);
-        let moves: Vec<&Move> = self.offered_moves().collect();
+        let now = self.situation();
+        let moves: Vec<&Move> = self.offered_moves().filter(|one| (one.has_its_servers)(&now)).collect();
+        let names = self.names_of_ending().unwrap_or_default();
         let slider = moves.iter().find(|chosen| !chosen.slider_values.is_empty());
         let slider = slider
             .map(|chosen| Slider { name: chosen.name.to_string(), values: chosen.slider_values.to_vec() });
@@ -85,8 +95,8 @@ impl Driver {
             endings: endings.collect(),
             switch: game.switch,
             commands: self.run.commands_done,
-            last_command: self.situation().done.last().map_or(Time::ZERO, |timed| timed.at),
-            waits: self.cue().is_some() || moves.iter().any(|chosen| !chosen.is_live),
+            last_command: now.done.last().map_or(Time::ZERO, |timed| timed.at),
+            waits: self.cue().is_some() || self.offered_moves().any(|chosen| !chosen.is_live),
             moves: moves.iter().flat_map(|chosen| chosen.choices()).map(|(name, _)| name).collect(),
             touch: moves
                 .iter()
@@ -94,7 +104,9 @@ impl Driver {
                 .collect(),
             slider,
             ending,
-            speed_percent: game.speed_percent.map(|speed| speed(&self.situation())),
+            named_servers: names.into_iter().map(|(name, servers)| (name.to_string(), servers)).collect(),
+            is_off_course: self.is_off_course(),
+            speed_percent: game.speed_percent.map(|speed| speed(&now)),
             pauses: false,
         })
     }

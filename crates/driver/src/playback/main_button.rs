@@ -31,6 +31,19 @@ impl Driver {
     }
 
     pub(super) fn main_button(&self) -> Option<MainButton> {
+        if self.is_off_course() { Some(MainButton::Again) } else { self.planned_button() }
+    }
+
+    pub(super) fn is_off_course(&self) -> bool {
+        if self.ending().is_some() {
+            return self.names_of_ending().is_none();
+        }
+        let Some(MainButton::Move(name)) = self.planned_button() else { return false };
+        self.offered_moves().any(|one| one.has_choice(&name) && !(one.has_its_servers)(&self.situation()))
+    }
+
+    /// The button on the chapter's own path.
+    fn planned_button(&self) -> Option<MainButton> {
         let (game, ending, chapter) = (self.game()?, self.ending(), self.chapter());
         if let Some((index, chapter)) = chapter
             && ending.map_or_else(

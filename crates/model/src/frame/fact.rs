@@ -35,8 +35,9 @@ pub enum Fact {
     Commits { leader: ServerId, index: u64, have: u8, of: u8, holders: Vec<ServerId>, is_saved: bool, is_safe: bool, named: Option<(ClientId, (Item, u32))> },
     /// Followers apply a committed purchase.
     FollowersApply { servers: Vec<ServerId>, saves_reply: bool },
-    /// A client gets the reply to a purchase. It `is_cached` if a retry has found it in a reply cache.
-    Tells { server: ServerId, client: ClientId, number: u64, answer: Answer, is_cached: bool },
+    /// A client gets the reply to a purchase. It `is_cached` if a retry has found it in a reply cache. In a lesson,
+    /// the goods are `named` if the customer has several orders.
+    Tells { server: ServerId, client: ClientId, number: u64, answer: Answer, is_cached: bool, named: Option<(Item, u32)> },
     /// This many customers of a crowd have their reply.
     Served { count: u32, of: u32 },
     LosesReply { client: ClientId, number: u64 },
@@ -54,7 +55,8 @@ pub enum Fact {
     /// The customer sees other items or another balance, and no other fact of that event says why.
     AccountChanges { client: ClientId, why: AccountChange },
     /// The leader lacks a purchase that was confirmed. `winner` is that leader, if it has just been elected.
-    SaleLost { client: ClientId, goods: (Item, u32), winner: Option<ServerId> },
+    /// While an older leader still acts, a lesson names the `newer_leader` instead of calling the purchase lost.
+    SaleLost { client: ClientId, goods: (Item, u32), winner: Option<ServerId>, newer_leader: Option<ServerId> },
 
     Crashes { servers: Vec<ServerId>, has_led: bool },
     Restarts { server: ServerId },

@@ -11,8 +11,8 @@ pub enum MainButton {
     Move(String),
     /// Resumes playback. The name selects the label and the prompt, as a move's name does.
     Resume(String),
-    /// Restarts the chapter, which has reached a different ending than the one that it is about, or has no
-    /// running server left.
+    /// Restarts the chapter, which has reached a different ending than the one that it is about, is off
+    /// course, or has no running server left.
     Again,
     /// Loads a chapter in which the game's rule is switched the other way.
     Switch(Box<Start>),

@@ -274,6 +274,10 @@ pub struct Game {
     pub waits: bool,
     /// The name of the ending that was reached.
     pub ending: Option<String>,
+    /// The servers that the ending's texts name, by placeholder.
+    pub named_servers: Vec<(String, Vec<ServerId>)>,
+    /// The user's own actions have made the ending's texts false, or the next move pointless.
+    pub is_off_course: bool,
     /// The playback speed of lessons 1 and 2: simulated time as a percentage of real time. Other lessons
     /// are paced by their steps.
     pub speed_percent: Option<u16>,

@@ -14,6 +14,7 @@ use super::queries::all_accept_writes;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{FONT, Label, bold_width};
 use crate::graphics::shape::{Shape, circle, group, rectangle, term_class};
+use crate::rulebook::note::is_commit_manual;
 use crate::text::labels::args;
 
 /// The distance between two sockets, and the height of their frame.
@@ -64,8 +65,14 @@ pub struct Majority {
 impl Majority {
     fn new(frame: &Frame, server: &Server, counted: Counted, mut members: Vec<ServerId>) -> Option<Majority> {
         let quorum = frame.quorum.as_ref().filter(|_| frame.voters() > 1 && !all_accept_writes(frame))?;
-        let needed: usize =
-            if matches!(counted, Counted::Copies(_)) { quorum.copies } else { quorum.votes }.into();
+        let needed: usize = match counted {
+            // In lesson 8, a socket for every server would contradict lesson 7.
+            Counted::Copies(_) if is_commit_manual(frame) && frame.focuses_on(LessonFocus::StageLogs) => {
+                members.len()
+            }
+            Counted::Copies(_) => quorum.copies.into(),
+            _ => quorum.votes.into(),
+        };
         members.sort_few_by_key(|member| (*member != server.id, *member));
         let term = server.term;
         let is_old =

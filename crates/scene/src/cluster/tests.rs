@@ -225,6 +225,8 @@ fn in_lesson() -> Frame {
         ending: None,
         speed_percent: None,
         pauses: false,
+        named_servers: Vec::new(),
+        is_off_course: false,
     };
     Frame { game: Some(game), ..frame() }
 }

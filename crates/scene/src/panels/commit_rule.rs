@@ -4,6 +4,7 @@
 use model::frame::Frame;
 use model::words::{Words, plain};
 
+use crate::rulebook::note::is_commit_manual;
 use crate::text::labels;
 
 /// Explains the current commit index: "Needed: 3 of 5. Number 3 in this list is 5: commit index
@@ -13,6 +14,7 @@ pub fn sentence(frame: &Frame, words: &Words) -> Option<String> {
     let commit = quorum.commit.as_ref()?;
     let leader = frame.server(commit.leader)?;
     let key = match commit.older_term {
+        _ if is_commit_manual(frame) => "variant.manual-commit",
         Some(_) => "commit-rule.waits",
         None if commit.held_upto < leader.commit_index => "commit-rule.behind",
         None => "commit-rule.proven",

@@ -65,16 +65,17 @@ pub fn slide_note(frame: &Frame, topic: Option<&str>, words: &Words) -> Option<R
     }
 }
 
-/// Two lessons make the leader wait for all servers only so that the user can commit in its place. The
-/// outcome then depends on the user's choice, so a warning would also mark the correct choice as wrong.
-fn is_commit_manual(frame: &Frame) -> bool {
+/// Two lessons make the leader wait for all servers only so that the user can commit in its place. No text may
+/// present that number as Raft's rule.
+pub fn is_commit_manual(frame: &Frame) -> bool {
     let lesson = frame.game.as_ref().map(|game| game.lesson);
     matches!(lesson, Some(LessonId::MajorityQuorum | LessonId::HighWaterMark))
-        && mistakes(&frame.rules) == [Rule::Quorum(Quorum::All)]
+        && frame.rules.quorum == Quorum::All
 }
 
 fn note(frame: &Frame, words: &Words, warning: impl FnOnce() -> String) -> Option<RuleNote> {
-    if is_commit_manual(frame) {
+    // The outcome depends on the user's choice, so a warning would also mark the correct choice as wrong.
+    if is_commit_manual(frame) && mistakes(&frame.rules).len() == 1 {
         return Some(RuleNote { text: words.text("variant.manual-commit").to_string(), is_warning: false });
     }
     if mistakes(&frame.rules).is_empty() {

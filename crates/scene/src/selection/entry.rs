@@ -4,6 +4,7 @@ use model::frame::{Entry, Frame, Server};
 use model::words::{Words, plain};
 
 use super::{Button, Inspection, Row, Selection};
+use crate::rulebook::note::is_commit_manual;
 use crate::text::labels::{self, args};
 
 pub(super) fn inspect(frame: &Frame, index: u64, words: &Words) -> Option<Inspection> {
@@ -16,10 +17,11 @@ pub(super) fn inspect(frame: &Frame, index: u64, words: &Words) -> Option<Inspec
         }
     }
     let needed = frame.quorum.as_ref().map_or(0, |quorum| quorum.copies);
+    let rule = if is_commit_manual(frame) { "variant.manual-commit" } else { "inspect.entry-needs" };
     let neighbours = [index.wrapping_sub(1), index + 1].into_iter().filter(exists);
     exists(&index).then(|| Inspection {
         title: title(index),
-        state: words.fill("inspect.entry-needs", &args([("needed", plain(needed))])),
+        state: words.fill(rule, &args([("needed", plain(needed))])),
         sentences: Vec::from_iter(entries.is_empty().then(|| words.text("inspect.entry-old").to_string())),
         rows: entries.into_iter().map(|entry| describe(frame, entry, words)).collect(),
         minor: neighbours.map(|other| Button::to(Selection::Entry(other), title(other))).collect(),

@@ -11,9 +11,10 @@ pub mod message;
 pub mod outline;
 pub(crate) mod server;
 
-use model::command::Command;
+use model::command::{Command, Refusal};
 use model::frame::{Frame, Server};
 use model::ids::{ClientId, ServerId};
+use model::lesson::LessonId;
 use model::shop::Item;
 use model::words::{Words, plain};
 
@@ -184,7 +185,20 @@ pub fn inspect(frame: &Frame, target: Selection, viewer: Viewer, words: &Words) 
         }
         found.rows.retain(|row| !row.buttons.is_empty() || !row.text.is_empty());
     }
+    if frame.game.as_ref().is_some_and(|game| LessonId::INCIDENTS.contains(&game.lesson)) {
+        disable_commands(&mut found, words);
+    }
     Some(found)
+}
+
+/// An incident plays by itself, and refuses every command.
+fn disable_commands(inspection: &mut Inspection, words: &Words) {
+    let in_rows = inspection.rows.iter_mut().flat_map(|row| &mut row.buttons);
+    for button in in_rows.chain(&mut inspection.main).chain(&mut inspection.minor) {
+        if matches!(button.press, Press::Runs(_)) {
+            button.press = Press::Impossible(words.text(&Refusal::NotInThisLesson.key()).to_string());
+        }
+    }
 }
 
 /// Such as "Cheolsu's last wait: 63 ms", so that a change shows its cost where the chart is out of sight.

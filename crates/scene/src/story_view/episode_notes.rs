@@ -128,8 +128,10 @@ fn counts(frame: &Frame, layout: &Layout, occupied: Occupied) -> Vec<Note> {
         }
         counts = Vec::from_iter(Majority::of_story(frame));
     }
-    // A comparison has no line for a pre-vote.
-    counts.retain(|it| it.counted != Counted::PreVotes || !layout.form.is_comparison());
+    // A comparison has no line for a pre-vote, and nor have most incidents.
+    if layout.form.is_comparison() || is_incident_without_pre_vote(frame) {
+        counts.retain(|it| it.counted != Counted::PreVotes);
+    }
     let count = |majority: Majority| {
         // The place beside a leader belongs to its reply cache, so copies are counted inside the ring.
         if matches!(majority.counted, Counted::Copies(_)) && layout.has_room_inside() {
@@ -146,6 +148,12 @@ fn counts(frame: &Frame, layout: &Layout, occupied: Occupied) -> Vec<Note> {
         layout.has_room_inside().then_some(Note::Count { majority, spot, pointer })
     };
     counts.into_iter().filter_map(count).collect()
+}
+
+fn is_incident_without_pre_vote(frame: &Frame) -> bool {
+    let mut lines = frame.episode.iter().flat_map(|episode| &episode.lines);
+    frame.game.as_ref().is_some_and(|game| LessonId::INCIDENTS.contains(&game.lesson))
+        && !lines.any(|line| matches!(line.fact, Fact::PreVote { .. }))
 }
 
 /// Points on the paths of the customers without a seat. In a large ring, these cannot go round every count.

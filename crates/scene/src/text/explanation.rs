@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::episode::LineView;
 use super::headline::{headline, of_line};
 use crate::graphics::label::{bold_width, regular_width};
+use crate::rulebook::note::is_commit_manual;
 
 /// Encloses the bold values in the text of a reason.
 const BOLD: char = '*';
@@ -80,11 +81,16 @@ fn of_current_step(frame: &Frame, words: &Words) -> Option<RuleLine> {
         let wording = told.unwrap_or_else(|| of_line(line, words));
         return Some(RuleLine::plain(wording.sentence, wording.explanation));
     };
+    let grounds = grounds.iter().filter(|ground| !(is_commit_manual(frame) && names_copies_needed(ground)));
     Some(RuleLine {
         decision: words.fill(decision, args),
         source: section.as_ref().map(|section| source(section, words)),
-        reasons: grounds.iter().map(|ground| reason(ground, args, words)).collect(),
+        reasons: grounds.map(|ground| reason(ground, args, words)).collect(),
     })
+}
+
+fn names_copies_needed(ground: &Ground) -> bool {
+    ground.text.ends_with(".needs-copies") || ground.text.ends_with(".copies-so-far")
 }
 
 /// The values that the reasons of the current step cite.

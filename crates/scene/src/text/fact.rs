@@ -1,6 +1,8 @@
 //! Puts a fact into words, for a headline or for a line of an episode.
 
-use model::frame::{AccountChange, Entry, EntryKind, Fact, Objection, Obstacle, Reach, Reading, Stuck};
+use model::frame::{
+    AccountChange, Answer, Entry, EntryKind, Fact, Objection, Obstacle, Reach, Reading, Stuck,
+};
 use model::ids::{ClientId, ServerId};
 use model::shop::Item;
 use model::words::{Arg, Args, Words, grouped, plain, word};
@@ -56,8 +58,11 @@ pub(super) fn text_name(fact: &Fact) -> &'static str {
         Fact::Commits { is_saved: false, .. } => "commits-unsaved",
         Fact::Commits { is_safe: true, .. } => "commits-safely",
         Fact::Tells { is_cached: true, .. } => "charged-once",
+        Fact::Tells { named: Some(_), answer: Answer::Done, .. } => "confirms-named",
+        Fact::Tells { named: Some(_), .. } => "refuses-named",
         Fact::ShowsOld { value: Reading::SwordsInStock(_), .. } => "shows-old-stock",
         Fact::SaleLost { winner: Some(_), .. } => "wins-without-sale",
+        Fact::SaleLost { newer_leader: Some(_), .. } => "leader-lacks-sale",
         Fact::Crashes { ref servers, has_led: true } if servers.len() == 1 => "leader-crashes",
         Fact::FollowersApply { saves_reply: false, .. } => "followers-save-nothing",
         Fact::AccountChanges { why: AccountChange::SavedReply, .. } => "gets-saved-reply",
@@ -123,14 +128,17 @@ pub(super) fn values(fact: &Fact, letter: fn(ServerId) -> String, words: &Words)
         Fact::RequestLost { client, server } | Fact::Redirects { client, server, leader: None } => {
             args([name(client), at(server)])
         }
-        Fact::SaleLost { client, goods, winner: Some(server) } => {
+        Fact::SaleLost { client, goods, winner: Some(server), .. }
+        | Fact::SaleLost { client, goods, newer_leader: Some(server), .. } => {
             args([at(server), ("purchase", plain(purchase(client, goods, words)))])
         }
         Fact::Redirects { client, server, leader: Some(leader) } => {
             args([name(client), at(server), other(leader)])
         }
-        Fact::Tells { server, client, answer, .. } => {
-            args([at(server), name(client), ("answer", word(format!("say.answer-{}", answer.name())))])
+        Fact::Tells { server, client, answer, named, .. } => {
+            let named = named.map(|goods| purchase(client, goods, words)).unwrap_or_default();
+            let answer = word(format!("say.answer-{}", answer.name()));
+            args([at(server), name(client), ("answer", answer), ("purchase", plain(named))])
         }
         Fact::LosesReply { client, .. }
         | Fact::AccountChanges { client, .. }

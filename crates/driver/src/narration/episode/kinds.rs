@@ -40,7 +40,7 @@ pub fn of_lesson(lesson: LessonId, part: Part) -> &'static [EventKind] {
         LessonId::HighWaterMark => &[Leads, Commits, LearnsCommitIndex, Crash, Sees],
         LessonId::UpdateQueue if part == Part::SecondGame => &[Learns, Burst, Crash, Leads],
         LessonId::UpdateQueue => &[Learns, DecidesBeforeWriting, Queues, Buy],
-        LessonId::IdempotentReceiver => &[AnswersFromCache, Commits, Leads, Crash, Drop, Applies, Retry, TriesAgain],
+        LessonId::IdempotentReceiver => &[AnswersFromCache, Commits, Leads, Crash, Drop, Applies, Retry, TriesAgain, Redirects],
         LessonId::Boss => &[Leads, Truncates, Votes, Learns, RefusesVote, Restart, Crash],
         LessonId::NewMachines => &[GivesUp, Crash, SwitchedOff, ChangesMembers, Leads],
         LessonId::StaleReads => &[Sees, ConfirmsLead, ClockRate, Learns, ViewStock, Leads, Partition],

@@ -12,6 +12,7 @@ mod extensions;
 mod kinds;
 mod lines;
 mod orders;
+mod own_story;
 mod payments;
 mod presses;
 mod question;
@@ -24,6 +25,7 @@ use model::frame::{
     DETAILED_CLIENTS_MAX, Episode, EpisodeLine, EventKind, Fact, Line, Origin, Question, Rank, Reach,
 };
 use model::ids::{ClientId, RequestNumber, ServerId};
+use model::lesson::LessonId;
 use model::time::Time;
 use model::wire::Start;
 use raft::{Note, ReadResult};
@@ -70,7 +72,8 @@ pub struct Episodes {
 #[derive(Clone, Copy, Debug)]
 struct Subject {
     kinds: &'static [EventKind],
-    tells_actions: bool,
+    /// `None` for a counterexample.
+    lesson: Option<LessonId>,
     /// The end of the opening, which has no lines.
     opens: Time,
 }
@@ -81,18 +84,14 @@ impl Episodes {
         sim.servers().next()?;
         let subject = start.lesson.and_then(|lesson| {
             let opens = resolve(sim.clone(), (Lesson::of(lesson).game_of(start.part)?.opening)()).opens;
-            Some(Subject { kinds: kinds::of_lesson(lesson, start.part), tells_actions: false, opens })
+            Some(Subject { kinds: kinds::of_lesson(lesson, start.part), lesson: Some(lesson), opens })
         });
         Some(Episodes { subject, ..Episodes::default() })
     }
 
     pub fn of_counterexample(self) -> Episodes {
         Episodes {
-            subject: Some(Subject {
-                kinds: kinds::OF_COUNTEREXAMPLE,
-                tells_actions: true,
-                opens: Time::ZERO,
-            }),
+            subject: Some(Subject { kinds: kinds::OF_COUNTEREXAMPLE, lesson: None, opens: Time::ZERO }),
             ..self
         }
     }
@@ -108,8 +107,8 @@ impl Episodes {
         self.since
     }
 
-    pub fn line_count(&self) -> usize {
-        self.episode.lines.len()
+    pub fn lines(&self) -> &[EpisodeLine] {
+        &self.episode.lines
     }
 
     pub fn is_settled(&self) -> bool {
@@ -234,6 +233,8 @@ impl Episodes {
 
         let reason = difference.and_then(|difference| self.reason_for(difference, sim, event, fact.as_ref()));
         let fact = fact.and_then(|fact| self.in_context(sim, event, fact));
+        let reason = reason.and_then(|reason| self.in_own_story(sim, reason));
+        let fact = fact.and_then(|fact| self.in_own_story(sim, fact));
         if let Some(reason) = reason {
             self.since = event.number;
             self.push(sim, self.line_of(sim, event, reason, line));
@@ -241,6 +242,13 @@ impl Episodes {
             && self.is_listed(sim, event, &fact, line)
         {
             self.add(sim, self.line_of(sim, event, fact, line));
+        }
+    }
+
+    fn in_own_story(&self, sim: &Sim, fact: Fact) -> Option<Fact> {
+        match self.subject.and_then(|subject| subject.lesson) {
+            Some(lesson) => own_story::fit(lesson, sim, fact),
+            None => Some(fact),
         }
     }
 

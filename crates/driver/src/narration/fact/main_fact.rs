@@ -124,6 +124,7 @@ fn record_reply(
             number,
             answer: frame::answer(Answer::Outcome(outcome)),
             is_cached: charge == Some(Charge::Cached),
+            named: None,
         }),
     }
 }
@@ -196,5 +197,5 @@ fn lost_sale(sim: &Sim, (client, number): OrderId, winner: Option<ServerId>) -> 
     let buyer = sim.clients().iter().find(|buyer| buyer.id == client)?;
     let request = buyer.requests.iter().rfind(|request| request.number == number)?;
     let (Trade::Buy(goods) | Trade::Sell(goods)) = request.trade;
-    Some(Fact::SaleLost { client, goods: (goods.item, goods.count), winner })
+    Some(Fact::SaleLost { client, goods: (goods.item, goods.count), winner, newer_leader: None })
 }

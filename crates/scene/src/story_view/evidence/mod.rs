@@ -50,12 +50,15 @@ impl Caption {
     }
 }
 
-/// The votes of several candidates in the middle of the ring, such as "B 2, C 1, D 1".
+/// The votes of two to five candidates in the middle of the ring, such as "B 2, C 1, D 1".
 pub(super) fn tally(mut counts: Vec<Majority>, layout: &Layout) -> Note {
     counts.sort_few_by_key(|it| it.server);
     let row = |row: &[Majority]| {
-        let votes: Vec<String> = row.iter().map(|it| format!("{} {}", it.server, it.members.len())).collect();
-        findings::caption("tally", "", [("votes", plain(votes.join(", ")))])
+        let votes = |nth: usize| {
+            plain(row.get(nth).map(|it| format!("{} {}", it.server, it.members.len())).unwrap_or_default())
+        };
+        let name = if row.len() == 2 { "tally-of-two" } else { "tally-of-three" };
+        findings::caption(name, "", [("first", votes(0)), ("second", votes(1)), ("third", votes(2))])
     };
     let heading = findings::caption("votes-to-win", "faint", [("count", plain(counts[0].needed))]);
     let captions = std::iter::once(heading)

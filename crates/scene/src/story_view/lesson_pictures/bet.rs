@@ -121,6 +121,8 @@ mod tests {
             ending: Some(ending.to_string()),
             speed_percent: None,
             pauses: false,
+            named_servers: Vec::new(),
+            is_off_course: false,
         };
         let mut frame = Frame { game: Some(game), ..one_machine() };
         frame.load.as_mut().expect("a machine under load").point = Some(Measured {

@@ -104,6 +104,12 @@ pub fn servers_with_purchases(frame: &Frame, count: usize) -> usize {
     frame.servers.iter().filter(has).count()
 }
 
+/// The log index of the `count`th purchase. The rows number only purchases, but the Raft view numbers all entries.
+pub fn index_of_purchase(frame: &Frame, count: usize) -> Option<u64> {
+    let mut purchases = frame.leader()?.log.iter().filter(|entry| entry.item.is_some());
+    Some(purchases.nth(count.checked_sub(1)?)?.index)
+}
+
 /// The purchases that the episode has seen deleted, with their servers. The newest comes first.
 fn deletions(frame: &Frame) -> impl Iterator<Item = (&[ServerId], &Entry)> {
     let lines = frame.episode.iter().flat_map(|episode| episode.lines.iter().rev());

@@ -1,0 +1,151 @@
+//! Crashes each server at each stop of a lesson, follows the main button from there, and checks the words and the
+//! buttons against the run.
+
+use driver::Driver;
+use driver::lesson::Lesson;
+use model::command::Command;
+use model::frame::{Answer, Fact, Frame, MainButton};
+use model::ids::ServerId;
+use model::lesson::LessonId;
+use model::words::Words;
+use player::Action;
+use scene::cluster::focus_target;
+use scene::lesson_prompt::prompt;
+use search::parallel_for_each;
+use tests::{World, sample_size, words};
+
+use crate::support::lessons::main_press;
+use crate::support::screen::Screen;
+
+/// No chapter has more stops.
+const STOPS_MAX: usize = 10;
+
+/// `None` if the lesson has fewer stops.
+fn at_stop(lesson: LessonId, stop: usize) -> Option<Screen> {
+    let mut screen = Screen::at(lesson.name());
+    for _ in 0..stop {
+        screen.press(main_press(&screen.frame)?);
+        screen.press(Action::SkipToStop);
+    }
+    Some(screen)
+}
+
+/// The frame at each further stop of the chapter.
+fn stops_after_crash(mut screen: Screen, server: ServerId) -> Vec<Frame> {
+    screen.press(Action::Commands(vec![Command::Crash { server }]));
+    screen.press(Action::Pause);
+    let mut stops = vec![screen.frame.clone()];
+    while let Some(press @ (Action::MakeMove(_) | Action::Play)) = main_press(&screen.frame)
+        && stops.len() < STOPS_MAX
+    {
+        screen.press(press);
+        screen.press(Action::SkipToStop);
+        stops.push(screen.frame.clone());
+        if screen.frame.game.as_ref().is_some_and(|game| game.main_button.is_none()) {
+            break;
+        }
+    }
+    stops
+}
+
+fn told(frame: &Frame, words: &Words) -> String {
+    prompt(frame, words).unwrap_or_default().into_texts().join(" ")
+}
+
+/// Phrases of endings and buttons, each with whether it would be true of this frame.
+fn claims(frame: &Frame) -> Vec<(String, bool)> {
+    let facts = || frame.episode.iter().flat_map(|episode| &episode.lines).map(|line| &line.fact);
+    let down = frame.server_ids().filter(|id| frame.is_down(*id)).count();
+    let mut claims = vec![
+        ("survived two crashes".to_string(), down >= 2),
+        ("told everyone".to_string(), down == 0),
+        ("in its reply cache".to_string(), facts().any(|fact| matches!(fact, Fact::FindsInCache { .. }))),
+        ("{".to_string(), false),
+    ];
+    for id in frame.server_ids() {
+        let is_up = !frame.is_down(id);
+        let leads = frame.leader().is_some_and(|leader| leader.id == id);
+        let said = |wanted| {
+            facts().any(|fact| matches!(*fact, Fact::Tells { server, answer, .. } if (server, answer) == (id, wanted)))
+        };
+        let has_found =
+            facts().any(|fact| matches!(*fact, Fact::FindsInCache { server, .. } if server == id));
+        claims.extend([
+            (format!("{id} has crashed"), !is_up),
+            (format!("{id}, which lost power"), !is_up),
+            (format!("{id} sold the"), said(Answer::Done)),
+            (format!("{id}’s sale"), said(Answer::Done)),
+            (format!("{id} refused"), said(Answer::NotEnoughMoney)),
+            (format!("{id}, which handled"), said(Answer::Done) && said(Answer::NotEnoughMoney)),
+            (format!("{id} recognized the retry"), has_found),
+            (format!("{id} follows"), is_up),
+            (format!("follows {id}"), leads),
+            (format!("new leader {id}"), leads),
+        ]);
+        for button in ["Pick", "Crash", "swords from", "asks", "Retry with", "Cut"] {
+            claims.push((format!("{button} {id}"), is_up));
+        }
+    }
+    claims
+}
+
+fn check(frame: &Frame, words: &Words, case: &str) {
+    let game = frame.game.as_ref().expect("a game");
+    let labels = game.moves.iter().filter_map(|name| words.get(&game.text_key(&format!("move-{name}"))));
+    let mut shown: Vec<String> = labels.map(str::to_string).collect();
+    if game.ending.is_some() {
+        shown.push(told(frame, words));
+    }
+    for (claim, is_true) in claims(frame) {
+        assert!(is_true || !shown.iter().any(|text| text.contains(&claim)), "{case}: “{claim}” in {shown:?}");
+    }
+}
+
+#[test]
+fn no_crash_makes_an_ending_or_a_button_false() {
+    let few = [LessonId::LeaderAndFollowers, LessonId::GenerationClock, LessonId::MajorityQuorum];
+    let lessons = sample_size(&few[..], LessonId::ALL);
+    let words = words("en");
+    parallel_for_each(0..lessons.len() as u32, |nth| {
+        let lesson = lessons[nth as usize];
+        for (stop, screen) in (0..).map_while(|stop| at_stop(lesson, stop)).enumerate() {
+            for server in focus_target::ids(&screen.frame) {
+                let again = at_stop(lesson, stop).expect("the same stop");
+                for frame in stops_after_crash(again, server) {
+                    check(&frame, &words, &format!("{lesson}, {server} crashed at stop {stop}"));
+                }
+            }
+        }
+    });
+}
+
+#[test]
+fn an_ending_names_the_servers_of_the_run_or_offers_another_try() {
+    let after_crash = |lesson: LessonId, server: &str| {
+        let stops = stops_after_crash(Screen::at(lesson.name()), server.parse().expect("a server"));
+        stops.last().expect("a stop").clone()
+    };
+    let words = words("en");
+    let rerouted = told(&after_crash(LessonId::LeaderAndFollowers, "B"), &words);
+    assert!(rerouted.starts_with("C refused") && rerouted.contains("D’s sale"), "{rerouted}");
+
+    let leaderless = after_crash(LessonId::MajorityQuorum, "A");
+    assert!(told(&leaderless, &words).starts_with("This run took a different turn."));
+    assert_eq!(leaderless.game.expect("a game").main_button, Some(MainButton::Again));
+}
+
+#[test]
+fn a_lessons_own_moves_stay_on_course() {
+    parallel_for_each(0..sample_size(1, 20), |nth| {
+        for lesson in Lesson::ALL {
+            for walkthrough in lesson.endings().filter_map(|ending| ending.walkthrough) {
+                let frame = World::of(Driver::play(lesson.id, walkthrough, LessonId::SEED + nth)).frame();
+                assert!(
+                    !frame.game.expect("a game").is_off_course,
+                    "{}, try {nth}: {walkthrough}",
+                    lesson.id
+                );
+            }
+        }
+    });
+}
