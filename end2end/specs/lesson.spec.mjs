@@ -1,5 +1,6 @@
 // Plays lessons with the main button alone, and to their other endings: by mouse and by keyboard in English, and by touch in Korean.
 import { HANDS, LESSONS, play } from '../support/lessons.mjs';
+import { holdWasm } from '../support/network.mjs';
 import { Playground } from '../support/page.mjs';
 import { sample, sampleFirst } from '../support/sample.mjs';
 import { test, expect } from '../support/test.mjs';
@@ -100,12 +101,16 @@ test('a missing ending gives a hint, and a challenge leads back to its lesson', 
   await expect(hints).toHaveCount(4);
 });
 
-test('a server opens its menu, unless the lesson is asking for a server', { tag: '@core' }, async ({ page }) => {
+test('a server opens its menu, unless the lesson has a move for it', { tag: '@core' }, async ({ page }) => {
   const playground = await Playground.open(page, 'en/heartbeat/', { motion: 'reduce', speed: 10 });
   await playground.servers().first().click();
   await expect(page.getByRole('menuitem', { name: 'Crash', exact: true })).toBeFocused();
   await page.keyboard.press('Escape');
-  await play(page, ['crash', { server: 'B' }], HANDS.mouse);
+  await play(page, ['crash', { see: '.server.asked' }], HANDS.mouse);
+  await playground.servers().first().click();
+  await expect(page.getByRole('menuitem', { name: 'Restart', exact: true })).toBeVisible();
+  await page.keyboard.press('Escape');
+  await play(page, [{ server: 'B' }], HANDS.mouse);
   await expect(page.locator('.dots .found')).toHaveCount(1);
   await expect(page.getByRole('menu')).toHaveCount(0);
 });
@@ -155,30 +160,68 @@ test('the orders in a lane move for a few seconds at rest, and not at all with r
   expect(await moving()).toBe(0);
 });
 
-for (const [width, height] of sampleFirst([[390, 664], [1280, 680]])) {
-  test(`somebody who taps on neither skips a chapter nor misses its result (${width})`, async ({ page }) => {
-    await page.setViewportSize({ width, height });
-    await Playground.open(page, 'en/leader-and-followers/', {});
-    const { x, y } = await page.locator('#move-at-once').boundingBox();
-    const name = 'Cheolsu spent the same money twice.';
-    // Timers fire in order, so on any machine a tap from inside the page comes before the page accepts taps again.
-    const seen = await page.evaluate(async ({ x, y, name }) => {
-      const lines = new Set();
-      const tap = () => {
-        lines.add(document.querySelectorAll('.episode li').length);
-        const target = document.elementFromPoint(x + 80, y + 20);
-        const next = new Promise(resolve => setTimeout(resolve, 300));
-        for (const type of ['pointerdown', 'click']) target.dispatchEvent(new PointerEvent(type, { bubbles: true, detail: 1 }));
-        return next;
-      };
-      while (!document.querySelector('#lesson').textContent.includes(name)) await tap();
-      for (let taps = 0; taps < 5; taps++) await tap();
-      return [...lines];
-    }, { x, y, name });
-    expect(seen, 'the lines appear one after another').toEqual([0, 1, 2, 3, 4]);
-    await expect(page.getByRole('heading', { name })).toBeVisible();
+const COURSE = [...Object.keys(LESSONS), 'stale-reads'];
+
+for (const [nth, lesson] of sampleFirst([...COURSE.entries()])) {
+  test(`${lesson}: a tap every half second reaches the last ending, which leads on`, async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 664 });
+    await Playground.open(page, `ko/${lesson}/`, {});
+    // Only taps from inside the page keep their rhythm on a busy machine.
+    await page.locator('.moves .main').evaluate(async main => {
+      for (let taps = 0; taps < 120 && main.id !== 'explain'; taps++) {
+        for (const type of ['pointerdown', 'pointerup', 'click']) main.dispatchEvent(new PointerEvent(type, { bubbles: true, detail: 1 }));
+        await new Promise(resolve => setTimeout(resolve, 500));
+      }
+    });
+    await expect(page.locator('#explain')).toBeInViewport();
+    await page.locator('.moves').getByRole('link').click();
+    await expect(page).toHaveURL(new RegExp(`/ko/${COURSE[nth + 1] ?? 'sandbox'}/`));
   });
 }
+
+test('a double click on the main button makes one move', async ({ page }) => {
+  await Playground.open(page, 'en/boss/', {});
+  await page.locator('#move-crash-a').evaluate(async main => {
+    const gap = new Promise(resolve => setTimeout(resolve, 300));
+    main.dispatchEvent(new PointerEvent('click', { bubbles: true, detail: 1 }));
+    await gap;
+    main.dispatchEvent(new PointerEvent('click', { bubbles: true, detail: 2 }));
+  });
+  await expect(page.locator('#move-crash-b.main')).toBeEnabled();
+});
+
+test('a loading lesson says so, shows a waiting press, and skips nothing unseen', async ({ page }) => {
+  const release = await holdWasm(page, /worker_bg\.wasm/);
+  await Playground.open(page, 'en/heartbeat/', { speed: 0.01 });
+  const note = () => page.locator('.stage > .pictures').evaluate(it => getComputedStyle(it, '::after').content);
+  await expect.poll(note).toBe('"Loading…"');
+  await page.locator('#move-watch').click();
+  await expect(page.locator('#skip')).toHaveCSS('opacity', '0.6');
+  await page.locator('#skip').click();
+  release();
+  await expect.poll(note).toBe('none');
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  await expect(page.locator('#move-watch')).toBeEnabled();
+});
+
+test('an incident disables the commands of its panel, and the main button closes the panel and the notice', async ({ page }) => {
+  const playground = await Playground.open(page, 'en/cloudflare-2020/', { motion: 'reduce' });
+  await playground.servers().first().click();
+  const crash = page.getByRole('menuitem', { name: 'Crash', exact: true });
+  await expect(crash).toBeDisabled();
+  await crash.press('Enter');
+  await expect(page.locator('.notice.shown, #selection')).toHaveCount(2);
+  await page.locator('.moves .main').press('Enter');
+  await expect(page.locator('.notice.shown, #selection')).toHaveCount(0);
+});
+
+test('the Raft view of lesson 8 counts by log index, names no quorum, and has room for its slider', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await Playground.open(page, 'en/high-water-mark/', { view: 'raft' });
+  await expect(page.locator('.moves output')).toHaveText('3 of 5 servers have entry 7');
+  await expect(page.locator('.stage .tally')).toHaveText('2 copies');
+  expect((await page.locator('#slider').boundingBox()).width).toBeGreaterThan(100);
+});
 
 test('a lesson leads to its challenge', async ({ page }) => {
   await Playground.open(page, 'en/high-water-mark/', { speed: 0.25 });
@@ -199,10 +242,11 @@ test('while a chapter plays, the main button keeps its place and the focus, and 
   const main = await page.locator('#move-ask-a').elementHandle();
   const { x, y } = await main.boundingBox();
   await main.focus();
-  // The second click of a double press comes as soon as the button has changed.
+  // Timers fire in order, so on any machine the second click of a double press comes before the guard ends.
   await main.evaluate(async button => {
+    const gap = new Promise(resolve => setTimeout(resolve, 300));
     button.click();
-    while (button.id !== 'skip') await new Promise(resolve => setTimeout(resolve));
+    await gap;
     button.click();
   });
   const skip = page.getByRole('button', { name: 'Skip ahead' });

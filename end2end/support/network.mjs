@@ -12,13 +12,13 @@ const TYPES = {
 };
 
 /**
- * Holds back every wasm file. Returns the function that lets them through.
+ * Holds back every wasm file, or only these. Returns the function that lets them through.
  * @param {import('@playwright/test').Page} page
  */
-export async function holdWasm(page) {
+export async function holdWasm(page, files = /\.wasm/) {
   let release = () => {};
   const released = new Promise(resolve => { release = () => resolve(null); });
-  await page.route(/\.wasm/, async route => {
+  await page.route(files, async route => {
     await released;
     await route.continue();
   });

@@ -88,7 +88,7 @@ impl Pointer {
             .position(event)
             .filter(|_| store.has_menus() && event.button() == 0 && is_on_floor && !is_swipe);
         let selects = |hit: &mut Hit| match hit {
-            Hit::Server { .. } => !server::is_asked(store),
+            Hit::Server { id, is_touch } => server::opens_panel(store, *id, *is_touch),
             Hit::Thing(_) => true,
             Hit::Scissors(_) | Hit::Nothing => false,
         };
@@ -184,8 +184,8 @@ impl Pointer {
         }
         let server = attribute_of(event, "data-button-of").map(|id| Hit::Server { id, is_touch });
         // A message wins over the invisible margin of a server, unless that press is an answer or crashes it.
-        let is_on_margin =
-            around_target(event, ".server .target").is_some() && server::opens_panel(store, is_touch);
+        let is_on_margin = around_target(event, ".server .target").is_some()
+            && matches!(server, Some(Hit::Server { id, .. }) if server::opens_panel(store, id, is_touch));
         if server.is_some() && !is_on_margin {
             return server;
         }

@@ -1,5 +1,5 @@
-//! A server or a machine on the stage: a button. It opens a menu, unless the lesson is asking for a
-//! server. All of them share one tab stop. In the second picture of a comparison, it is only an image.
+//! A server or a machine on the stage: a button. It opens a menu, unless the lesson has a move for
+//! it. All of them share one tab stop. In the second picture of a comparison, it is only an image.
 
 use leptos::prelude::*;
 use leptos::web_sys::KeyboardEvent;
@@ -10,6 +10,7 @@ use crate::widgets::focus::{focus_server, server_element_id};
 use crate::widgets::frame_memo;
 use crate::widgets::shapes::ShapeGroup;
 use model::command::Command;
+use model::frame::Frame;
 use model::ids::ServerId;
 use model::words::Words;
 use player::Action;
@@ -21,11 +22,14 @@ use scene::selection::Selection;
 
 #[component]
 pub fn Servers(store: Store, scene: Memo<Scene>) -> impl IntoView {
-    let ids =
-        frame_memo(
-            store,
-            |frame| if frame.operations.is_none() { focus_target::ids(frame) } else { Vec::new() },
-        );
+    // In the Story view, a timeline of two operations takes the place of the servers.
+    let ids = frame_memo(store, move |frame| {
+        if frame.operations.is_none() || store.shows_logs.get() {
+            focus_target::ids(frame)
+        } else {
+            Vec::new()
+        }
+    });
     let focused = RwSignal::new(None);
     // The server that had the focus last, unless it has been removed.
     let tab_stop = Memo::new(move |_| {
@@ -60,18 +64,15 @@ fn Server(
     let describe = move |to_text: fn(&Target, &Words) -> String| {
         target.with(|target| target.as_ref().map(|target| to_text(target, &store.words())))
     };
-    let game = frame_memo(store, move |frame| {
-        let game = frame.game.as_ref().filter(|game| !game.touch.is_empty())?;
-        let asked = game.touch.iter().find(|(server, _)| *server == id);
-        Some(asked.map(|(_, name)| game.text_key(&format!("move-{name}"))))
+    let move_key = frame_memo(store, move |frame| {
+        Some(frame.game.as_ref()?.text_key(&format!("move-{}", move_of(frame, id)?)))
     });
-    let game = move || game.get();
-    let touch_move = move || game().flatten().filter(|_| store.has_menus());
+    let touch_move = move || move_key.get().filter(|_| store.has_menus());
     let name = move || match (describe(Target::name), touch_move()) {
         (Some(name), Some(label)) => Some(format!("{name}. {}", store.text(&label))),
         (name, _) => name,
     };
-    let has_menu = move || is_button && game().is_none();
+    let has_menu = move || is_button && move_key.with(Option::is_none);
     let is_open = move || store.selected.get() == Some(Selection::Server(id));
     let shapes = Memo::new(move |_| {
         let shapes = |target: &Target| target.shapes(&store.words());
@@ -98,28 +99,27 @@ fn Server(
     }
 }
 
-/// Whether a lesson is asking for a server.
-pub fn is_asked(store: Store) -> bool {
-    store.frame.read_untracked().game.as_ref().is_some_and(|game| !game.touch.is_empty())
+/// The lesson's move that a press on this server makes.
+fn move_of(frame: &Frame, server: ServerId) -> Option<&String> {
+    frame.game.as_ref()?.touch.iter().find(|(id, _)| *id == server).map(|(_, name)| name)
 }
 
 /// On the home page, a touch skips the menu and crashes or restarts the server directly.
-pub fn opens_panel(store: Store, is_touch: bool) -> bool {
-    !(is_asked(store) || is_touch && untrack(|| store.is_full(Page::Home)))
+pub fn opens_panel(store: Store, server: ServerId, is_touch: bool) -> bool {
+    let has_move = store.frame.with_untracked(|frame| move_of(frame, server).is_some());
+    !(has_move || is_touch && untrack(|| store.is_full(Page::Home)))
 }
 
 pub fn press(store: Store, server: ServerId, is_touch: bool) {
-    if opens_panel(store, is_touch) {
+    if opens_panel(store, server, is_touch) {
         return toggle(store, Selection::Server(server));
     }
-    let action = store.frame.with_untracked(|frame| match &frame.game {
-        Some(game) => {
-            game.touch.iter().find(|(id, _)| *id == server).map(|(_, name)| Action::MakeMove(name.clone()))
-        }
-        None if frame.is_down(server) => Some(Action::Command(Command::Restart { server })),
-        None => Some(Action::Command(Command::Crash { server })),
+    let action = store.frame.with_untracked(|frame| match move_of(frame, server) {
+        Some(name) => Action::MakeMove(name.clone()),
+        None if frame.is_down(server) => Action::Command(Command::Restart { server }),
+        None => Action::Command(Command::Crash { server }),
     });
-    action.into_iter().for_each(|action| store.dispatch(action));
+    store.dispatch(action);
 }
 
 /// Enter and Space press the server, and arrows move around the ring. All other keys, and arrows with

@@ -11,23 +11,21 @@ use leptos::web_sys::MouseEvent;
 
 use crate::browser::real_ms;
 
-/// A new button is enabled once this many milliseconds have passed without a press.
-const GUARD_MS: f64 = 1_000.0;
-
 /// A tap within this many milliseconds of a change was aimed at the previous button, because nobody reacts faster.
-const REACTION_MS: f64 = 400.0;
+/// The two halves of a double click are no further apart.
+const GUARD_MS: f64 = 400.0;
 
 thread_local! {
-    /// The time of the last `pointerdown` event anywhere on the page.
+    /// The time of the last `pointerup` event anywhere on the page.
     static LAST_PRESS_MS: Cell<f64> = const { Cell::new(f64::NEG_INFINITY) };
 }
 
 /// Starts recording the time of each press. Call this once at startup.
 pub fn track_presses() {
-    window_event_listener_untyped("pointerdown", |_| LAST_PRESS_MS.set(real_ms()));
+    window_event_listener_untyped("pointerup", |_| LAST_PRESS_MS.set(real_ms()));
 }
 
-/// Keeps one new button disabled until the user pauses between presses.
+/// Keeps one new button disabled for a moment.
 #[derive(Clone, Copy)]
 pub struct TapGuard {
     is_enabled: RwSignal<bool>,
@@ -50,9 +48,16 @@ impl TapGuard {
         guard
     }
 
-    /// Call this when the button has become another one.
+    /// Starts the delay anew.
+    pub fn close(&self) {
+        self.disable_for(GUARD_MS);
+    }
+
+    /// Call this when the button has become another one. If a press has caused that, its delay is enough.
     pub fn renew(&self) {
-        self.disable_for((GUARD_MS - (real_ms() - LAST_PRESS_MS.get())).max(REACTION_MS));
+        if self.is_enabled.get_untracked() {
+            self.close();
+        }
     }
 
     fn cancel_timer(&self) {
@@ -73,14 +78,10 @@ impl TapGuard {
         self.is_enabled.get()
     }
 
-    /// Whether to accept a click. A rejected click restarts the delay. Keyboard clicks are always
-    /// accepted, because they go to the focused button and cannot be meant for another one.
+    /// Whether to accept a click. Keyboard clicks are always accepted, because they go to the focused button and
+    /// cannot be meant for another one.
     pub fn allows(&self, event: &MouseEvent) -> bool {
-        let is_accepted = event.detail() == 0 || self.is_enabled.get_untracked();
-        if !is_accepted {
-            self.disable_for(GUARD_MS);
-        }
-        is_accepted
+        event.detail() == 0 || self.is_enabled.get_untracked()
     }
 }
 

@@ -4,6 +4,7 @@
 mod buttons;
 mod endings;
 mod game_texts;
+mod next_lesson;
 mod progress;
 mod progress_card;
 mod slider;
