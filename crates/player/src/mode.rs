@@ -46,7 +46,7 @@ pub enum Hold {
 pub struct ChosenLine {
     pub event_number: u64,
     /// The episode as it was when the line was chosen, and the time at which "Play" goes on.
-    pub episode: EpisodeView,
+    pub episode: Box<EpisodeView>,
     pub resumes_at: Time,
 }
 
