@@ -3,7 +3,7 @@
 
 use model::frame::Frame;
 use model::lesson::LessonId;
-use model::rules::{CheckQuorum, PreVote, Quorum, Reads, Rule, Rules};
+use model::rules::{CheckQuorum, PAPER, PreVote, Quorum, Reads, Rule, Rules};
 use model::words::{Words, plain};
 
 use super::wrong_sentences;
@@ -50,8 +50,12 @@ pub fn unnamed_note(frame: &Frame, words: &Words) -> Option<RuleNote> {
 /// The note that states the wrong rules.
 pub fn named_note(frame: &Frame, words: &Words) -> Option<RuleNote> {
     note(frame, words, || {
-        let rules =
-            wrong_sentences(&frame.rules.non_default(), frame.servers.len(), &frame.function_names, words);
+        // The paper's own rules would bury the wrong one.
+        let mut changed = frame.rules.non_default();
+        if PAPER.iter().all(|rule| changed.contains(rule)) {
+            changed.retain(|rule| !PAPER.contains(rule));
+        }
+        let rules = wrong_sentences(&changed, frame.servers.len(), &frame.function_names, words);
         words.fill("alert.wrong", &args([("rules", plain(rules))]))
     })
 }
@@ -93,7 +97,6 @@ mod tests {
     use super::*;
     use crate::cluster::tests;
     use model::rules::Dedupe;
-    use model::rules::PAPER;
 
     #[test]
     fn only_a_wrong_rule_gets_a_warning() {
@@ -115,6 +118,6 @@ mod tests {
         );
         let [unnamed, named] = notes(&[PAPER[0], PAPER[1], Rule::Dedupe(Dedupe::Off)]).map(Option::unwrap);
         assert!(unnamed.is_warning && !unnamed.text.contains("sword"), "{unnamed:?}");
-        assert!(named.is_warning && named.text.contains("A retry gets another sword."), "{named:?}");
+        assert!(named.is_warning && named.text.ends_with(": A retry gets another sword."), "{named:?}");
     }
 }
