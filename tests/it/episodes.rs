@@ -432,7 +432,7 @@ const TAKEAWAYS: &[(&str, Claim)] = &[
     ("Yes. The running servers agree.", |frame, _| {
         newest_leader(frame).is_some_and(|leader| running(frame).all(|one| one.log == leader.log))
     }),
-    ("_ still leads, and reaches _ of _.", |frame, is| {
+    ("So far, _ leads and reaches _ of _.", |frame, is| {
         is_newest_leader(frame, is[0]) && heard_by(frame) == Some(number(is[1]))
     }),
     ("Yes. _ leads term _.", |frame, is| {
@@ -482,7 +482,7 @@ const ANSWERS: &[(&str, &[&str])] = &[
     ("Which side", &["The side"]),
     ("Do the _ ", &["Yes. The running", "Yes. Each log", "No. Only"]),
     ("_ _ take over?", &["Yes. _ leads", "No. _ leads"]),
-    ("Does _ stay leader?", &["_ still leads", "No. _ leads"]),
+    ("Does _ stay leader?", &["So far, _ leads", "No. _ leads"]),
     ("Who is in", &["The members are", "The only member"]),
 ];
 

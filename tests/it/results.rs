@@ -8,7 +8,7 @@ use player::Action;
 use scene::selection::Selection;
 use tests::CHEOLSU;
 
-use crate::support::hands::{BUY, WORDS, in_flight};
+use crate::support::hands::{BUY, WORDS, id, in_flight};
 use crate::support::random_input::RETRY;
 use crate::support::screen::{Screen, View};
 
@@ -137,4 +137,12 @@ fn repeated_retries_are_counted_and_do_not_postpone_the_answer() {
             "No. He gets the saved reply.",
         ]
     );
+}
+
+#[test]
+fn a_leader_is_not_said_to_stay_while_a_cut_link_is_about_to_depose_it() {
+    let mut screen = Screen::free_play(1);
+    screen.press(Action::Command(Command::Cut { from: id('A'), to: id('C'), both: true }));
+    screen.play_until(|frame| frame.episode.as_ref().unwrap().takeaway.is_some()).unwrap();
+    assert_eq!(screen.episode(&WORDS).takeaway, "No. A leads term 2.");
 }

@@ -2,7 +2,7 @@
 
 use model::frame::{EventKind, Fact, MessageKind, Question, Rank, Stuck, Suggestion, Takeaway};
 use model::ids::{ClientId, Endpoint, ServerId};
-use model::rules::CheckQuorum;
+use model::rules::{CheckQuorum, PAPER};
 use model::shop::Item;
 use raft::shop::Outcome;
 use raft::{Node, Payload, Role};
@@ -98,7 +98,7 @@ impl Episodes {
         let is_open = match self.episode.question {
             Question::LeaderStays(_) if id == server => {
                 let stays = Takeaway::Stays { heard: reach(sim, leader), of: leader.members().count() };
-                return (!will_miss_quorum(sim, leader)).then_some(stays);
+                return (!will_miss_quorum(sim, leader) && !will_be_deposed(sim, leader)).then_some(stays);
             }
             _ if id == server => return Some(Takeaway::Won { term }),
             Question::Campaign(_) => {
@@ -221,6 +221,21 @@ fn reach(sim: &Sim, leader: &Node) -> u8 {
 fn will_miss_quorum(sim: &Sim, leader: &Node) -> bool {
     sim.rules().check_quorum == CheckQuorum::On
         && state::heard(sim, leader).count() < leader.copies_needed().into()
+}
+
+/// Whether a newer term is on its way to the leader. Under the paper's rules, a member that gets no heartbeats starts
+/// one, and any server that hears it passes it on.
+fn will_be_deposed(sim: &Sim, leader: &Node) -> bool {
+    if !PAPER.iter().all(|rule| sim.rules().has(*rule)) {
+        return false;
+    }
+    let is_open = |from: &Node, to: &Node| {
+        sim.network().is_open(Endpoint::Server(from.config().id), Endpoint::Server(to.config().id))
+    };
+    let mut members = sim.nodes().filter(|(id, _)| leader.members().contains(*id) && !sim.server(*id).paused);
+    members.any(|(_, member)| {
+        !is_open(leader, member) && state::heard(sim, leader).any(|relay| is_open(member, relay))
+    })
 }
 
 fn progress(node: &Node) -> impl PartialEq {
