@@ -23,8 +23,8 @@ pub fn is_shown(store: Store) -> Memo<bool> {
         let is_answered = episode.takeaway.is_some() && episode.question != Question::Arrival;
         let is_experiment = matches!(store.page(), Page::Home | Page::Sandbox) && !has_own_words;
         let stride = if store.shows_raft() { Stride::Raft } else { Stride::Story };
-        let is_at_step =
-            !store.playing.get() && frame.step.as_ref().is_some_and(|step| step.line.stride <= stride);
+        let mut steps = frame.step.iter().chain(frame.passed_steps.iter().map(|passed| &passed.step));
+        let is_at_step = !store.playing.get() && steps.any(|step| step.line.stride <= stride);
         is_answered && is_experiment && !is_at_step
     })
 }

@@ -6,6 +6,7 @@ use model::time::Time;
 use model::wire::Start;
 use player::Action;
 use scene::selection::Selection;
+use scene::text::explanation::rule_line;
 use tests::CHEOLSU;
 
 use crate::support::hands::{BUY, WORDS, id, in_flight};
@@ -145,4 +146,15 @@ fn a_leader_is_not_said_to_stay_while_a_cut_link_is_about_to_depose_it() {
     screen.press(Action::Command(Command::Cut { from: id('A'), to: id('C'), both: true }));
     screen.play_until(|frame| frame.episode.as_ref().unwrap().takeaway.is_some()).unwrap();
     assert_eq!(screen.episode(&WORDS).takeaway, "No. A leads term 2.");
+}
+
+#[test]
+fn stepping_back_from_a_result_shows_a_step_whenever_the_heartbeats_fall() {
+    for ms in 800..900 {
+        let mut screen = Screen::at(&format!("sandbox?embed=1&view=raft&paper=1&at={ms}"));
+        for action in [Action::Command(RETRY), Action::Seek(Time::from_ms(1_200)), Action::Back] {
+            screen.press(action);
+        }
+        assert!(rule_line(&screen.frame, &WORDS).is_some(), "a retry at {ms} ms");
+    }
 }

@@ -68,9 +68,14 @@ pub struct Reason {
 /// Explains the current step. One that is no server's decision gets the words of the Story view. `None`
 /// between steps.
 pub fn rule_line(frame: &Frame, words: &Words) -> Option<RuleLine> {
-    let line = of_current_step(frame, words)?;
-    let passed = LineView::of_passed_steps(frame, Stride::Raft, words);
-    let decisions: Vec<String> = passed.iter().map(LineView::text).chain([line.decision]).collect();
+    let mut decisions: Vec<String> =
+        LineView::of_passed_steps(frame, Stride::Raft, words).iter().map(LineView::text).collect();
+    // A heartbeat can end the last step before the run comes to rest.
+    let line = match of_current_step(frame, words) {
+        Some(current) => current,
+        None => RuleLine::plain(decisions.pop()?, String::new()),
+    };
+    decisions.push(line.decision);
     Some(RuleLine { decision: decisions.join(" "), ..line })
 }
 

@@ -175,6 +175,7 @@ impl EpisodeView {
         }
         for line in LineView::of_passed_steps(frame, stride, words) {
             self.trimming.keep(line.event_number);
+            self.is_at_step = true;
             if let Err(nth) = self.lines.binary_search_by_key(&line.event_number, |it| it.event_number) {
                 self.lines.insert(nth, line);
             }
@@ -195,7 +196,7 @@ impl EpisodeView {
         }
         let is_last = self.lines.last().is_some_and(|last| last.event_number == event_number);
         self.trimming.keep(event_number);
-        self.is_at_step = is_last;
+        self.is_at_step |= is_last;
         if stride == Stride::Raft && is_last { self.with_reasons(frame, words) } else { self }
     }
 
