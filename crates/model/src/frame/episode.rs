@@ -41,13 +41,17 @@ impl Episode {
         self.lines.iter().filter(may_decide).max_by_key(|line| line.rank)
     }
 
-    /// The deciding line, if it is a cache hit whose server has not crashed since. The picture keeps its marks.
+    /// The deciding line, if it is a cache hit that the picture can still mark. A crash empties the cache, and a later
+    /// order replaces the reply.
     pub fn lasting_cache_hit(&self) -> Option<&EpisodeLine> {
         let hit = self.deciding_line()?;
         let Fact::FindsInCache { server, .. } = hit.fact else { return None };
         let mut later_chips = self.lines_after(hit).flat_map(|line| &line.chips);
         let has_crashed = later_chips.any(|chip| chip.server == server && chip.role == Role::Down);
-        if has_crashed { None } else { Some(hit) }
+        let is_replaced = self
+            .lines_after(hit)
+            .any(|line| matches!(line.kind, EventKind::Appends | EventKind::Commits | EventKind::Learns));
+        if has_crashed || is_replaced { None } else { Some(hit) }
     }
 
     pub fn lines_after(&self, earlier: &EpisodeLine) -> impl Iterator<Item = &EpisodeLine> {
