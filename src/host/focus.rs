@@ -90,7 +90,9 @@ impl Keyboard {
                     self.release_unless_needed();
                 }
             }
-            ("Escape", LastInput::ClosingEscape) => forward_key(event),
+            ("Escape", LastInput::ClosingEscape) => forward_key(event.key_code()),
+            // Such a deck owns the keyboard, and is about to take the focus back.
+            ("Escape", _) if self.store.settings.read_value().deck_counts => forward_key(event.key_code()),
             // Some clickers send these. A panel that the mouse has opened holds the focus only for Escape's sake.
             (key @ ("ArrowLeft" | "ArrowRight"), LastInput::Pointer) if !self.needs_arrows(event) => {
                 event.prevent_default();
@@ -136,7 +138,7 @@ impl Keyboard {
         if is_used || ["Tab", "Shift", "Alt", "Enter"].contains(&event.key().as_str()) {
             return;
         }
-        forward_key(event);
+        forward_key(event.key_code());
         if self.store.settings.read_value().is_in_silent_deck() {
             release_focus();
         }
@@ -165,8 +167,8 @@ impl Keyboard {
     }
 }
 
-fn forward_key(event: &KeyboardEvent) {
-    super::post(&format!(r#"{{"method":"triggerKey","args":[{}]}}"#, event.key_code()));
+pub fn forward_key(code: u32) {
+    super::post(&format!(r#"{{"method":"triggerKey","args":[{code}]}}"#));
 }
 
 /// Only reveal.js understands the message. Other decks regain the focus, so the clicker's next press works.

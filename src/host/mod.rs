@@ -50,7 +50,7 @@ pub fn connect(store: Store) {
     post(&Ready::new(VERSION));
     runtime.unreported.take().into_iter().for_each(|effect| report(store, effect));
     let on_message = Closure::new(move |message: JsValue| match message.as_string() {
-        Some(text) if text == escape::FROM_SLIDE_ELEMENT => escape::close_topmost(store),
+        Some(text) if text == escape::FROM_SLIDE_ELEMENT => escape::on_slide_element(store),
         Some(text) => on_slide_signal(store, &text),
         None if message.is_object() => on_object(store, &message),
         None => {}
