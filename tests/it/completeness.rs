@@ -15,7 +15,7 @@ use raft::{Entry, Note, Payload};
 use scene::cluster::partition::suggested_groups;
 use scene::text::episode::{EpisodeView, LineView};
 use search::{Rng, parallel_for_each};
-use simulation::sim::{Cause, Detail, Sim};
+use simulation::sim::{Cause, Detail};
 use tests::{CHEOLSU, World, rule, sample_size};
 
 use crate::support::hands::{WORDS, in_flight};
@@ -42,10 +42,9 @@ impl Happening {
     }
 }
 
-/// A second simulation, which plays the same commands without a narrator.
+/// The findings of a second simulation, which plays the same commands without a narrator.
+#[derive(Default)]
 struct Trace {
-    sim: Sim,
-    commands_done: usize,
     /// The original of each order that is a retry as new.
     originals: BTreeMap<u64, u64>,
     /// The log indexes at which an order or one of its retries as new was charged.
@@ -62,35 +61,26 @@ fn order_of(entry: &Entry) -> Option<u64> {
 }
 
 impl Trace {
-    fn new(start: &Start) -> Trace {
-        Trace {
-            sim: World::start(Start { at: Time::ZERO, ..start.clone() }).driver.sim().clone(),
-            commands_done: start.commands.iter().filter(|timed| timed.at == Time::ZERO).count(),
-            originals: BTreeMap::new(),
-            debits: BTreeMap::new(),
-            saved: BTreeSet::new(),
-            repeated: 0,
-            since_press: BTreeSet::new(),
+    /// It plays from the beginning, because a command can go before events of its millisecond that have been shown.
+    fn up_to(frame: &Frame, start: &Start, commands: &[Timed]) -> Trace {
+        let mut sim = World::start(Start { at: Time::ZERO, ..start.clone() }).driver.sim().clone();
+        let mut left = &commands[commands.partition_point(|timed| timed.at == Time::ZERO)..];
+        let mut trace = Trace::default();
+        while sim.event_count() < frame.event_count {
+            let event = sim.play(&mut left, frame.at).expect("both simulations have the same events");
+            if matches!(event.cause, Cause::Command(_)) {
+                trace.since_press.clear();
+            }
+            for detail in &event.details {
+                let happening = trace.see(&event.cause, detail);
+                trace.since_press.extend(happening);
+            }
         }
+        trace
     }
 
     fn original(&self, order: u64) -> u64 {
         self.originals.get(&order).copied().unwrap_or(order)
-    }
-
-    fn catch_up(&mut self, commands: &[Timed], frame: &Frame) {
-        let mut left = &commands[self.commands_done..];
-        while self.sim.event_count() < frame.event_count {
-            let event = self.sim.play(&mut left, frame.at).expect("both simulations have the same events");
-            if matches!(event.cause, Cause::Command(_)) {
-                self.since_press.clear();
-            }
-            for detail in &event.details {
-                let happening = self.see(&event.cause, detail);
-                self.since_press.extend(happening);
-            }
-        }
-        self.commands_done = commands.len() - left.len();
     }
 
     fn see(&mut self, cause: &Cause, detail: &Detail) -> Option<Happening> {
@@ -192,8 +182,8 @@ fn a_settled_episode_shows_what_mattered_and_agrees_with_the_debits() {
     parallel_for_each(0..sample_size(200, 5_000), |seed| {
         let mut start = if seed % 3 == 0 { Start::home(seed) } else { Start::paper(seed) };
         start.rules.extend((seed % 7 == 0).then(|| rule("dedupe:off")));
-        let mut trace = Trace::new(&start);
-        let mut world = World::start(start);
+        let mut last_repeated = 0;
+        let mut world = World::start(start.clone());
         let mut rng = Rng::new(seed, 97);
         for _ in 0..10 {
             let command = random_command(&mut rng, &world.frame());
@@ -201,7 +191,7 @@ fn a_settled_episode_shows_what_mattered_and_agrees_with_the_debits() {
                 continue;
             }
             let repeated = repeated_order(&command, &world.frame());
-            trace.repeated = repeated.unwrap_or(trace.repeated);
+            last_repeated = repeated.unwrap_or(last_repeated);
             if rng.below(2) == 0 {
                 for _ in 0..rng.below(6) {
                     world.ask(ToWorker::Step(Stride::Line));
@@ -214,7 +204,8 @@ fn a_settled_episode_shows_what_mattered_and_agrees_with_the_debits() {
             if episode.takeaway.is_empty() {
                 continue;
             }
-            trace.catch_up(world.driver.commands(), &frame);
+            let trace =
+                Trace { repeated: last_repeated, ..Trace::up_to(&frame, &start, world.driver.commands()) };
             for (claim, holds) in claims(&episode, &trace, repeated.is_some()) {
                 checked.lock().unwrap().insert(claim.clone());
                 if !holds {
