@@ -217,6 +217,13 @@ fn request(frame: &Frame) -> &Request {
 /// The newest request, unless the question has outlasted later orders.
 fn request_in_question(frame: &Frame) -> &Request {
     let lines = &frame.episode.as_ref().unwrap().lines;
+    // If the shop has refused a retry as new, the receipt is that of the original.
+    if let Some(Fact::ResendsAsNew { number, .. }) =
+        lines.iter().map(|line| &line.fact).find(|fact| matches!(fact, Fact::ResendsAsNew { .. }))
+    {
+        let mut tries = frame.clients[0].requests.iter().filter(|request| request.number + 1 >= *number);
+        return tries.find(|request| request.answer == Some(Answer::Done)).unwrap_or(request(frame));
+    }
     match lines.iter().rfind(|line| line.origin == Origin::AskingPress).map(|line| &line.fact) {
         Some(Fact::Resends { number, .. } | Fact::Duplicates { number, .. }) => {
             frame.clients[0].requests.iter().find(|request| request.number == *number).unwrap()
@@ -651,6 +658,7 @@ const REASONS: &[&str] = &[
     "Yes. The request",
     "answers #",
     " commits ",
+    "servers have #",
     "charged again",
     "charges",
     "purchase is lost",
