@@ -48,7 +48,7 @@ impl TapGuard {
         guard
     }
 
-    /// Starts the delay anew.
+    /// Restarts the delay.
     pub fn close(&self) {
         self.disable_for(GUARD_MS);
     }

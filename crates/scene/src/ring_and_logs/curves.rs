@@ -13,7 +13,7 @@
 
 use crate::graphics::geometry::{Point, Rect, Route, fractions};
 
-/// The control points lie at these fractions of the line between the aims, and up to so many steps to either side.
+/// The control points lie at these fractions of the line between the aims, and up to this many steps to either side.
 const CONTROL_FRACTIONS: [f64; 7] = [0.5, 0.35, 0.65, 0.2, 0.8, 0.95, 1.1];
 const SIDE_STEP: f64 = 14.0;
 const SIDE_STEPS_MAX: i32 = 14;

@@ -1,4 +1,4 @@
-//! What a press does to the episode of free play.
+//! Applies a press to the episode of free play.
 //!
 //! After the answer, a press starts a new list. Before it, the press continues the list and replaces the question.
 //! Only an open "Will Cheolsu pay twice?" stays, because a crash or a split is then part of that experiment.
