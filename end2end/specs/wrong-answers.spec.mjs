@@ -5,20 +5,16 @@ import { test, expect } from '../support/test.mjs';
 
 const table = readFileSync(new URL('../../crates/dsl/tests/decisions.toml', import.meta.url), 'utf8');
 
-/** Every headline that may come, and the customer in the picture who fits it. Other harm is not seen on people. */
+/** The headlines whose harm shows on a customer, and the customer in the picture who fits each. */
 const SEEN = {
-  'Your code cost Cheolsu his sword.': '.client.harmed .worthless',
-  'Your code closed the shop for good.': '.client.shocked',
-  'Your code keeps Cheolsu waiting.': '.client.waiting',
-  'A new order was dropped as a duplicate. Orders can overlap.': '.client',
-  'Your code let Cheolsu pay twice.': '.client.harmed',
-  'With your code, money and items do not add up.': '.client',
-  'Your code gave Cheolsu a wrong or outdated answer.': '.client',
-  'Your code elected two leaders in one term.': '.client',
-  'Your code let the servers’ logs diverge.': '.client',
-  'Your code let servers apply different entries.': '.client',
-  'With your code, the servers disagree about a balance.': '.client',
+  'A confirmed purchase is lost.': '.client.harmed',
+  'The shop doesn’t reopen.': '.client.shocked',
+  'The shop is slower.': '.client.waiting',
+  'One request was applied twice.': '.client.harmed',
 };
+
+const invariants = readFileSync(new URL('../../locales/en/invariants.toml', import.meta.url), 'utf8');
+const headlines = invariants.split('[violation]')[1].split('[violation-detail]')[0].match(/(?<=").*(?=")/g);
 
 /** The headline about the first code of a task. */
 const words = readFileSync(new URL('../../locales/en/write.toml', import.meta.url), 'utf8').split('[write.starter-failure]')[1];
@@ -37,7 +33,7 @@ for (const part of table.split('[[function]]').slice(1)) {
       await page.locator('#run-tests').click();
       await expect(page.locator('.editor.violated'), body).toBeVisible();
       const said = await page.locator('#lesson h1').innerText();
-      expect([first(name), ...Object.keys(SEEN)], body).toContain(said);
+      expect([first(name), ...headlines], body).toContain(said);
       // The picture opens at the wrong decision. The harm is at the last stop.
       await page.locator('.stops button').last().click();
       await expect(page.locator(`.shop ${SEEN[said] ?? '.client'}`).first(), `${body}: ${said}`).toBeVisible();

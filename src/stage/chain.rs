@@ -32,7 +32,7 @@ pub fn ChainView(store: Store) -> impl IntoView {
 
 #[component]
 fn Stops(store: Store, chain: Arc<Chain>) -> impl IntoView {
-    let (promise, last) = (chain.promise, chain.stops.len() - 1);
+    let (clause, last) = (chain.clause, chain.stops.len() - 1);
     let nth = Memo::new(move |_| store.stop().map_or(0, |(_, nth)| last.min(nth)));
     let chain = StoredValue::new(chain);
     let heading = move || chain::heading(&chain.read_value(), nth.get(), &store.words());
@@ -54,7 +54,7 @@ fn Stops(store: Store, chain: Arc<Chain>) -> impl IntoView {
                 <h1 prop:textContent=move || heading().sentence></h1>
                 <p>
                     <span prop:textContent=move || heading().explanation></span>
-                    {move || is_last().then(|| view! { " "<VerdictTag store promise/> })}
+                    {move || is_last().then(|| view! { " "<VerdictTag store clause/> })}
                 </p>
             </div>
             <Side store chain nth is_wrong=false shows_correct/>

@@ -12,6 +12,7 @@ use model::time::Time;
 use player::Action;
 use scene::playback::counterexample::is_violation_shown;
 use scene::text::announcement::Sentence;
+use scene::text::promises::violation;
 
 /// Pauses playback once the violation has been shown. The user can resume it.
 fn pause_after_violation(store: Store, now: Memo<Time>) {
@@ -43,7 +44,7 @@ pub fn Outcome(store: Store) -> impl IntoView {
         None => store.text("comparison.before"),
     };
     // The takeaway below the picture shows the violation.
-    let violation = move || broken.get().map(|promise| store.text(&format!("violation.{promise}")));
+    let violation = move || broken.get().map(|clause| violation(clause, &store.words()).headline);
     speak(store, Speaker::Step, move || {
         [headline(), violation().unwrap_or_default()].map(Sentence::plain).into()
     });

@@ -11,8 +11,8 @@ use crate::store::Store;
 use crate::widgets::concept::VerdictTag;
 use crate::widgets::shapes::ShapeGroup;
 use crate::widgets::{Icon, clock_memo, frame_memo};
+use model::clause::Clause;
 use model::ids::ClientId;
-use model::promise::PromiseId;
 use model::time::Time;
 use player::Action;
 use scene::cluster::layout::Layout;
@@ -21,13 +21,14 @@ use scene::rulebook::note::mistakes;
 use scene::story_view::episode_notes::Note;
 use scene::text::announcement::Sentence;
 use scene::text::episode::LineView;
+use scene::text::promises::violation;
 use scene::text::worlds;
 
 /// Builds the home page's rule with the word of one side, which can be pressed.
 pub type RuleBuilder = fn(store: Store, is_changed: bool) -> AnyView;
 
 /// The promise that the changed rule has broken by now.
-pub fn broken(store: Store) -> Memo<Option<PromiseId>> {
+pub fn broken(store: Store) -> Memo<Option<Clause>> {
     clock_memo(store, move |frame| worlds::broken(frame, store.counterexample.read().as_ref()))
 }
 
@@ -151,15 +152,15 @@ fn Lines(store: Store, is_changed: bool) -> impl IntoView {
 fn Takeaway(store: Store, is_changed: bool) -> impl IntoView {
     let broken = broken(store);
     let text = Memo::new(move |_| {
-        let promise = broken.get()?;
+        let clause = broken.get()?;
         let words = store.words();
         if is_changed {
-            return Some(words.text(&format!("violation.{promise}")).to_string());
+            return Some(violation(clause, &words).headline);
         }
         if !store.is_compared.get() {
             return None;
         }
-        worlds::kept(&store.comparison.read(), &store.frame.read(), promise, &words)
+        worlds::kept(&store.comparison.read(), &store.frame.read(), clause, &words)
     });
     let own = if is_changed { store } else { store.comparison_store() };
     let count = frame_memo(own, move |frame| {
@@ -168,8 +169,8 @@ fn Takeaway(store: Store, is_changed: bool) -> impl IntoView {
     });
     let count = Signal::derive(move || Vec::from_iter(count.get().map(|count| count.paint(&store.words()))));
     let verdict = move || {
-        let promise = broken.get()?;
-        is_changed.then(|| view! { <VerdictTag store promise/> })
+        let clause = broken.get()?;
+        is_changed.then(|| view! { <VerdictTag store clause/> })
     };
     move || {
         match text.get() {

@@ -3,10 +3,10 @@
 use leptos::prelude::*;
 
 use crate::store::Store;
-use model::promise::PromiseId;
+use model::clause::Clause;
 use scene::text::concepts::Concept;
 use scene::text::explanation::Source;
-use scene::text::promises::{kind, verdict};
+use scene::text::promises::{kind, violation};
 
 #[component]
 pub fn ConceptLabel(store: Store, concept: Concept) -> impl IntoView {
@@ -15,12 +15,12 @@ pub fn ConceptLabel(store: Store, concept: Concept) -> impl IntoView {
 
 /// Says whether a violation concerns safety, liveness or only latency, and names the property.
 #[component]
-pub fn VerdictTag(store: Store, promise: PromiseId) -> impl IntoView {
-    let verdict = verdict(promise);
+pub fn VerdictTag(store: Store, clause: Clause) -> impl IntoView {
+    let text = violation(clause, &store.words());
     view! {
-        <span class=format!("concept verdict-tag of-{}", kind(promise).id())>
-            <b>{store.fill(&verdict.key, &verdict.args)}</b>
-            {section_link(store, Concept::of_promise(promise))}
+        <span class=format!("concept verdict-tag of-{}", kind(text.property).id())>
+            <b>{text.classification}</b>
+            {section_link(store, Concept::of_promise(text.property))}
         </span>
     }
 }

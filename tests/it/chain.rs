@@ -135,7 +135,7 @@ fn a_link_to_a_counterexample_has_the_same_chain_wherever_it_opens() {
             driver.receive(ToWorker::Load(run.plan.start(at)));
             assert_eq!(driver.receive(ToWorker::Chain { violation: None }), FromWorker::Chain(chain(&run)));
         }
-        assert!(chain(&run).is_some_and(|chain| chain.promise != PromiseId::WaitsLonger));
+        assert!(chain(&run).is_some_and(|chain| chain.clause.promise() != PromiseId::WaitsLonger));
     }
     assert_eq!(Driver::new().receive(ToWorker::Chain { violation: None }), FromWorker::Chain(None));
 }

@@ -166,7 +166,7 @@ fn account() -> Account {
 
 fn promise(name: PromiseId, verdict: Verdict, broken_at: Option<Time>) -> Promise {
     let not_checked = (verdict == Verdict::Waiting).then_some(NotChecked::NoMajority);
-    Promise { name, verdict, broken_at, not_checked }
+    Promise { name, verdict, broken_at, failed_clause: None, not_checked }
 }
 
 fn facts() -> PageStatus {

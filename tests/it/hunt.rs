@@ -254,16 +254,16 @@ fn counterexamples_for_two_wrong_rules_replay_on_the_page() {
                 _ => {}
             }
         };
-        if counterexample.promise == PromiseId::WaitsLonger {
+        if counterexample.clause.promise() == PromiseId::WaitsLonger {
             return;
         }
         found.fetch_add(1, Ordering::Relaxed);
         let mut world = World::new(1);
         world.ask(ToWorker::Load(counterexample.start));
         let frame = world.ask(ToWorker::Seek { at: counterexample.at }).frame;
-        let promise = frame.promises.iter().find(|promise| promise.name == counterexample.promise);
+        let promise = frame.promises.iter().find(|promise| promise.name == counterexample.clause.promise());
         let broken_at = promise.and_then(|promise| promise.broken_at);
-        assert_eq!(broken_at, Some(counterexample.at), "{} under {rules:?}", counterexample.promise);
+        assert_eq!(broken_at, Some(counterexample.at), "{} under {rules:?}", counterexample.clause.promise());
     });
     let found = found.into_inner();
     assert!(found > pairs / 4, "only {found} pairs did harm");

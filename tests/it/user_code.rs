@@ -209,7 +209,7 @@ fn in_each_task_only_the_right_snippet_passes() {
         let mut found = None;
         let runs = if body == task.solution() { sample_size(300, 3_000) } else { 3_000 };
         while hunt.runs() < runs && found.is_none() {
-            found = if let Progress::Done(found) = hunt.step() { Some(found.promise) } else { None };
+            found = if let Progress::Done(found) = hunt.step() { found.clause() } else { None };
         }
         assert_eq!(found.is_none(), body == task.solution(), "{body}");
         assert!(body != task.starter_code() || found == Some(task.breaks), "{body} breaks {found:?}");

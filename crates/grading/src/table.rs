@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use model::decisions::SIGNATURES;
 use model::words::Words;
+use scene::text::promises::violation;
 use serde::Serialize;
 
 use crate::class::{CSV_START, Class};
@@ -92,9 +93,11 @@ impl Row {
                     errors.push(lint);
                     Cell::Missing
                 }
-                (Some(Verdict::Fails { sentences, run, fits_link }), None) => {
-                    let sentences: Vec<String> =
-                        sentences.iter().map(|sentence| words.fill(&sentence.key, &sentence.args)).collect();
+                (Some(Verdict::Fails { clause, reasons, run, fits_link }), None) => {
+                    let text = violation(*clause, words);
+                    let mut sentences = vec![text.headline];
+                    sentences.extend(reasons.iter().map(|reason| words.fill(&reason.key, &reason.args)));
+                    sentences.push(text.classification);
                     let reason = format!("{}: {}", SIGNATURES[*task].name, sentences.join(" "));
                     Cell::Fails { reason, run: run.clone(), fits_link: *fits_link }
                 }

@@ -3,13 +3,13 @@
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
+use crate::clause::Clause;
 use crate::frame::{Frame, MessageKind};
 use crate::ids::{Endpoint, ServerId};
-use crate::promise::PromiseId;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Chain {
-    pub promise: PromiseId,
+    pub clause: Clause,
     /// The server that made the wrong decision, and the input to which it reacted.
     pub server: ServerId,
     pub input: Input,

@@ -6,6 +6,7 @@
 
 // What a run is made of.
 pub mod check;
+pub mod clause;
 pub mod clock;
 pub mod command;
 pub mod decisions;

@@ -72,7 +72,7 @@ impl Player {
     }
 
     pub(crate) fn ask_for_chain(&mut self, stop: usize) {
-        let violation = self.counterexample().map(|found| (found.promise, found.at));
+        let violation = self.counterexample().map(|found| (found.clause.promise(), found.at));
         self.then_send(ToWorker::Chain { violation }, Purpose::Chain(stop));
     }
 

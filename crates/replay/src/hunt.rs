@@ -26,7 +26,7 @@ use simulation::sim::Options;
 
 use crate::english_texts::english;
 use crate::progress::start_bar;
-use crate::report_lines::verdict_line;
+use crate::report_lines::violation_lines;
 use crate::{Outcome, print, print_stderr};
 
 pub const EXAMPLES: &str = "\
@@ -123,7 +123,8 @@ fn search(start: &Start, runs: Option<u32>, no_prepared: bool) -> Result<Outcome
     let prepared = if hunt.is_prepared() { ", by a prepared run" } else { "" };
     let (promise, changed_options) = (found.promise, changed_options(start, &found.plan.options));
     let words = english()?;
-    let verdict = verdict_line(promise, &words);
+    let verdict =
+        violation_lines(found.clause().context("the run that was found breaks no promise")?, &words);
     let reasons = if found.plan.rules.written.is_some() { explain(&found) } else { Vec::new() };
     let reasons: String = reasons.iter().map(|reason| words.fill(&reason.key, &reason.args) + "\n").collect();
     let text = format!(

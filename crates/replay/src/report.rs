@@ -26,7 +26,7 @@ use simulation::sim::ENGINE;
 
 use crate::english_texts::english;
 use crate::recording_report::print_recording;
-use crate::report_lines::{line_text, verdict_line, verdicts};
+use crate::report_lines::{line_text, verdicts, violation_lines};
 use crate::{Outcome, log_files, print, print_stderr};
 
 pub fn replay(sources: &[String], has_limits: bool) -> Result<Outcome> {
@@ -56,7 +56,8 @@ fn print_run(shared: &SharedRun) -> Result<Outcome> {
     let broken = last.promises.iter().any(|promise| promise.verdict == Verdict::Broken);
     let text: String = lines.iter().map(|line| line_text(line, &words)).collect();
     let verdicts = verdicts(&last.promises, "promise", &words);
-    let worst = worst(&last.promises).map(|promise| verdict_line(promise.name, &words)).unwrap_or_default();
+    let clause = worst(&last.promises).and_then(|promise| promise.failed_clause);
+    let worst = clause.map(|clause| violation_lines(clause, &words)).unwrap_or_default();
     let report = format!("{}\n{text}\n{verdicts}{worst}", header(shared, &last, &words));
     print(&report, if broken { Outcome::Broken } else { Outcome::Kept })
 }

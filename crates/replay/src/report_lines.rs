@@ -1,19 +1,19 @@
 //! Formats the lines that the reports of runs and of recordings share: events and verdicts.
 
+use model::clause::Clause;
 use model::frame::{Line, Promise, Verdict};
-use model::promise::PromiseId;
 use model::words::{Words, plain};
 use scene::text::concepts::Concept;
-use scene::text::promises::{not_checked_text, verdict};
+use scene::text::promises::{not_checked_text, violation};
 
 pub fn line_text(line: &Line, words: &Words) -> String {
     format!("{} {}\n", line.at, words.fill(&line.text, &line.args))
 }
 
-/// The line that says whether safety, liveness or only latency suffered.
-pub fn verdict_line(broken: PromiseId, words: &Words) -> String {
-    let verdict = verdict(broken);
-    words.fill(&verdict.key, &verdict.args) + "\n"
+/// Says whether safety or liveness is violated, and then what has happened.
+pub fn violation_lines(clause: Clause, words: &Words) -> String {
+    let text = violation(clause, words);
+    format!("{}\n{} {}\n", text.classification, text.headline, text.detail)
 }
 
 /// Formats the verdict on each promise. `texts` is the prefix of the promises' text keys. Promises

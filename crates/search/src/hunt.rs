@@ -144,7 +144,7 @@ impl Hunt {
         share::encode(&SharedRun { engine: ENGINE, start: start.clone() })?;
         Some(Counterexample {
             start,
-            promise: run.promise,
+            clause: run.clause()?,
             at: run.at,
             changed_options: run.plan.options.differences(&self.requested.options),
             is_minimal: is_smallest,

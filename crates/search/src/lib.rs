@@ -15,6 +15,7 @@
 mod audit;
 #[cfg(not(target_arch = "wasm32"))]
 mod batch;
+mod clause;
 mod correct_rules;
 mod counters;
 pub mod evidence;

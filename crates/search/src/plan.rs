@@ -4,7 +4,7 @@
 
 use model::command::{Command, Timed};
 use model::decisions::Decision;
-use model::ids::ClientId;
+use model::ids::{ClientId, RequestNumber};
 use model::promise::PromiseId;
 use model::rules::{Reads, Rule, Rules};
 use model::time::{Span, Time};
@@ -172,8 +172,8 @@ impl Plan {
 
 /// How a customer lags behind the same run under the correct rules.
 pub enum Delay {
-    /// The customer is still waiting for the result of a request.
-    Request(ClientId),
+    /// The customer still lacks the result of this request.
+    Request(ClientId, RequestNumber),
     /// The customer reads from any replica, and sees a staler balance.
     Balance(ClientId),
 }
@@ -183,10 +183,10 @@ fn delay(now: &Sim, correct: &Sim) -> Option<Delay> {
     let is_decided = |request: &Request| matches!(request.answer, Some(Answer::Outcome(_)));
     now.clients().iter().zip(correct.clients()).find_map(|(now, correct)| {
         let mut requests = now.requests.iter().zip(&correct.requests);
-        if requests
-            .any(|(now, correct)| now.number == correct.number && !is_decided(now) && is_decided(correct))
-        {
-            return Some(Delay::Request(now.id));
+        let late = requests
+            .find(|(now, correct)| now.number == correct.number && !is_decided(now) && is_decided(correct));
+        if let Some((request, _)) = late {
+            return Some(Delay::Request(now.id, request.number));
         }
         let reads_copy = now.reading.is_some_and(|reading| !reading.latest);
         let ((_, seen), (_, newer)) =

@@ -77,7 +77,7 @@ fn Feedback(editor: EditorState) -> impl IntoView {
     let violation = move || match editor.outcome.get() {
         Outcome::Violated(violation) if editor.code_error.with(Option::is_none) => {
             let reasons = violation.reasons.iter().map(|reason| store.fill(&reason.key, &reason.args));
-            Some((editor.task.get().violated(violation.promise), reasons.collect::<Vec<_>>().join(" ")))
+            Some((violation.clause, reasons.collect::<Vec<_>>().join(" ")))
         }
         _ => None,
     };
@@ -89,7 +89,7 @@ fn Feedback(editor: EditorState) -> impl IntoView {
     });
     view! {
         <div class="feedback">
-            {move || violation().map(|(promise, reasons)| view! { <div><VerdictTag store promise/>" "<span>{reasons}</span></div> })}
+            {move || violation().map(|(clause, reasons)| view! { <div><VerdictTag store clause/>" "<span>{reasons}</span></div> })}
             {move || hint().map(|text| view! { <p class="task-hint"><b>{store.text("write.hint")}</b>" "<span>{text}</span></p> })}
         </div>
     }

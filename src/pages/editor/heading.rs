@@ -12,7 +12,7 @@ use model::wire::{HuntStatus, Violation};
 use model::words::plain;
 use scene::text::announcement::Sentence;
 use scene::text::labels::{args, grouped};
-use scene::text::promises::visible_promise;
+use scene::text::promises::violation;
 
 #[component]
 pub fn Heading(editor: EditorState) -> impl IntoView {
@@ -35,19 +35,14 @@ pub fn Heading(editor: EditorState) -> impl IntoView {
             // The hunt is over, and its run is still opening.
             _ => before.cloned().unwrap_or_default(),
         },
-        Outcome::Violated(Violation { promise, chain, .. }) => {
+        Outcome::Violated(Violation { clause, .. }) => {
             let task = editor.task.get();
             // The expected failure of a task's starter code has its own headline.
-            let is_first = editor.body.with(|body| *body == task.starter_code()) && promise == task.breaks;
-            text(&if is_first {
-                format!("write.starter-failure.{}", task.name())
-            } else if let Some(key) = task.specific_verdict(promise) {
-                key.to_string()
+            if clause == task.breaks && editor.body.with(|body| *body == task.starter_code()) {
+                text(&format!("write.starter-failure.{}", task.name()))
             } else {
-                let outcome = chain.as_ref().and_then(|chain| chain.stops.last());
-                let seen = outcome.map(|stop| visible_promise(promise, &stop.wrong.clients));
-                format!("write.violation.{}", seen.unwrap_or(promise))
-            })
+                violation(clause, &store.words()).headline
+            }
         }
         Outcome::Fixed => text("write.fixed"),
         Outcome::Passed(so_far) => runs("write.passed", so_far),

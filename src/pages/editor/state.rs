@@ -365,12 +365,12 @@ impl EditorState {
     /// Reports a violation that occurs during ordinary playback, outside a hunt.
     fn watch_for_violations(&self) {
         let (editor, worst) =
-            (*self, clock_memo(self.store, |frame| Some((worst(&frame.promises)?.name, frame.at))));
+            (*self, clock_memo(self.store, |frame| Some((worst(&frame.promises)?.failed_clause?, frame.at))));
         Effect::new(move |_| {
-            let Some((promise, now)) = worst.get() else { return };
+            let Some((clause, now)) = worst.get() else { return };
             if matches!(editor.outcome.get_untracked(), Outcome::Running | Outcome::Fixed) {
-                let at = now + promise.display_delay();
-                let violation = Violation { promise, at, evaluation: None, reasons: Vec::new(), chain: None };
+                let at = now + clause.promise().display_delay();
+                let violation = Violation { clause, at, evaluation: None, reasons: Vec::new(), chain: None };
                 editor.outcome.set(Outcome::Violated(violation));
             }
         });

@@ -21,6 +21,7 @@ use scene::rulebook::note::{mistakes, variant_name};
 use scene::rulebook::{RulebookState, SLOTS, named_bugs};
 use scene::text::commands;
 use scene::text::labels::{args, grouped};
+use scene::text::promises::violation;
 
 #[component]
 pub fn HuntPanel(store: Store, book: RwSignal<RulebookState>, game: RwSignal<Option<Game>>) -> impl IntoView {
@@ -184,7 +185,7 @@ fn Found(
     let found = store.fill(found, &args([("runs", plain(grouped(runs.into())))]));
     let restore =
         move |_| book.update(|book| book.rules.extend(mistakes(&book.rules).into_iter().map(Rule::right)));
-    let why = store.text(&format!("violation-detail.{}", counterexample.promise));
+    let why = violation(counterexample.clause, &store.words()).detail;
     view! {
         <ul class="changed-words">{words}{variant.map(|name| view! { <li class="variant">{name}</li> })}</ul>
         <p>{found}</p>
@@ -215,8 +216,9 @@ pub fn CounterexampleSteps(
     let nothing_to_do =
         steps.is_empty().then(|| view! { <p><b>{store.text("search.nothing-to-do")}</b></p> });
     let world = commands::describe_options(&counterexample.changed_options, &chosen_options, &store.words());
+    let text = violation(counterexample.clause, &store.words());
     // Higher latency is not a safety violation, so present it less dramatically.
-    let is_slower = counterexample.promise == PromiseId::WaitsLonger;
+    let is_slower = text.property == PromiseId::WaitsLonger;
     let mood = if is_slower { Mood::Waiting } else { Mood::Shocked };
     view! {
         {world.map(|world| view! { <p class="small">{world}</p> })}
@@ -224,9 +226,9 @@ pub fn CounterexampleSteps(
         {nothing_to_do}
         <div class="violation" class:slower=is_slower>
             <Face mood/>
-            <h2>{store.text(&format!("violation.{}", counterexample.promise))}</h2>
+            <h2>{text.headline}</h2>
         </div>
-        <VerdictTag store promise=counterexample.promise/>
+        <VerdictTag store clause=counterexample.clause/>
     }
 }
 

@@ -50,7 +50,7 @@ pub fn chain(run: &Shrunk) -> Option<Chain> {
         stops.push(Stop { wrong: wrong.run.frame(Stride::Line, Focus::default()), correct });
     }
     stops.push(Stop { wrong: wrong.state_at(end), correct: correct.state_at(end) });
-    Some(Chain { promise: run.promise, server, input: input(&event), stops })
+    Some(Chain { clause: run.clause()?, server, input: input(&event), stops })
 }
 
 #[derive(Clone)]

@@ -58,7 +58,7 @@ fn reason<const COUNT: usize>(name: &str, args: [(&str, Arg); COUNT]) -> Reason 
 
 fn delay(run: &Shrunk) -> Option<Reason> {
     let (name, client) = match run.plan.delay(run.at)? {
-        Delay::Request(client) => ("waits", client),
+        Delay::Request(client, _) => ("waits", client),
         Delay::Balance(client) => ("stale", client),
     };
     let customer = Arg::Word(client.name_key());

@@ -390,7 +390,13 @@ pub fn verdicts(sim: &Sim, promises: &Promises) -> Vec<Promise> {
             PromiseVerdict::Waiting => (Verdict::Waiting, None),
             PromiseVerdict::Broken(at) => (Verdict::Broken, Some(at)),
         };
-        Promise { name, verdict, broken_at, not_checked: promises.not_checked(sim, name) }
+        Promise {
+            name,
+            verdict,
+            broken_at,
+            failed_clause: promises.failed_clause(name),
+            not_checked: promises.not_checked(sim, name),
+        }
     };
     promises.verdicts().into_iter().map(promise).collect()
 }

@@ -22,24 +22,25 @@ impl Driver {
         };
         let rule = Rule::Written(Some(code));
         let rules = vec![rule];
-        let Some(Counterexample { start, promise, at, .. }) = before else {
+        let Some(Counterexample { start, clause, at, .. }) = before else {
             let now = self.run.sim.now();
             *self = self.with_rules(rules);
             self.seek(now);
             return FromWorker::UserCodeApplied { rule, violation: None, lint, done: self.done(None) };
         };
         *self = Driver::of(&Start { rules, ..start });
+        let promise = clause.promise();
         // With different code, the same violation may occur slightly later.
         let at = at + promise.display_delay();
-        let violation = self.violation(promise, at).map(|run| {
+        let violation = self.violation(promise, at).and_then(|run| {
             let blamed = blame(&run);
-            Violation {
-                promise: run.promise,
+            Some(Violation {
+                clause: run.clause()?,
                 at: run.at + run.promise.display_delay(),
                 reasons: reasons(&run, blamed.as_ref()),
                 evaluation: blamed.map(|blamed| blamed.evaluation),
                 chain: chain(&run),
-            }
+            })
         });
         self.seek(violation.as_ref().map_or(at, |violation| violation.at));
         FromWorker::UserCodeApplied { rule, violation, lint, done: self.done(None) }

@@ -25,6 +25,7 @@ mod step;
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
+use crate::clause::Clause;
 use crate::clock::ClockRate;
 use crate::command::Refusal;
 use crate::ids::{ClientId, Endpoint, ServerId};
@@ -689,6 +690,8 @@ pub struct Promise {
     pub verdict: Verdict,
     /// When it was broken for the first time.
     pub broken_at: Option<Time>,
+    /// The clause that failed then.
+    pub failed_clause: Option<Clause>,
     /// If present, the promise could not break now, so `verdict` says only that it has not broken so far.
     pub not_checked: Option<NotChecked>,
 }

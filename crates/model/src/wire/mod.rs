@@ -16,6 +16,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::chain::Chain;
+use crate::clause::Clause;
 use crate::command::{Command, Refusal, Timed};
 use crate::frame::{Evaluation, Frame, ProgressMarks, SliderTrack, Stride};
 use crate::ids::ServerId;
@@ -267,7 +268,7 @@ impl HuntStatus {
 pub struct Counterexample {
     /// The run, positioned just before its first step.
     pub start: Start,
-    pub promise: PromiseId,
+    pub clause: Clause,
     /// When the promise breaks.
     pub at: Time,
     /// The simulation options that differ from the defaults.
@@ -409,7 +410,7 @@ pub enum OpenError {
 /// A promise violation caused by user code.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Violation {
-    pub promise: PromiseId,
+    pub clause: Clause,
     /// When its effect becomes visible on screen.
     pub at: Time,
     /// The call to user code that is to blame.

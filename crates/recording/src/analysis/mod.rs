@@ -13,6 +13,7 @@ pub mod story;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use model::clause::Clause;
 use model::frame::recording::{Finding, LeaderChange, LocalizedText, SourceLine};
 use model::frame::{Line, Mark, MarkKind, MessageKind, Promise, Role, Verdict};
 use model::ids::{SERVERS_MAX, ServerId};
@@ -219,12 +220,23 @@ impl Run {
                 name,
                 verdict: Verdict::Broken,
                 broken_at: found.proof.last().map(|nth| self.time(*nth)),
+                failed_clause: Some(Clause::Whole(name)),
                 not_checked: None,
             },
-            None if self.checked.contains(&name) => {
-                Promise { name, verdict: Verdict::Kept, broken_at: None, not_checked: None }
-            }
-            None => Promise { name, verdict: Verdict::NotVisible, broken_at: None, not_checked: None },
+            None if self.checked.contains(&name) => Promise {
+                name,
+                verdict: Verdict::Kept,
+                broken_at: None,
+                failed_clause: None,
+                not_checked: None,
+            },
+            None => Promise {
+                name,
+                verdict: Verdict::NotVisible,
+                broken_at: None,
+                failed_clause: None,
+                not_checked: None,
+            },
         };
         CHECKED.into_iter().chain(UNCHECKABLE).map(promise).collect()
     }

@@ -17,13 +17,14 @@ use crate::text::Wording;
 use crate::text::explanation::{RuleLine, pins, rule_line};
 use crate::text::headline::{headline, of_line};
 use crate::text::labels::{self, args};
+use crate::text::promises::violation;
 pub use receipt::{Receipt, receipt};
 
 /// The short name of a stop, for its button.
 pub fn label(chain: &Chain, nth: usize, words: &Words) -> String {
     match &chain.stops[nth].wrong.step {
         _ if nth == 0 => words.fill("chain.decision", &args([("server", plain(chain.server))])),
-        None => words.text(&format!("violation.{}", chain.promise)).to_string(),
+        None => violation(chain.clause, words).headline,
         Some(step) => match &step.explanation {
             Some(explanation) => words.fill(&explanation.decision, &explanation.args),
             None => words.fill(&step.line.text, &step.line.args),
@@ -40,8 +41,8 @@ pub fn heading(chain: &Chain, nth: usize, words: &Words) -> Wording {
     let (title, lead) = if nth == 0 {
         (words.fill("chain.heading", &args([server])), Some(input(chain, words)))
     } else if nth + 1 == chain.stops.len() {
-        let text = |table| words.text(&format!("{table}.{}", chain.promise)).to_string();
-        return Wording { sentence: text("violation"), explanation: text("violation-detail") };
+        let text = violation(chain.clause, words);
+        return Wording { sentence: text.headline, explanation: text.detail };
     } else {
         let ms = frame.at.since(chain.stops[0].wrong.at).ms();
         let seconds = ("seconds", plain(format!("{}.{}", ms / 1_000, ms % 1_000 / 100)));
@@ -97,7 +98,7 @@ pub fn caption(chain: &Chain, nth: usize, frame: &Frame, words: &Words) -> RuleL
             Wording::alone(words.fill("chain.nothing", &args([("server", plain(chain.server))])))
         }
         None if nth + 1 == chain.stops.len() && frame.rules == chain.stops[0].wrong.rules => {
-            Wording::alone(words.text(&format!("violation.{}", chain.promise)))
+            Wording::alone(violation(chain.clause, words).headline)
         }
         None => headline(frame, words).unwrap_or_default(),
     };
@@ -121,7 +122,7 @@ pub fn picture(
 /// logs.
 fn panels(chain: &Chain, nth: usize) -> Panels {
     let Stop { wrong, correct } = &chain.stops[nth];
-    let ring = chain.promise == PromiseId::OneLeaderPerTerm
+    let ring = chain.clause.promise() == PromiseId::OneLeaderPerTerm
         || wrong.servers.iter().chain(&correct.servers).all(|server| server.last_index == 0);
     let caches = pins(wrong).chain(pins(correct)).any(|pin| matches!(pin, Pin::CacheRow { .. }));
     Panels { ring, logs: !ring, caches }

@@ -39,7 +39,7 @@ pub fn receipt(chain: &Chain, frame: &Frame, words: &Words) -> Option<Receipt> {
     let id =
         wrong.clients.iter().rev().filter(|client| !told(client, &[], words).is_empty()).max_by_key(harm)?.id;
     let client = frame.client(id)?;
-    let promise = chain.promise;
+    let promise = chain.clause.promise();
     let lost = lost(frame, client).filter(|_| promise == PromiseId::DoneIsKept).unwrap_or_default();
     let mut told = told(client, &lost, words);
     if told.is_empty() {

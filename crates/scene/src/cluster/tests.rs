@@ -469,6 +469,7 @@ fn servers_that_disagree_on_a_balance_say_so() {
         name: PromiseId::SameOrder,
         verdict: Verdict::Broken,
         broken_at: None,
+        failed_clause: None,
         not_checked: None,
     }];
     assert_eq!(balances(&frame)[..3], disputed, "they went different ways");

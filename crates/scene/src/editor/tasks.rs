@@ -2,14 +2,15 @@
 //! starts with plausible but wrong code and offers snippets to fix it. This module also converts between
 //! function bodies and a source file. The tasks' texts are in `locales/*/write.toml`.
 
+use model::clause::Clause;
 use model::decisions::{Decision, SIGNATURES, find_definitions};
 use model::lesson::LessonId;
 use model::promise::PromiseId;
 
 pub struct Task {
     pub decision: Decision,
-    /// The promise that the starter code breaks.
-    pub breaks: PromiseId,
+    /// How the starter code fails.
+    pub breaks: Clause,
     /// A seed with which the hunt finds a short counterexample.
     pub seed: u32,
     /// The lesson that teaches this task's pattern.
@@ -57,18 +58,6 @@ impl Task {
 
     pub fn name(&self) -> &'static str {
         self.decision.signature().name
-    }
-
-    /// The key of a text that replaces the general one for a broken promise, where that would mislead.
-    pub fn specific_verdict(&self, broken: PromiseId) -> Option<&'static str> {
-        // The checker only sees an order without an outcome. Here the order is not late but dropped.
-        let is_dropped = self.decision == Decision::AlreadyDone && broken == PromiseId::WaitsLonger;
-        is_dropped.then_some("write.order-dropped")
-    }
-
-    /// The property that the verdict names. A dropped order is never served, which is worse than a delay.
-    pub fn violated(&self, broken: PromiseId) -> PromiseId {
-        if self.specific_verdict(broken).is_some() { PromiseId::ServesAgain } else { broken }
     }
 
     /// The source of the whole function, with the given body.
@@ -124,7 +113,7 @@ pub fn bodies(text: &str) -> Vec<(Decision, String)> {
 pub static TASKS: [Task; 12] = [
     Task {
         decision: Decision::IsMajority,
-        breaks: PromiseId::DoneIsKept,
+        breaks: Clause::PurchaseLost,
         seed: 16,
         lesson: LessonId::MajorityQuorum,
         surrounding_code: ["count ", " servers / 2"],
@@ -133,7 +122,7 @@ pub static TASKS: [Task; 12] = [
     },
     Task {
         decision: Decision::Confirmed,
-        breaks: PromiseId::DoneIsKept,
+        breaks: Clause::PurchaseLost,
         seed: 1,
         lesson: LessonId::WriteAheadLog,
         surrounding_code: ["log.", ""],
@@ -142,7 +131,7 @@ pub static TASKS: [Task; 12] = [
     },
     Task {
         decision: Decision::OnRequest,
-        breaks: PromiseId::DoneIsKept,
+        breaks: Clause::PurchaseLost,
         seed: 1,
         lesson: LessonId::UpdateQueue,
         surrounding_code: ["if queue.waiting < queue.limit {\n  ", "\n} else {\n  \"busy\"\n}"],
@@ -151,7 +140,7 @@ pub static TASKS: [Task; 12] = [
     },
     Task {
         decision: Decision::AlreadyDone,
-        breaks: PromiseId::AtMostOnce,
+        breaks: Clause::AppliedTwice,
         seed: 1,
         lesson: LessonId::IdempotentReceiver,
         surrounding_code: ["", ""],
@@ -164,7 +153,7 @@ pub static TASKS: [Task; 12] = [
     },
     Task {
         decision: Decision::MayBuy,
-        breaks: PromiseId::MoneyAndGoods,
+        breaks: Clause::Overdrawn,
         seed: 1,
         lesson: LessonId::SingleServer,
         surrounding_code: ["", " && shop.stock > 0"],
@@ -173,7 +162,7 @@ pub static TASKS: [Task; 12] = [
     },
     Task {
         decision: Decision::ElectionTimeout,
-        breaks: PromiseId::ServesAgain,
+        breaks: Clause::NothingCommitted,
         seed: 2,
         lesson: LessonId::Heartbeat,
         surrounding_code: ["", ""],
@@ -182,7 +171,7 @@ pub static TASKS: [Task; 12] = [
     },
     Task {
         decision: Decision::OnMessage,
-        breaks: PromiseId::ServesAgain,
+        breaks: Clause::NothingCommitted,
         seed: 3,
         lesson: LessonId::GenerationClock,
         surrounding_code: ["if message.term > me.term { return \"join\"; }\n", "\"obey\""],
@@ -196,7 +185,7 @@ pub static TASKS: [Task; 12] = [
     },
     Task {
         decision: Decision::GrantsVote,
-        breaks: PromiseId::DoneIsKept,
+        breaks: Clause::PurchaseLost,
         seed: 1,
         lesson: LessonId::LeaderAndFollowers,
         surrounding_code: [
@@ -213,7 +202,7 @@ pub static TASKS: [Task; 12] = [
     },
     Task {
         decision: Decision::Fits,
-        breaks: PromiseId::SameAccounts,
+        breaks: Clause::Whole(PromiseId::SameAccounts),
         seed: 4,
         lesson: LessonId::LeaderAndFollowers,
         surrounding_code: ["", ""],
@@ -226,7 +215,7 @@ pub static TASKS: [Task; 12] = [
     },
     Task {
         decision: Decision::FollowerCommit,
-        breaks: PromiseId::SameAccounts,
+        breaks: Clause::Whole(PromiseId::SameAccounts),
         seed: 4,
         lesson: LessonId::HighWaterMark,
         surrounding_code: ["min(leader_commit, ", ")"],
@@ -235,7 +224,7 @@ pub static TASKS: [Task; 12] = [
     },
     Task {
         decision: Decision::Committed,
-        breaks: PromiseId::DoneIsKept,
+        breaks: Clause::PurchaseLost,
         seed: 1,
         lesson: LessonId::MajorityQuorum,
         surrounding_code: ["let sorted = copies.sorted();\nsorted[", "]"],
@@ -244,7 +233,7 @@ pub static TASKS: [Task; 12] = [
     },
     Task {
         decision: Decision::MayCommit,
-        breaks: PromiseId::DoneIsKept,
+        breaks: Clause::PurchaseLost,
         seed: 1,
         lesson: LessonId::Boss,
         surrounding_code: ["", ""],

@@ -14,8 +14,8 @@ use model::wire::Counterexample;
 /// internal state, playback also continues until that run has answered all requests.
 pub fn is_violation_shown(counterexample: &Counterexample, now: Time, right: Option<&Frame>) -> bool {
     let mut requests = right.into_iter().flat_map(|frame| &frame.clients).flat_map(|client| &client.requests);
-    let is_soon_over = counterexample.promise.needs_cluster();
-    now >= counterexample.at + counterexample.promise.display_delay()
+    let is_soon_over = counterexample.clause.promise().needs_cluster();
+    now >= counterexample.at + counterexample.clause.promise().display_delay()
         && (is_soon_over || !requests.any(|request| request.waiting))
 }
 
@@ -23,7 +23,8 @@ pub fn is_violation_shown(counterexample: &Counterexample, now: Time, right: Opt
 pub fn with_customer(mut found: Counterexample) -> Counterexample {
     let buy = Command::buy(ClientId::of_customer(1), Item::LegendarySword);
     let at = (found.at + Span::from_ms(1)).round_up_to_ms();
-    if found.promise == PromiseId::ServesAgain && found.start.commands.last().is_some_and(|last| last.at < at)
+    if found.clause.promise() == PromiseId::ServesAgain
+        && found.start.commands.last().is_some_and(|last| last.at < at)
     {
         found.start.commands.push(Timed { at, command: buy });
     }

@@ -1,10 +1,10 @@
 //! Selects the promises that the page shows: the list in the promises panel, and the one broken promise
-//! that a headline reports. Also classifies a violation as one of safety, liveness or only latency.
+//! that a headline reports. Also words a violation.
 
-use model::frame::{Client, Frame, Promise, Verdict};
+use model::clause::Clause;
+use model::frame::{Frame, Promise, Verdict};
 use model::promise::{NotChecked, PromiseId, PromiseKind};
 use model::rules::Reads;
-use model::wire::Reason;
 use model::words::{Words, word};
 
 use super::concepts::Concept;
@@ -28,13 +28,37 @@ pub const fn kind(promise: PromiseId) -> Concept {
     }
 }
 
-/// The sentence that classifies a violation, such as "Safety violated: Leader Completeness."
-pub fn verdict(promise: PromiseId) -> Reason {
-    let key = if kind(promise) == Concept::Latency { "verdict.slower" } else { "verdict.violated" };
-    let property = Concept::of_promise(promise);
-    Reason {
-        key: key.to_string(),
-        args: args([("kind", word(kind(promise).key())), ("property", word(property.key()))]),
+/// The words for a violation, wherever it is reported.
+pub struct ViolationText {
+    /// Such as "An account is overdrawn."
+    pub headline: String,
+    pub detail: String,
+    /// Such as "Safety violated: Leader Completeness."
+    pub classification: String,
+    /// The promise whose kind and standard name the classification gives.
+    pub property: PromiseId,
+}
+
+pub fn violation(clause: Clause, words: &Words) -> ViolationText {
+    // Only a comparison reveals a dropped order, but it is never served, which is worse than a delay.
+    let property = if clause == Clause::OrderDropped { PromiseId::ServesAgain } else { clause.promise() };
+    let name = clause.name();
+    let classification = match kind(property) {
+        Concept::Latency => words.text(&format!("verdict.{name}")).to_string(),
+        kind => {
+            let property = Concept::of_promise(property);
+            words.fill(
+                "verdict.violated",
+                &args([("kind", word(kind.key())), ("property", word(property.key()))]),
+            )
+        }
+    };
+    ViolationText {
+        headline: words.text(&format!("violation.{name}")).to_string(),
+        // The promises of recordings have no details.
+        detail: words.get(&format!("violation-detail.{name}")).unwrap_or_default().to_string(),
+        classification,
+        property,
     }
 }
 
@@ -71,28 +95,11 @@ pub fn worst(promises: &[Promise]) -> Option<&Promise> {
     broken.min_by_key(|promise| (promise.name.rank(), promise.broken_at))
 }
 
-/// The promise whose headline matches what the stage shows. A lost sword is confusing if the
-/// customer still has other swords, and a customer who has read stale data is not visibly waiting. Both
-/// cases are reported as `LatestIsLatest`, because the customer got an untrue answer.
-pub fn visible_promise(broken: PromiseId, clients: &[Client]) -> PromiseId {
-    let has_goods = |client: &Client| client.account.items.values().any(|count| *count > 0);
-    let mut victims = clients.iter().filter(|client| client.account.has_violation).peekable();
-    let is_untrue = match broken {
-        PromiseId::DoneIsKept => victims.peek().is_some() && victims.all(has_goods),
-        PromiseId::WaitsLonger => clients.iter().any(|client| client.last_view.is_some()),
-        _ => false,
-    };
-    if is_untrue { PromiseId::LatestIsLatest } else { broken }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::cluster::tests;
-    use model::frame::View;
-    use model::ids::ServerId;
-    use model::promise::PromiseId::{DoneIsKept, LatestIsLatest, LogsMatch, SameOrder, WaitsLonger};
-    use model::shop::Item;
+    use model::promise::PromiseId::{DoneIsKept, LogsMatch, SameOrder};
 
     fn names(mut frame: Frame, broken: Option<PromiseId>) -> Vec<PromiseId> {
         let promise = |name| Promise {
@@ -100,6 +107,7 @@ mod tests {
             name,
             verdict: if Some(name) == broken { Verdict::Broken } else { Verdict::Kept },
             broken_at: None,
+            failed_clause: None,
         };
         frame.promises = [LogsMatch, SameOrder, DoneIsKept].map(promise).into();
         shown(&frame).map(|promise| promise.name).collect()
@@ -108,10 +116,10 @@ mod tests {
     #[test]
     fn a_verdict_says_whether_safety_liveness_or_only_latency_suffered() {
         let words = tests::words("en");
-        let sentence = |promise| words.fill(&verdict(promise).key, &verdict(promise).args);
-        assert_eq!(sentence(PromiseId::CommittedStays), "Safety violated: Leader Completeness.");
-        assert_eq!(sentence(PromiseId::ServesAgain), "Liveness violated: Availability.");
-        assert_eq!(sentence(WaitsLonger), "Only latency suffered.");
+        let sentence = |clause| violation(clause, &words).classification;
+        assert_eq!(sentence(Clause::LeaderLacksEntry), "Safety violated: Leader Completeness.");
+        assert_eq!(sentence(Clause::NothingCommitted), "Liveness violated: Availability.");
+        assert_eq!(sentence(Clause::LateReply), "Only latency suffered.");
     }
 
     #[test]
@@ -125,20 +133,6 @@ mod tests {
             "State Machine Safety (Raft paper §5.4.3)",
         ];
         assert_eq!(FIGURE_3.map(|promise| Concept::of_promise(promise).label(&words)), expected);
-    }
-
-    #[test]
-    fn visible_promise_matches_what_customers_show() {
-        let mut clients = tests::frame().clients;
-        let both =
-            |clients: &[Client]| [DoneIsKept, WaitsLonger].map(|broken| visible_promise(broken, clients));
-        clients[0].account.has_violation = true;
-        clients[0].account.items.clear();
-        assert_eq!(both(&clients), [DoneIsKept, WaitsLonger]);
-        clients[0].account.items.insert(Item::LegendarySword, 9);
-        let items = clients[0].account.items.clone();
-        clients[0].last_view = Some(View { server: ServerId::new(2), as_of: 1, money: 0, items });
-        assert_eq!(both(&clients), [LatestIsLatest; 2]);
     }
 
     #[test]

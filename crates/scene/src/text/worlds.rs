@@ -1,6 +1,7 @@
 //! Tells the two runs of a comparison. Each gets a few lines, preferably those in which it differs from the other, and
 //! a takeaway.
 
+use model::clause::Clause;
 use model::frame::{Client, Fact, Frame, Verdict};
 use model::ids::ClientId;
 use model::promise::PromiseId;
@@ -60,17 +61,18 @@ fn state(frame: &Frame) -> Option<Fact> {
     }
 }
 
-/// The promise that the changed rule has broken by now.
-pub fn broken(changed: &Frame, counterexample: Option<&Counterexample>) -> Option<PromiseId> {
+/// The clause of the worst promise that the changed rule has broken by now.
+pub fn broken(changed: &Frame, counterexample: Option<&Counterexample>) -> Option<Clause> {
     // A delay is measured against a second run, so the frame has no verdict on it.
-    let delay =
-        counterexample.filter(|found| found.promise == PromiseId::WaitsLonger && changed.at >= found.at);
-    worst(&changed.promises).map(|promise| promise.name).or(delay.map(|found| found.promise))
+    let delay = counterexample
+        .filter(|found| found.clause.promise() == PromiseId::WaitsLonger && changed.at >= found.at);
+    worst(&changed.promises).and_then(|promise| promise.failed_clause).or(delay.map(|found| found.clause))
 }
 
-/// The takeaway of the correct run, where the changed rule has `broken` a promise. `None` while its customer still waits,
+/// The takeaway of the correct run, where the changed rule has broken a promise. `None` while its customer still waits,
 /// and if it has broken the promise too.
-pub fn kept(correct: &Frame, changed: &Frame, broken: PromiseId, words: &Words) -> Option<String> {
+pub fn kept(correct: &Frame, changed: &Frame, clause: Clause, words: &Words) -> Option<String> {
+    let broken = clause.promise();
     let shown = customer(changed);
     let [here, there] =
         [correct, changed].map(|frame| frame.clients.iter().find(|it| shown.contains(&it.id)));
@@ -82,8 +84,10 @@ pub fn kept(correct: &Frame, changed: &Frame, broken: PromiseId, words: &Words) 
     let has_sword = |client: Option<&Client>| {
         client.is_some_and(|it| it.account.items.get(&Item::LegendarySword).is_some_and(|count| *count > 0))
     };
-    Some(match broken {
-        PromiseId::WaitsLonger => words.text("comparison.faster").to_string(),
+    Some(match clause {
+        Clause::LateReply => words.text("comparison.faster").to_string(),
+        Clause::OldBalance => words.text("comparison.newer").to_string(),
+        Clause::OrderDropped | Clause::OrderTurnedAway => words.text("comparison.served").to_string(),
         _ if shown == [ClientId::of_customer(1)] && has_sword(here) && !has_sword(there) => {
             words.text("episode.takeaway.bought").to_string()
         }

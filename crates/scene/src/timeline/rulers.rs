@@ -22,7 +22,7 @@ use crate::graphics::geometry::Point;
 use crate::graphics::label::{Anchor, FONT, Label, bold_width};
 use crate::graphics::shape::{Shape, group, line, path_shape};
 use crate::text::labels;
-use crate::text::promises::worst;
+use crate::text::promises::{violation, worst};
 
 /// The height of the times row, and the positions within it.
 pub(super) const TIMES_ROW: f64 = 30.0;
@@ -110,7 +110,7 @@ impl Diagram {
     fn place_violation_name(&self, words: &Words) -> Option<ViolationName> {
         let promise = worst(&self.timeline.promises)?;
         let position = self.axis.at(promise.broken_at?);
-        let text = format!("▲ {}", words.text(&format!("violation.{}", promise.name)));
+        let text = format!("▲ {}", violation(promise.failed_clause?, words).headline);
 
         let along = if self.view.is_vertical {
             position + VIOLATION_DROP

@@ -7,8 +7,9 @@
 //! With `mark=apply-on-append`, servers apply entries without ever deciding to commit them, so there is
 //! nothing to record. `same-order` and `done-is-kept` detect the losses in that case.
 
-use super::{Broken, ensure};
+use super::ensure;
 use crate::sim::{Detail, Sim};
+use model::clause::Clause;
 use model::ids::{EntryId, Index, ServerId, Term};
 use model::sorted::SortedMap;
 use raft::{Entry, Note};
@@ -24,14 +25,14 @@ pub struct CommitHistory {
 
 impl CommitHistory {
     /// Fails if a leader commits an entry at an index where another one was committed.
-    pub fn see(&mut self, sim: &Sim, detail: &Detail) -> Result<(), Broken> {
+    pub fn see(&mut self, sim: &Sim, detail: &Detail) -> Result<(), Clause> {
         let Detail::Noted { server, note } = detail else { return Ok(()) };
         match (note, sim.node(*server)) {
             (Note::Recovers { .. }, _) if sim.keeps_only_accounts() => *self = CommitHistory::default(),
             (Note::CommitIndexRises { decided: true, .. }, _) => self.deciding = Some(*server),
             (Note::Applies { entry, .. }, Some(node)) if self.deciding == Some(*server) => {
                 let (first, _) = self.committed.get_or_insert_with(entry.id.index, || (*entry, node.term()));
-                return ensure(first == entry);
+                return ensure(first == entry, Clause::IndexCommittedTwice);
             }
             _ => {}
         }

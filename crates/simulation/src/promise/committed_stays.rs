@@ -2,8 +2,9 @@
 //! may be committed at its index, and every leader of a later term must hold it.
 
 use super::commit_history::CommitHistory;
-use super::{Broken, Check, ensure, holds};
+use super::{Check, ensure, holds};
 use crate::sim::{Detail, Sim, TraceEvent};
+use model::clause::Clause;
 use raft::Note;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -12,13 +13,14 @@ pub struct CommittedStays {
 }
 
 impl Check for CommittedStays {
-    fn see(&mut self, sim: &Sim, detail: &Detail) -> Result<(), Broken> {
+    fn see(&mut self, sim: &Sim, detail: &Detail) -> Result<(), Clause> {
         self.history.see(sim, detail)?;
         let Detail::Noted { server, note: Note::Leads { term, .. } } = detail else { return Ok(()) };
-        ensure(self.history.committed_before(*term).all(|entry| holds(sim, *server, entry)))
+        let is_complete = self.history.committed_before(*term).all(|entry| holds(sim, *server, entry));
+        ensure(is_complete, Clause::LeaderLacksEntry)
     }
 
-    fn after(&mut self, _sim: &Sim, _event: &TraceEvent) -> Result<(), Broken> {
+    fn after(&mut self, _sim: &Sim, _event: &TraceEvent) -> Result<(), Clause> {
         self.history.end_event();
         Ok(())
     }
@@ -34,7 +36,7 @@ mod tests {
     use model::ids::{Index, ServerId};
     use raft::Entry;
 
-    fn check_after_purchase(fixture: &Fixture, now: Vec<Detail>) -> Result<(), Broken> {
+    fn check_after_purchase(fixture: &Fixture, now: Vec<Detail>) -> Result<(), Clause> {
         let committed = commits(fixture.leader, fixture.entry(PURCHASE));
         run_check::<CommittedStays>(&fixture.sim, &[committed, now])
     }
@@ -45,7 +47,7 @@ mod tests {
         let purchase = fixture.entry(PURCHASE);
         let another = Entry { stamp: purchase.stamp + model::time::Span::from_ms(1), ..purchase };
         for (now, verdict) in [
-            (commits(fixture.follower, another), Err(Broken)),
+            (commits(fixture.follower, another), Err(Clause::IndexCommittedTwice)),
             (commits(fixture.follower, purchase), Ok(())),
             // A follower does not decide commits. `same-order` checks the entries that it applies.
             (vec![applies(fixture.follower, another)], Ok(())),
@@ -62,7 +64,7 @@ mod tests {
         let [his, hers] = [CHEOLSU, YEONGHUI].map(|client| entry(3, request(client, FIRST)));
         let starts = vec![noted(a, Note::Recovers { snapshot: Index(0), last: Index(0) })];
         let events = [commits(a, his), starts, commits(a, hers)];
-        for (servers, verdict) in [(1, Ok(())), (3, Err(Broken))] {
+        for (servers, verdict) in [(1, Ok(())), (3, Err(Clause::IndexCommittedTwice))] {
             assert_eq!(
                 run_check::<CommittedStays>(&without_log(servers), &events),
                 verdict,
@@ -76,7 +78,7 @@ mod tests {
         let fixture = fixture();
         let (this, later) = fixture.terms();
         for (server, term, verdict) in [
-            (fixture.lagging, later, Err(Broken)),
+            (fixture.lagging, later, Err(Clause::LeaderLacksEntry)),
             (fixture.follower, later, Ok(())),
             // Elected by late votes, in a term that was over before the commit.
             (fixture.lagging, this, Ok(())),

@@ -13,14 +13,15 @@
 //! Servers without a log (`log=in-place`) hold no entries after a crash, so `money-and-goods` checks
 //! their accounts instead.
 
-use super::{Broken, Check, ensure, holds};
+use super::{Check, ensure, holds};
 use crate::order_tracker::OrderId;
 use crate::sim::{Answer, Detail, Sim};
+use model::clause::Clause;
 use model::ids::{ClientId, EntryId, Index, RequestNumber, ServerId, Term};
 use model::promise::NotChecked;
 use model::rules::LogRule;
 use model::sorted::SortedMap;
-use raft::shop::Outcome;
+use raft::shop::{Outcome, Trade};
 use raft::{Node, Note};
 use std::collections::BTreeMap;
 
@@ -29,22 +30,40 @@ pub struct DoneIsKept {
     /// The entry from which each server applied a request, and the server's term at that time. The
     /// entry was committed in that term or earlier.
     applied: BTreeMap<(ClientId, RequestNumber), SortedMap<ServerId, (EntryId, Term)>>,
-    /// Entries whose outcome a client has received, each with the term by which it was committed
-    /// and its request.
-    acknowledged: SortedMap<EntryId, (Term, OrderId)>,
-    /// Requests that were answered before any server had applied them, each with the reported outcome
-    /// and the term of the server that replied.
-    answered_early: BTreeMap<(ClientId, RequestNumber), (Outcome, Term)>,
+    /// Entries whose outcome a client has received, each with the term by which it was committed.
+    acknowledged: SortedMap<EntryId, (Term, Receipt)>,
+    /// Requests that were answered before any server had applied them, each with the term
+    /// of the server that replied.
+    answered_early: BTreeMap<(ClientId, RequestNumber), (Receipt, Term)>,
     /// The term in which a server queued a request. With `queue=answer-on-enqueue` it replies
     /// then, and may be in a newer term by the time the client receives the reply.
     queued: BTreeMap<(ClientId, RequestNumber, ServerId), Term>,
     /// Without a cluster: the last purchase that each machine has acknowledged from its own ledger.
     /// It must still be there after a restart.
-    in_ledger: SortedMap<ServerId, Index>,
+    in_ledger: SortedMap<ServerId, (Index, Receipt)>,
+}
+
+/// The outcome of an order, as its client has received it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Receipt {
+    order: OrderId,
+    trade: Trade,
+    outcome: Outcome,
+}
+
+impl Receipt {
+    /// The clause that fails if the order is lost.
+    fn loss(self) -> Clause {
+        match (self.outcome, self.trade) {
+            (Outcome::Done, Trade::Buy(_)) => Clause::PurchaseLost,
+            (Outcome::Done, Trade::Sell(_)) => Clause::SaleLost,
+            _ => Clause::RefusalLost,
+        }
+    }
 }
 
 impl Check for DoneIsKept {
-    fn see(&mut self, sim: &Sim, detail: &Detail) -> Result<(), Broken> {
+    fn see(&mut self, sim: &Sim, detail: &Detail) -> Result<(), Clause> {
         match detail {
             Detail::Noted { server, note: Note::Applies { entry, outcome, duplicate: false } } => {
                 if let Some(request) = entry.payload.request() {
@@ -55,27 +74,28 @@ impl Check for DoneIsKept {
                 self.queued.insert((*client, *number, *server), term_of(sim, *server));
             }
             Detail::Learned {
-                client, number, answer: Answer::Outcome(reported), from: Some(server), ..
+                client,
+                number,
+                trade,
+                answer: Answer::Outcome(outcome),
+                from: Some(server),
             } => {
+                let receipt = Receipt { order: (*client, *number), trade: *trade, outcome: *outcome };
                 let Some((entry, committed_by)) = self.entry_of_reply(*client, *number, *server) else {
-                    return self.on_early_reply(sim, (*client, *number), *reported, *server);
+                    return self.on_early_reply(sim, receipt, *server);
                 };
                 if sim.machines().is_some() {
-                    self.in_ledger.insert(*server, entry.index);
+                    self.in_ledger.insert(*server, (entry.index, receipt));
                 }
-                return self.on_reply(sim, entry, committed_by, (*client, *number));
+                return self.on_reply(sim, entry, committed_by, receipt);
             }
             Detail::Noted { server, note: Note::Recovers { last, .. } } => {
-                return ensure(self.in_ledger.get(server).is_none_or(|acknowledged| acknowledged <= last));
+                if let Some((acknowledged, receipt)) = self.in_ledger.get(server) {
+                    return ensure(acknowledged <= last, receipt.loss());
+                }
             }
             Detail::Noted { server, note: Note::Leads { term, .. } } => {
-                let mut before =
-                    self.acknowledged.iter().filter(|(_, (committed_by, _))| committed_by < term);
-                let mut early = self.answered_early.iter().filter(|(_, (_, answered_in))| answered_in < term);
-                return ensure(
-                    before.all(|(entry, (_, request))| has_entry_or_request(sim, *server, *entry, *request))
-                        && early.all(|(request, _)| has_request(sim, *server, *request)),
-                );
+                return self.on_elected(sim, *server, *term);
             }
             _ => {}
         }
@@ -88,6 +108,22 @@ impl Check for DoneIsKept {
 }
 
 impl DoneIsKept {
+    /// Checks that a new leader has every order that was answered in an earlier term. Reports the worst loss.
+    fn on_elected(&self, sim: &Sim, leader: ServerId, term: Term) -> Result<(), Clause> {
+        let mut losses = Vec::new();
+        for (entry, (committed_by, receipt)) in self.acknowledged.iter() {
+            if *committed_by < term && !has_entry_or_request(sim, leader, *entry, receipt.order) {
+                losses.push(receipt.loss());
+            }
+        }
+        for (receipt, answered_in) in self.answered_early.values() {
+            if *answered_in < term && !has_request(sim, leader, receipt.order) {
+                losses.push(receipt.loss());
+            }
+        }
+        losses.into_iter().min().map_or(Ok(()), Err)
+    }
+
     /// Handles a server applying a request. `outcome` is `None` if the session had expired. If the
     /// client received an early reply, that reply must match `outcome`.
     fn on_applied(
@@ -97,17 +133,17 @@ impl DoneIsKept {
         server: ServerId,
         entry: EntryId,
         outcome: Option<Outcome>,
-    ) -> Result<(), Broken> {
+    ) -> Result<(), Clause> {
         let committed_by = sim.node(server).map_or(entry.term, Node::term);
         self.queued.remove(&(request.0, request.1, server));
         if outcome.is_some() {
             self.applied.entry(request).or_default().insert(server, (entry, committed_by));
         }
         match self.answered_early.remove(&request) {
-            Some((reported, _)) if outcome == Some(reported) => {
-                self.on_reply(sim, entry, committed_by, request)
+            Some((receipt, _)) if outcome == Some(receipt.outcome) => {
+                self.on_reply(sim, entry, committed_by, receipt)
             }
-            Some(_) => Err(Broken),
+            Some(_) => Err(Clause::ReplyContradicted),
             None => Ok(()),
         }
     }
@@ -119,29 +155,29 @@ impl DoneIsKept {
         sim: &Sim,
         entry: EntryId,
         committed_by: Term,
-        request: OrderId,
-    ) -> Result<(), Broken> {
+        receipt: Receipt,
+    ) -> Result<(), Clause> {
         // A later leader may have repeated the reply, so keep the earliest term.
-        let (first, _) = self.acknowledged.get_or_insert_with(entry, || (committed_by, request));
+        let (first, _) = self.acknowledged.get_or_insert_with(entry, || (committed_by, receipt));
         *first = committed_by.min(*first);
         ensure(
-            leaders_after(sim, committed_by).all(|leader| has_entry_or_request(sim, leader, entry, request)),
+            leaders_after(sim, committed_by)
+                .all(|leader| has_entry_or_request(sim, leader, entry, receipt.order)),
+            receipt.loss(),
         )
     }
 
     /// Handles a client receiving an outcome before any server has applied the request. Leaders of later
     /// terms must already have the request.
-    fn on_early_reply(
-        &mut self,
-        sim: &Sim,
-        request: (ClientId, RequestNumber),
-        reported: Outcome,
-        by: ServerId,
-    ) -> Result<(), Broken> {
+    fn on_early_reply(&mut self, sim: &Sim, receipt: Receipt, by: ServerId) -> Result<(), Clause> {
+        let request = receipt.order;
         let queued_in = self.queued.get(&(request.0, request.1, by));
         let answered_in = queued_in.copied().unwrap_or_else(|| term_of(sim, by));
-        self.answered_early.insert(request, (reported, answered_in));
-        ensure(leaders_after(sim, answered_in).all(|leader| has_request(sim, leader, request)))
+        self.answered_early.insert(request, (receipt, answered_in));
+        ensure(
+            leaders_after(sim, answered_in).all(|leader| has_request(sim, leader, request)),
+            receipt.loss(),
+        )
     }
 
     /// The entry behind a server's reply. If the server got the outcome from a snapshot, it never
@@ -211,7 +247,7 @@ mod tests {
 
     /// Checks three events in order: the leader applies Cheolsu's purchase, he receives `reply`, and
     /// `now` happens.
-    fn check_after_reply(fixture: &Fixture, reply: Vec<Detail>, now: Detail) -> Result<(), Broken> {
+    fn check_after_reply(fixture: &Fixture, reply: Vec<Detail>, now: Detail) -> Result<(), Clause> {
         let applied = vec![applies(fixture.leader, fixture.entry(PURCHASE))];
         run_check::<DoneIsKept>(&fixture.sim, &[applied, reply, vec![now]])
     }
@@ -222,7 +258,7 @@ mod tests {
         let (this, later) = fixture.terms();
         let done = vec![learned(CHEOLSU, Answer::Outcome(Outcome::Done))];
         for (server, term, verdict) in [
-            (fixture.lagging, later, Err(Broken)),
+            (fixture.lagging, later, Err(Clause::PurchaseLost)),
             (fixture.follower, later, Ok(())),
             // Elected by late votes, in a term that was over before the reply.
             (fixture.lagging, this, Ok(())),
@@ -237,7 +273,7 @@ mod tests {
         let fixture = fixture();
         let refused = vec![learned(CHEOLSU, Answer::Outcome(Outcome::SoldOut))];
         let later = leads(fixture.lagging, fixture.terms().1);
-        assert_eq!(check_after_reply(&fixture, refused, later), Err(Broken));
+        assert_eq!(check_after_reply(&fixture, refused, later), Err(Clause::RefusalLost));
     }
 
     #[test]
@@ -246,7 +282,7 @@ mod tests {
         let (this, later) = fixture.terms();
         let reported = || vec![learned(CHEOLSU, Answer::Outcome(Outcome::Done))];
         for (server, term, verdict) in [
-            (fixture.lagging, later, Err(Broken)),
+            (fixture.lagging, later, Err(Clause::PurchaseLost)),
             (fixture.follower, later, Ok(())),
             (fixture.lagging, this, Ok(())),
         ] {
@@ -256,7 +292,7 @@ mod tests {
         // Once it is applied, it is an acknowledged entry like any other.
         let applied = vec![applies(fixture.leader, fixture.entry(PURCHASE))];
         let events = [reported(), applied, vec![leads(fixture.lagging, later)]];
-        assert_eq!(run_check::<DoneIsKept>(&fixture.sim, &events), Err(Broken));
+        assert_eq!(run_check::<DoneIsKept>(&fixture.sim, &events), Err(Clause::PurchaseLost));
         // The leader that has replied may still have the request in its queue.
         let early = vec![learned_of(RequestNumber(2), fixture.leader)];
         assert_eq!(run_check::<DoneIsKept>(&fixture.sim, &[early]), Ok(()));
@@ -285,7 +321,7 @@ mod tests {
         while term_of(&sim, leader) < term_of(&sim, later) {
             sim.step();
         }
-        assert_eq!(check.see(&sim, &learned_of(number, leader)), Err(Broken));
+        assert_eq!(check.see(&sim, &learned_of(number, leader)), Err(Clause::PurchaseLost));
     }
 
     /// The reply arrives when another server already leads a later term.
@@ -298,9 +334,10 @@ mod tests {
         let (client, number) = (CHEOLSU, RequestNumber(2));
         let reported = learned_of(number, leader);
         let last = sim.node(later).expect("it leads").log().last().index;
-        for (entry, verdict) in
-            [(EntryId { term, index: last }, Ok(())), (EntryId { term, index: last.next() }, Err(Broken))]
-        {
+        for (entry, verdict) in [
+            (EntryId { term, index: last }, Ok(())),
+            (EntryId { term, index: last.next() }, Err(Clause::PurchaseLost)),
+        ] {
             let mut check = DoneIsKept::default();
             let before = Term(term.0 - 1);
             check.applied.entry((client, number)).or_default().insert(leader, (entry, before));
@@ -314,9 +351,9 @@ mod tests {
         let entry = fixture.entry(PURCHASE);
         for (reported, outcome, verdict) in [
             (Outcome::Done, Some(Outcome::Done), Ok(())),
-            (Outcome::NotEnoughMoney, Some(Outcome::Done), Err(Broken)),
+            (Outcome::NotEnoughMoney, Some(Outcome::Done), Err(Clause::ReplyContradicted)),
             // Its session had expired by then, so it was never applied.
-            (Outcome::Done, None, Err(Broken)),
+            (Outcome::Done, None, Err(Clause::ReplyContradicted)),
         ] {
             let reported = vec![learned(CHEOLSU, Answer::Outcome(reported))];
             let applied = vec![noted(fixture.leader, Note::Applies { entry, outcome, duplicate: false })];
@@ -327,7 +364,7 @@ mod tests {
     #[test]
     fn without_a_log_no_leader_needs_the_entry() {
         let rules = Rules { log: LogRule::InPlace, ..Rules::default() };
-        for (rules, verdict) in [(Rules::default(), Err(Broken)), (rules, Ok(()))] {
+        for (rules, verdict) in [(Rules::default(), Err(Clause::PurchaseLost)), (rules, Ok(()))] {
             let fixture = Fixture::with_rules(rules);
             let done = vec![learned(CHEOLSU, Answer::Outcome(Outcome::Done))];
             let leads = leads(fixture.lagging, fixture.terms().1);

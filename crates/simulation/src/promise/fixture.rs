@@ -1,8 +1,9 @@
 //! Test fixture for the promise checkers. It provides a small simulated cluster and constructors for
 //! synthetic events, so that each checker can be tested in isolation.
 
-use super::{Broken, Check};
+use super::Check;
 use crate::sim::{Answer, Cause, Detail, Options, Sim, TraceEvent};
+use model::clause::Clause;
 use model::command::Command;
 use model::ids::{ClientId, EntryId, Index, RequestNumber, ServerId, Term};
 use model::rules::{Dedupe, LogRule, Rules};
@@ -103,7 +104,7 @@ pub fn until_served(sim: &mut Sim) -> ServerId {
 }
 
 /// Feeds events to a fresh check and returns its verdict on the last one. All others must pass.
-pub fn run_check<C: Check + Default>(sim: &Sim, events: &[Vec<Detail>]) -> Result<(), Broken> {
+pub fn run_check<C: Check + Default>(sim: &Sim, events: &[Vec<Detail>]) -> Result<(), Clause> {
     let mut check = C::default();
     let (last, before) = events.split_last().expect("there are events");
     for event in before {
@@ -112,7 +113,7 @@ pub fn run_check<C: Check + Default>(sim: &Sim, events: &[Vec<Detail>]) -> Resul
     see(&mut check, sim, last)
 }
 
-fn see(check: &mut impl Check, sim: &Sim, details: &[Detail]) -> Result<(), Broken> {
+fn see(check: &mut impl Check, sim: &Sim, details: &[Detail]) -> Result<(), Clause> {
     let cause = Cause::SyncReported { server: ServerId::new(0) };
     let event = TraceEvent { number: 1, at: sim.now(), cause, details: details.to_vec() };
     let seen = details.iter().try_for_each(|detail| check.see(sim, detail));

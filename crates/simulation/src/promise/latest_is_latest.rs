@@ -12,8 +12,9 @@
 //! Without the log we would have to search for a valid order, and proving that none exists takes
 //! exponential time.
 
-use super::{Broken, Check, ensure, trade_outcome};
+use super::{Check, ensure, trade_outcome};
 use crate::sim::{Answer, Detail, Sim};
+use model::clause::Clause;
 use model::ids::{Ask, ClientId, Index, RequestNumber};
 use model::shop::Owner;
 use raft::shop::{Account, Outcome, Shop};
@@ -50,7 +51,7 @@ struct ReferenceShop {
 }
 
 impl Check for LatestIsLatest {
-    fn see(&mut self, sim: &Sim, detail: &Detail) -> Result<(), Broken> {
+    fn see(&mut self, sim: &Sim, detail: &Detail) -> Result<(), Clause> {
         match detail {
             Detail::Asked { client, number, attempt: 1, .. } => {
                 self.floors.insert((*client, Ask::Request(*number)), self.observed.clone());
@@ -67,6 +68,7 @@ impl Check for LatestIsLatest {
                 self.apply(sim, *entry, outcome.filter(|_| !duplicate));
                 return ensure(
                     outcome.is_none() || entry.payload.request().is_none_or(|it| !self.expired.contains(&it)),
+                    Clause::ExpiredButApplied,
                 );
             }
             Detail::Learned { client, number, answer: Answer::Outcome(outcome), .. } => {
@@ -74,7 +76,7 @@ impl Check for LatestIsLatest {
             }
             Detail::Learned { client, number, answer: Answer::Expired, .. } => {
                 self.expired.insert((*client, *number));
-                return ensure(!self.applied.contains_key(&(*client, *number)));
+                return ensure(!self.applied.contains_key(&(*client, *number)), Clause::ExpiredButApplied);
             }
             Detail::Saw { client, number, latest: true, view, .. } => {
                 return self.check_view(*client, Ask::Read(*number), view);
@@ -102,7 +104,7 @@ impl LatestIsLatest {
         sim: &Sim,
         request: (ClientId, RequestNumber),
         reported: Outcome,
-    ) -> Result<(), Broken> {
+    ) -> Result<(), Clause> {
         let Some((index, outcome)) = self.applied.get(&request).copied() else {
             // Without a log, the request may have been applied before this check was reset.
             if !sim.keeps_only_accounts() {
@@ -112,14 +114,26 @@ impl LatestIsLatest {
         };
         self.observed.upto = self.observed.upto.max(index);
         let (client, number) = request;
-        ensure(self.reflects_floor(client, Ask::Request(number), index.before()) && outcome == reported)
+        let mistake = match (reported, outcome) {
+            (Outcome::Done, _) => Clause::WronglyConfirmed,
+            (_, Outcome::Done) => Clause::WronglyRefused,
+            _ => Clause::WrongReason,
+        };
+        ensure(outcome == reported, mistake)?;
+        ensure(self.reflects_floor(client, Ask::Request(number), index.before()), Clause::OutOfOrder)
     }
 
-    fn check_view(&mut self, client: ClientId, ask: Ask, view: &ReadResult) -> Result<(), Broken> {
+    fn check_view(&mut self, client: ClientId, ask: Ask, view: &ReadResult) -> Result<(), Clause> {
         self.observed.upto = self.observed.upto.max(view.as_of);
-        let shown = self.reference.account(view.target.owner(client.owner()), view.as_of);
-        let fits = shown.is_none_or(|account| *account == view.account);
-        ensure(self.reflects_floor(client, ask, view.as_of) && fits)
+        let owner = view.target.owner(client.owner());
+        let is_value_at = |index| self.reference.account(owner, index).is_none_or(|it| *it == view.account);
+        ensure(is_value_at(view.as_of), Clause::WrongRead)?;
+        if self.reflects_floor(client, ask, view.as_of) {
+            return Ok(());
+        }
+
+        let newest = self.floors[&(client, ask)].upto.max(view.as_of);
+        Err(if is_value_at(newest) { Clause::OutdatedCopy } else { Clause::StaleRead })
     }
 
     /// Whether the log up to `upto` includes every effect that clients had observed when the request was
@@ -197,7 +211,7 @@ mod tests {
         ]
     }
 
-    fn check_after(events: Vec<Vec<Detail>>, then: &[Detail]) -> Result<(), Broken> {
+    fn check_after(events: Vec<Vec<Detail>>, then: &[Detail]) -> Result<(), Clause> {
         let then = then.iter().map(|detail| vec![detail.clone()]);
         run_check::<LatestIsLatest>(&fixture().sim, &events.into_iter().chain(then).collect::<Vec<_>>())
     }
@@ -221,7 +235,7 @@ mod tests {
     #[test]
     fn a_view_reflects_earlier_replies() {
         for (as_of, money, swords, verdict) in
-            [(1, 100_000, 0, Err(Broken)), (2, 90_000, 1, Ok(())), (3, 90_000, 1, Ok(()))]
+            [(1, 100_000, 0, Err(Clause::StaleRead)), (2, 90_000, 1, Ok(())), (3, 90_000, 1, Ok(()))]
         {
             let then = [asks_view(CHEOLSU, true, 1), saw(CHEOLSU, true, as_of, money, swords)];
             assert_eq!(check_after(purchase(), &then), verdict, "as of {as_of}");
@@ -232,12 +246,12 @@ mod tests {
     fn a_restart_changes_nothing_about_earlier_replies() {
         let starts = noted(ServerId::new(0), Note::Recovers { snapshot: Index(0), last: Index(2) });
         let then = [starts, asks_view(CHEOLSU, true, 1), saw(CHEOLSU, true, 1, 100_000, 0)];
-        assert_eq!(check_after(purchase(), &then), Err(Broken));
+        assert_eq!(check_after(purchase(), &then), Err(Clause::OutdatedCopy));
     }
 
     #[test]
     fn a_view_reflects_replies_to_other_clients() {
-        for (as_of, verdict) in [(1, Err(Broken)), (2, Ok(()))] {
+        for (as_of, verdict) in [(1, Err(Clause::OutdatedCopy)), (2, Ok(()))] {
             let then = [asks_view(YEONGHUI, true, 1), saw(YEONGHUI, true, as_of, 100_000, 0)];
             assert_eq!(check_after(purchase(), &then), verdict, "as of {as_of}");
         }
@@ -246,7 +260,7 @@ mod tests {
     #[test]
     fn a_view_reflects_earlier_views() {
         let seen = vec![vec![asks_view(YEONGHUI, true, 1)], vec![saw(YEONGHUI, true, 5, 100_000, 0)]];
-        for (as_of, verdict) in [(4, Err(Broken)), (5, Ok(()))] {
+        for (as_of, verdict) in [(4, Err(Clause::OutdatedCopy)), (5, Ok(()))] {
             let then = [asks_view(CHEOLSU, true, 1), saw(CHEOLSU, true, as_of, 100_000, 0)];
             assert_eq!(check_after(seen.clone(), &then), verdict, "as of {as_of}");
         }
@@ -272,9 +286,9 @@ mod tests {
     fn a_balance_is_what_the_log_says() {
         for (money, swords, verdict) in [
             (90_000, 1, Ok(())),
-            (100_000, 0, Err(Broken)),
-            (90_000, 2, Err(Broken)),
-            (80_000, 1, Err(Broken)),
+            (100_000, 0, Err(Clause::WrongRead)),
+            (90_000, 2, Err(Clause::WrongRead)),
+            (80_000, 1, Err(Clause::WrongRead)),
         ] {
             let then = [asks_view(CHEOLSU, true, 1), saw(CHEOLSU, true, 2, money, swords)];
             assert_eq!(check_after(purchase(), &then), verdict, "{money} won and {swords} swords");
@@ -283,7 +297,7 @@ mod tests {
 
     #[test]
     fn the_stock_is_what_the_log_says() {
-        for (swords, verdict) in [(99, Ok(())), (100, Err(Broken))] {
+        for (swords, verdict) in [(99, Ok(())), (100, Err(Clause::WrongRead))] {
             let items = [(Item::LegendarySword, swords), (Item::MagicShield, 100)].into_iter().collect();
             let account = Account { money: 10_000, items };
             let view = ReadResult { as_of: Index(2), account, target: ReadTarget::Stock };
@@ -298,7 +312,7 @@ mod tests {
         let entry_again = entry(3, request(CHEOLSU, FIRST));
         let duplicate = Note::Applies { entry: entry_again, outcome: Some(Outcome::Done), duplicate: true };
         for (money, swords, verdict) in
-            [(80_000, 2, Ok(())), (70_000, 3, Err(Broken)), (90_000, 1, Err(Broken))]
+            [(80_000, 2, Ok(())), (70_000, 3, Err(Clause::WrongRead)), (90_000, 1, Err(Clause::WrongRead))]
         {
             let then = [
                 noted(ServerId::new(0), duplicate.clone()),
@@ -314,7 +328,7 @@ mod tests {
     fn a_request_sent_after_a_reply_comes_later_in_the_log() {
         let hers = |index| applies(ServerId::new(0), entry(index, request(YEONGHUI, FIRST)));
         let reported = learned(YEONGHUI, Answer::Outcome(Outcome::Done));
-        for (index, verdict) in [(1, Err(Broken)), (3, Ok(()))] {
+        for (index, verdict) in [(1, Err(Clause::OutOfOrder)), (3, Ok(()))] {
             let then = [asked(YEONGHUI, 1), hers(index), reported.clone()];
             assert_eq!(check_after(purchase(), &then), verdict, "at index {index}");
         }
@@ -333,24 +347,29 @@ mod tests {
             vec![asks_view(YEONGHUI, true, 1)],
             vec![applies(ServerId::new(0), entry(1, Payload::Empty))],
         ];
-        assert_eq!(check_after(events.clone(), &[saw(YEONGHUI, true, 1, 100_000, 0)]), Err(Broken));
+        assert_eq!(
+            check_after(events.clone(), &[saw(YEONGHUI, true, 1, 100_000, 0)]),
+            Err(Clause::OutdatedCopy)
+        );
         let purchase = applies(ServerId::new(0), entry(2, request(CHEOLSU, FIRST)));
-        for (as_of, verdict) in [(1, Err(Broken)), (2, Ok(()))] {
+        for (as_of, verdict) in [(1, Err(Clause::OutdatedCopy)), (2, Ok(()))] {
             let then = [purchase.clone(), saw(YEONGHUI, true, as_of, 100_000, 0)];
             assert_eq!(check_after(events.clone(), &then), verdict, "as of {as_of}");
         }
         // Once the purchase is applied, later views must reflect it like any other.
         let then = [purchase, asks_view(CHEOLSU, true, 1), saw(CHEOLSU, true, 1, 100_000, 0)];
-        assert_eq!(check_after(events, &then), Err(Broken));
+        assert_eq!(check_after(events, &then), Err(Clause::OutOfOrder));
     }
 
     /// The server restarts, repeats a saved reply, and counts its indexes from 1 again.
     #[test]
     fn without_a_log_the_check_starts_over_after_a_restart() {
         let starts = Note::Recovers { snapshot: Index(0), last: Index(0) };
-        for (sim, verdict) in
-            [(fixture().sim, Err(Broken)), (without_log(3), Err(Broken)), (without_log(1), Ok(()))]
-        {
+        for (sim, verdict) in [
+            (fixture().sim, Err(Clause::OutdatedCopy)),
+            (without_log(3), Err(Clause::OutdatedCopy)),
+            (without_log(1), Ok(())),
+        ] {
             let then = [
                 noted(ServerId::new(0), starts.clone()),
                 learned(CHEOLSU, Answer::Outcome(Outcome::Done)),
@@ -381,7 +400,7 @@ mod tests {
             from: Some(ServerId::new(0)),
         };
         let both = vec![vec![decided_before(1, FIRST), decided_before(2, FIRST.next())]];
-        for (number, verdict) in [(FIRST, Ok(())), (FIRST.next(), Err(Broken))] {
+        for (number, verdict) in [(FIRST, Ok(())), (FIRST.next(), Err(Clause::WronglyConfirmed))] {
             assert_eq!(check_after(both.clone(), &[reported(number)]), verdict, "{number}");
         }
     }
@@ -391,9 +410,9 @@ mod tests {
         let again = |outcome| learned(CHEOLSU, Answer::Outcome(outcome));
         for (reported, verdict) in [
             (again(Outcome::Done), Ok(())),
-            (again(Outcome::NotEnoughMoney), Err(Broken)),
+            (again(Outcome::NotEnoughMoney), Err(Clause::WronglyRefused)),
             (learned(CHEOLSU, Answer::Unknown), Ok(())),
-            (learned(CHEOLSU, Answer::Expired), Err(Broken)),
+            (learned(CHEOLSU, Answer::Expired), Err(Clause::ExpiredButApplied)),
         ] {
             assert_eq!(check_after(purchase(), std::slice::from_ref(&reported)), verdict, "{reported:?}");
         }

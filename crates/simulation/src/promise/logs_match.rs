@@ -5,8 +5,9 @@
 //! have the same content and follow the same entry. By induction this proves the whole property, at the
 //! cost of one lookup per entry.
 
-use super::{Broken, Check, ensure};
+use super::{Check, ensure};
 use crate::sim::{Detail, Sim};
+use model::clause::Clause;
 use model::ids::{EntryId, Index, ServerId};
 use model::sorted::SortedMap;
 use raft::{Entry, Note};
@@ -18,20 +19,21 @@ pub struct LogsMatch {
 }
 
 impl Check for LogsMatch {
-    fn see(&mut self, sim: &Sim, detail: &Detail) -> Result<(), Broken> {
+    fn see(&mut self, sim: &Sim, detail: &Detail) -> Result<(), Clause> {
         let Detail::Noted { server, note: Note::Appends { first, last } } = detail else { return Ok(()) };
         (first.0..=last.0).try_for_each(|index| self.compare(sim, *server, Index(index)))
     }
 }
 
 impl LogsMatch {
-    fn compare(&mut self, sim: &Sim, server: ServerId, index: Index) -> Result<(), Broken> {
+    fn compare(&mut self, sim: &Sim, server: ServerId, index: Index) -> Result<(), Clause> {
         let Some(log) = sim.server(server).node.as_ref().map(|node| node.log()) else { return Ok(()) };
         // A snapshot may already have replaced the entry within the same event. `same-order` compares
         // snapshots.
         let (Some(entry), Some(before)) = (log.get(index), log.id_at(index.before())) else { return Ok(()) };
-        let this = (before, *entry);
-        ensure(*self.appended.get_or_insert_with(entry.id, || this) == this)
+        let (first_before, first) = *self.appended.get_or_insert_with(entry.id, || (before, *entry));
+        ensure(first == *entry, Clause::ContentsDiffer)?;
+        ensure(first_before == before, Clause::PrefixesDiffer)
     }
 }
 
@@ -69,7 +71,7 @@ mod tests {
         assert_ne!(one.entry(1), other.entry(1));
         let mut check = LogsMatch::default();
         assert_eq!(check.see(&one.sim, &appends(one.leader, 1, 1)), Ok(()));
-        assert_eq!(check.see(&other.sim, &appends(other.leader, 1, 1)), Err(Broken));
+        assert_eq!(check.see(&other.sim, &appends(other.leader, 1, 1)), Err(Clause::ContentsDiffer));
     }
 
     #[test]
@@ -77,7 +79,7 @@ mod tests {
         let fixture = fixture();
         let (first, second) = (fixture.entry(1).id, fixture.entry(2));
         let elsewhere = EntryId { term: first.term.next(), ..first };
-        for (before, verdict) in [(first, Ok(())), (elsewhere, Err(Broken))] {
+        for (before, verdict) in [(first, Ok(())), (elsewhere, Err(Clause::PrefixesDiffer))] {
             let mut check = LogsMatch::default();
             check.appended.insert(second.id, (before, second));
             assert_eq!(check.see(&fixture.sim, &appends(fixture.leader, 2, 2)), verdict, "{before:?}");

@@ -2,7 +2,7 @@
 //!
 //! A checker sees each event ([`TraceEvent`]) and the state of the servers. It calls none of their
 //! decisions, because a mistake in a decision would then excuse itself. Once broken, a promise stays broken
-//! and keeps the time of its first violation.
+//! and keeps the clause and the time of its first violation.
 //!
 //! Each checker records facts as they happen, such as which server led and which entries were committed.
 //! It never derives them from the logs later, because a wrong log is exactly the kind of bug that it is
@@ -28,6 +28,7 @@ mod serves_again;
 pub mod trade_outcome;
 
 use crate::sim::{Detail, Sim, TraceEvent};
+use model::clause::Clause;
 use model::ids::{EntryId, ServerId};
 use model::promise::{NotChecked, PromiseId};
 use model::time::Time;
@@ -50,12 +51,8 @@ use serves_again::ServesAgain;
 pub use serves_again::{nothing_waits, serving};
 pub use trade_outcome::trade_outcome;
 
-/// The error of a check whose promise does not hold.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Broken;
-
-fn ensure(holds: bool) -> Result<(), Broken> {
-    if holds { Ok(()) } else { Err(Broken) }
+fn ensure(holds: bool, otherwise: Clause) -> Result<(), Clause> {
+    if holds { Ok(()) } else { Err(otherwise) }
 }
 
 /// Whether a running server holds an entry, in its log or covered by its snapshot.
@@ -64,15 +61,15 @@ fn holds(sim: &Sim, server: ServerId, entry: EntryId) -> bool {
     log.is_some_and(|log| entry.index <= log.start().index || log.holds(entry))
 }
 
-/// Checks one promise. `see` and `after` return an error if the promise is broken.
+/// Checks one promise. `see` and `after` return the clause that has failed, if any.
 trait Check {
     /// Called for each detail of an event, in order.
-    fn see(&mut self, _sim: &Sim, _detail: &Detail) -> Result<(), Broken> {
+    fn see(&mut self, _sim: &Sim, _detail: &Detail) -> Result<(), Clause> {
         Ok(())
     }
 
     /// Called once after all details of an event.
-    fn after(&mut self, _sim: &Sim, _event: &TraceEvent) -> Result<(), Broken> {
+    fn after(&mut self, _sim: &Sim, _event: &TraceEvent) -> Result<(), Clause> {
         Ok(())
     }
 
@@ -96,28 +93,28 @@ pub enum Verdict {
     Broken(Time),
 }
 
-/// A check, and when its promise first broke.
+/// A check, and how and when its promise first broke.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct TrackedCheck<C> {
     check: C,
-    broken_at: Option<Time>,
+    violation: Option<(Clause, Time)>,
 }
 
 impl<C: Check> TrackedCheck<C> {
     fn see(&mut self, sim: &Sim, event: &TraceEvent) {
         for detail in &event.details {
-            if self.check.see(sim, detail).is_err() {
-                self.broken_at.get_or_insert(event.at);
+            if let Err(clause) = self.check.see(sim, detail) {
+                self.violation.get_or_insert((clause, event.at));
             }
         }
-        if self.check.after(sim, event).is_err() {
-            self.broken_at.get_or_insert(event.at);
+        if let Err(clause) = self.check.after(sim, event) {
+            self.violation.get_or_insert((clause, event.at));
         }
     }
 
     fn verdict(&self) -> Verdict {
-        match self.broken_at {
-            Some(at) => Verdict::Broken(at),
+        match self.violation {
+            Some((_, at)) => Verdict::Broken(at),
             None if self.check.is_waiting() => Verdict::Waiting,
             None => Verdict::Kept,
         }
@@ -140,7 +137,7 @@ macro_rules! promises {
             }
 
             pub fn is_any_broken(&self) -> bool {
-                $(self.$field.broken_at.is_some())||*
+                $(self.$field.violation.is_some())||*
             }
 
             pub fn verdicts(&self) -> Vec<(PromiseId, Verdict)> {
@@ -150,15 +147,14 @@ macro_rules! promises {
             /// Why a promise has no verdict now. `None` if it is being checked, or is broken.
             pub fn not_checked(&self, sim: &Sim, promise: PromiseId) -> Option<NotChecked> {
                 match promise {
-                    $(PromiseId::$check if self.$field.broken_at.is_none() => self.$field.check.excuse(sim),)*
+                    $(PromiseId::$check if self.$field.violation.is_none() => self.$field.check.excuse(sim),)*
                     _ => None,
                 }
             }
 
-            /// When the promise first broke, if it did.
-            pub fn broken_at(&self, promise: PromiseId) -> Option<Time> {
+            fn violation(&self, promise: PromiseId) -> Option<(Clause, Time)> {
                 match promise {
-                    $(PromiseId::$check => self.$field.broken_at,)*
+                    $(PromiseId::$check => self.$field.violation,)*
                     PromiseId::WaitsLonger
                     | PromiseId::OneVotePerTerm
                     | PromiseId::CommitIndexNeverFalls
@@ -188,6 +184,16 @@ promises! {
 }
 
 impl Promises {
+    /// When the promise first broke, if it did.
+    pub fn broken_at(&self, promise: PromiseId) -> Option<Time> {
+        self.violation(promise).map(|(_, at)| at)
+    }
+
+    /// How the promise first broke, if it did.
+    pub fn failed_clause(&self, promise: PromiseId) -> Option<Clause> {
+        self.violation(promise).map(|(clause, _)| clause)
+    }
+
     /// The broken promises, each with the time at which it first broke.
     pub fn broken(&self) -> impl Iterator<Item = (PromiseId, Time)> {
         self.verdicts().into_iter().filter_map(|(name, verdict)| match verdict {

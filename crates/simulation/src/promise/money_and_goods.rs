@@ -1,8 +1,9 @@
 //! Checks that money and goods are conserved. On every server, the totals must equal their initial
 //! values and no account may be overdrawn.
 
-use super::{Broken, Check, ensure};
+use super::{Check, ensure};
 use crate::sim::{Detail, Options, Sim};
+use model::clause::Clause;
 use model::shop::Item;
 use raft::Note;
 use raft::shop::Shop;
@@ -11,12 +12,17 @@ use raft::shop::Shop;
 pub struct MoneyAndGoods;
 
 impl Check for MoneyAndGoods {
-    fn see(&mut self, sim: &Sim, detail: &Detail) -> Result<(), Broken> {
+    fn see(&mut self, sim: &Sim, detail: &Detail) -> Result<(), Clause> {
         let Detail::Noted { server, note } = detail else { return Ok(()) };
         let changes =
             matches!(note, Note::Applies { .. } | Note::Recovers { .. } | Note::InstallsSnapshot { .. });
         let Some(shop) = sim.shop(*server).filter(|_| changes) else { return Ok(()) };
-        ensure(totals(shop) == totals_at_start(sim.options()) && !shop.is_overdrawn())
+        ensure(totals(shop) == totals_at_start(sim.options()), Clause::TotalsChanged)?;
+        for account in shop.accounts().values() {
+            ensure(account.money >= 0, Clause::Overdrawn)?;
+            ensure(account.items.values().all(|count| *count >= 0), Clause::Oversold)?;
+        }
+        Ok(())
     }
 }
 
@@ -67,7 +73,7 @@ mod tests {
     fn lost_money_breaks_it() {
         let (sim, a) = (half_a_purchase(), ServerId::new(0));
         let recovers = noted(a, Note::Recovers { snapshot: Index(0), last: Index(0) });
-        assert_eq!(run_check::<MoneyAndGoods>(&sim, &[vec![recovers]]), Err(Broken));
+        assert_eq!(run_check::<MoneyAndGoods>(&sim, &[vec![recovers]]), Err(Clause::TotalsChanged));
         let unrelated = noted(a, Note::StartsPreVote);
         assert_eq!(
             run_check::<MoneyAndGoods>(&sim, &[vec![unrelated]]),

@@ -1,11 +1,15 @@
 //! Checks that each term has at most one leader (Raft paper, figure 3: Election
 //! Safety).
 
-use super::{Broken, Check, ensure};
+use super::{Check, ensure};
 use crate::sim::{Detail, Sim};
+use model::clause::Clause;
 use model::ids::{ServerId, Term};
+use model::promise::PromiseId;
 use model::sorted::SortedMap;
 use raft::Note;
+
+const CLAUSE: Clause = Clause::Whole(PromiseId::OneLeaderPerTerm);
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct OneLeaderPerTerm {
@@ -13,9 +17,9 @@ pub struct OneLeaderPerTerm {
 }
 
 impl Check for OneLeaderPerTerm {
-    fn see(&mut self, _sim: &Sim, detail: &Detail) -> Result<(), Broken> {
+    fn see(&mut self, _sim: &Sim, detail: &Detail) -> Result<(), Clause> {
         let Detail::Noted { server, note: Note::Leads { term, .. } } = detail else { return Ok(()) };
-        ensure(self.leaders.get_or_insert_with(*term, || *server) == server)
+        ensure(self.leaders.get_or_insert_with(*term, || *server) == server, CLAUSE)
     }
 }
 
@@ -30,7 +34,7 @@ mod tests {
         let [a, b] = [0, 1].map(ServerId::new);
         let [first, second] = [1, 2].map(Term);
         for (before, now, verdict) in [
-            (leads(a, first), leads(b, first), Err(Broken)),
+            (leads(a, first), leads(b, first), Err(CLAUSE)),
             (leads(a, first), leads(b, second), Ok(())),
             // Late votes: the leader of the older term is elected last.
             (leads(a, second), leads(b, first), Ok(())),

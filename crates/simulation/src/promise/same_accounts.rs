@@ -4,16 +4,20 @@
 //! `same-order` detects divergent entries earlier, but those may be invisible to customers, like the
 //! empty entries of two different leaders.
 
-use super::{Broken, Check, ensure};
+use super::{Check, ensure};
 use crate::sim::{Detail, Sim};
+use model::clause::Clause;
+use model::promise::PromiseId;
 use model::shop::Item;
 use raft::{Node, Note};
+
+const CLAUSE: Clause = Clause::Whole(PromiseId::SameAccounts);
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SameAccounts;
 
 impl Check for SameAccounts {
-    fn see(&mut self, sim: &Sim, detail: &Detail) -> Result<(), Broken> {
+    fn see(&mut self, sim: &Sim, detail: &Detail) -> Result<(), Clause> {
         let Detail::Noted { server, note: Note::Applies { .. } | Note::InstallsSnapshot { .. } } = detail
         else {
             return Ok(());
@@ -21,7 +25,7 @@ impl Check for SameAccounts {
         let Some(node) = sim.node(*server) else { return Ok(()) };
         let mut equals =
             sim.nodes().filter(|(id, other)| id != server && other.last_applied() == node.last_applied());
-        ensure(equals.all(|(_, other)| accounts(other).eq(accounts(node))))
+        ensure(equals.all(|(_, other)| accounts(other).eq(accounts(node))), CLAUSE)
     }
 }
 

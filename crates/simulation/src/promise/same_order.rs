@@ -3,8 +3,9 @@
 //!
 //! Snapshots are compared as well: at the same entry, all servers must have the same state.
 
-use super::{Broken, Check, ensure};
+use super::{Check, ensure};
 use crate::sim::{Detail, Sim};
+use model::clause::Clause;
 use model::ids::Index;
 use model::sorted::SortedMap;
 use raft::shop::Outcome;
@@ -19,7 +20,7 @@ pub struct SameOrder {
 }
 
 impl Check for SameOrder {
-    fn see(&mut self, sim: &Sim, detail: &Detail) -> Result<(), Broken> {
+    fn see(&mut self, sim: &Sim, detail: &Detail) -> Result<(), Clause> {
         let Detail::Noted { note, .. } = detail else { return Ok(()) };
         match note {
             Note::Recovers { .. } if sim.keeps_only_accounts() => {
@@ -28,11 +29,14 @@ impl Check for SameOrder {
             }
             Note::Applies { entry, outcome, duplicate } => {
                 let this = (*entry, *outcome, *duplicate);
-                ensure(*self.applied.get_or_insert_with(entry.id.index, || this) == this)
+                let first @ (first_entry, ..) = *self.applied.get_or_insert_with(entry.id.index, || this);
+                ensure(first_entry == *entry, Clause::EntriesDiffer)?;
+                ensure(first == this, Clause::ResultsDiffer)
             }
-            Note::TakesSnapshot { upto, state } | Note::InstallsSnapshot { upto, state } => {
-                ensure(self.states.get_or_insert_with(upto.index, || *state) == state)
-            }
+            Note::TakesSnapshot { upto, state } | Note::InstallsSnapshot { upto, state } => ensure(
+                self.states.get_or_insert_with(upto.index, || *state) == state,
+                Clause::SnapshotsDiffer,
+            ),
             _ => Ok(()),
         }
     }
@@ -57,10 +61,10 @@ mod tests {
         let done = Some(Outcome::Done);
         for (now, verdict) in [
             (applies(1, his, done, false), Ok(())),
-            (applies(1, hers, done, false), Err(Broken)),
-            (applies(1, his, Some(Outcome::SoldOut), false), Err(Broken)),
-            (applies(1, his, None, false), Err(Broken)),
-            (applies(1, his, done, true), Err(Broken)),
+            (applies(1, hers, done, false), Err(Clause::EntriesDiffer)),
+            (applies(1, his, Some(Outcome::SoldOut), false), Err(Clause::ResultsDiffer)),
+            (applies(1, his, None, false), Err(Clause::ResultsDiffer)),
+            (applies(1, his, done, true), Err(Clause::ResultsDiffer)),
             (applies(1, Entry { id: id(1, 4), ..hers }, done, false), Ok(())),
         ] {
             let events = [vec![applies(0, his, done, false)], vec![now]];
@@ -74,7 +78,7 @@ mod tests {
         let [his, hers] = [CHEOLSU, YEONGHUI].map(|client| entry(3, request(client, FIRST)));
         let applies = |entry| vec![applies(0, entry, Some(Outcome::Done), false)];
         let events = [applies(his), vec![starts], applies(hers)];
-        for (servers, verdict) in [(1, Ok(())), (3, Err(Broken))] {
+        for (servers, verdict) in [(1, Ok(())), (3, Err(Clause::EntriesDiffer))] {
             assert_eq!(run_check::<SameOrder>(&without_log(servers), &events), verdict, "{servers} servers");
         }
     }
@@ -86,9 +90,11 @@ mod tests {
         let installs = |index, state| {
             vec![noted(ServerId::new(1), Note::InstallsSnapshot { upto: id(1, index), state })]
         };
-        for (now, verdict) in
-            [(installs(3, 7), Ok(())), (installs(3, 8), Err(Broken)), (installs(4, 8), Ok(()))]
-        {
+        for (now, verdict) in [
+            (installs(3, 7), Ok(())),
+            (installs(3, 8), Err(Clause::SnapshotsDiffer)),
+            (installs(4, 8), Ok(())),
+        ] {
             assert_eq!(run_check::<SameOrder>(&sim, &[vec![takes(3, 7)], now.clone()]), verdict, "{now:?}");
         }
     }

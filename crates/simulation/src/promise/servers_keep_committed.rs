@@ -9,9 +9,13 @@
 //! A server also deletes an entry if it restarts without one that it had synced and that is still on its disk.
 
 use super::commit_history::CommitHistory;
-use super::{Broken, Check, ensure};
+use super::{Check, ensure};
 use crate::sim::{Detail, Sim, TraceEvent};
+use model::clause::Clause;
+use model::promise::PromiseId;
 use raft::Note;
+
+const CLAUSE: Clause = Clause::Whole(PromiseId::ServersKeepCommitted);
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ServersKeepCommitted {
@@ -19,12 +23,12 @@ pub struct ServersKeepCommitted {
 }
 
 impl Check for ServersKeepCommitted {
-    fn see(&mut self, sim: &Sim, detail: &Detail) -> Result<(), Broken> {
+    fn see(&mut self, sim: &Sim, detail: &Detail) -> Result<(), Clause> {
         // `committed-stays` reports a second commit at one index.
         let _ = self.history.see(sim, detail);
         match *detail {
             Detail::Noted { note: Note::Truncates { from, term, .. }, .. } => {
-                ensure(!self.history.is_committed(from, term))
+                ensure(!self.history.is_committed(from, term), CLAUSE)
             }
             Detail::Noted { server, note: Note::Recovers { last, .. } }
                 if let Some(node) = sim.node(server) =>
@@ -32,13 +36,13 @@ impl Check for ServersKeepCommitted {
                 let disk = sim.server(server).disk.stored();
                 let ids = disk.records.iter().map(|record| record.entry.id);
                 let mut dropped = ids.filter(|id| last < id.index && id.index <= disk.synced);
-                ensure(!dropped.any(|id| self.history.is_committed(id, node.term())))
+                ensure(!dropped.any(|id| self.history.is_committed(id, node.term())), CLAUSE)
             }
             _ => Ok(()),
         }
     }
 
-    fn after(&mut self, _sim: &Sim, _event: &TraceEvent) -> Result<(), Broken> {
+    fn after(&mut self, _sim: &Sim, _event: &TraceEvent) -> Result<(), Clause> {
         self.history.end_event();
         Ok(())
     }
@@ -54,7 +58,7 @@ mod tests {
         vec![noted(server, Note::Truncates { from, to: Index(from.index.0 + 2), term, is_conflict: true })]
     }
 
-    fn check_after_purchase(fixture: &Fixture, now: Vec<Detail>) -> Result<(), Broken> {
+    fn check_after_purchase(fixture: &Fixture, now: Vec<Detail>) -> Result<(), Clause> {
         let committed = commits(fixture.leader, fixture.entry(PURCHASE));
         run_check::<ServersKeepCommitted>(&fixture.sim, &[committed, now])
     }
@@ -67,8 +71,8 @@ mod tests {
         let after_it = id(committed.term.0, PURCHASE + 1);
         let (this, later) = fixture.terms();
         for (from, term, verdict) in [
-            (committed, this, Err(Broken)),
-            (committed, later, Err(Broken)),
+            (committed, this, Err(CLAUSE)),
+            (committed, later, Err(CLAUSE)),
             // A server that was paused still follows an older leader, which could not know about the
             // commit.
             (committed, Term(this.0 - 1), Ok(())),
@@ -90,7 +94,7 @@ mod tests {
             let events: Vec<Vec<Detail>> = committed.clone().chain([cut]).collect();
             assert_eq!(
                 run_check::<ServersKeepCommitted>(&fixture.sim, &events),
-                Err(Broken),
+                Err(CLAUSE),
                 "from entry {first} on"
             );
         }

@@ -10,8 +10,7 @@ use model::words::{CODE, Words};
 use crate::words::json_script;
 
 /// The prefixes of the texts that the crate `grading` and `grading.js` use.
-const TEXTS: [&str; 7] =
-    ["grading.", "name.", "written.", "violation.", "verdict.", "concept.", "write.order-dropped"];
+const TEXTS: [&str; 6] = ["grading.", "name.", "written.", "violation.", "verdict.", "concept."];
 
 pub fn drop_zone(words: &Words) -> Result<Markup> {
     let text = |key: &str| words.text(&format!("grading.{key}"));

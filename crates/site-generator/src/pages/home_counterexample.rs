@@ -112,7 +112,7 @@ mod tests {
     fn each_choice_breaks_the_expected_promise() {
         let found = HomeCounterexample::find_all().unwrap();
         let found: Vec<_> =
-            found.iter().map(|example| (example.word.id, example.counterexample.promise)).collect();
+            found.iter().map(|example| (example.word.id, example.counterexample.clause.promise())).collect();
         assert_eq!(found, [("one-of-five", PromiseId::DoneIsKept), ("all-five", PromiseId::ServesAgain)]);
     }
 }
