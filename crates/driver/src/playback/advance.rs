@@ -201,7 +201,7 @@ impl Driver {
             }
             has_end = self.run.sentence(self.stride) != sentence || self.has_paused_since(before);
             if has_end {
-                let is_gone = |id| self.run.sim.network().flights().all(|(flying, _)| flying != id);
+                let is_gone = |id| self.run.sim.network().flight(id).is_none();
                 cause_sent = flights.into_iter().find(|(id, _)| is_gone(*id)).map(|(_, sent)| sent);
                 break;
             }

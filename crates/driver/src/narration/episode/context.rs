@@ -6,7 +6,7 @@ use model::ids::{ClientId, Endpoint, Index};
 use model::rules::Dedupe;
 use raft::shop::Trade;
 use raft::{Note, Payload};
-use simulation::sim::{Answer, Cause, Detail, Sim, TraceEvent};
+use simulation::sim::{Answer, Cause, Detail, MessageId, Sim, TraceEvent};
 
 use super::takeaway::{newest_request, requests};
 use super::{CHEOLSU, Episodes, reads};
@@ -114,8 +114,7 @@ impl Episodes {
         if let Cause::Command(Command::Delay { message, .. }) = event.cause {
             self.delayed = Some(message);
         }
-        let has_landed =
-            self.delayed.take_if(|id| sim.network().flights().all(|(it, _)| it.0 != *id)).is_some();
+        let has_landed = self.delayed.take_if(|id| sim.network().flight(MessageId(*id)).is_none()).is_some();
         if has_landed
             && let Cause::Arrived(message) = event.cause
             && let (MessageKind::Append, Endpoint::Server(server)) = (message.kind, message.to)

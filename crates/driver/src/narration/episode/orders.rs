@@ -13,18 +13,26 @@ use crate::narration::ledger::purchase_of;
 
 /// The replies that are on their way. The event that loses one does not say which order it answers.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Replies(Vec<(MessageId, OrderId)>);
+pub(super) struct Replies {
+    flying: Vec<(MessageId, OrderId)>,
+    /// Only later messages are new. A run can have too many in flight to read them all after each event.
+    newest_seen: Option<MessageId>,
+}
 
 impl Replies {
     /// Returns the order whose reply has left the network since the last call.
     pub fn update(&mut self, sim: &Sim) -> Option<OrderId> {
-        let gone = self.0.iter().find(|(id, _)| sim.network().flight(*id).is_none()).map(|(_, order)| *order);
-        self.0.clear();
-        for (id, flight) in sim.network().flights() {
+        let is_flying = |id: &MessageId| sim.network().flight(*id).is_some();
+        let gone = self.flying.iter().find(|(id, _)| !is_flying(id)).map(|(_, order)| *order);
+        self.flying.retain(|(id, _)| is_flying(id));
+
+        let seen = self.newest_seen;
+        for (id, flight) in sim.network().flights().rev().take_while(|(id, _)| Some(*id) > seen) {
+            self.newest_seen = self.newest_seen.max(Some(id));
             if let (Endpoint::Client(client), Content::Reply { ask: Ask::Request(number), .. }) =
                 (flight.to, &flight.content)
             {
-                self.0.push((id, (client, *number)));
+                self.flying.push((id, (client, *number)));
             }
         }
         gone
