@@ -52,6 +52,8 @@ impl FromIterator<Member> for Members {
 pub struct Event {
     /// The timestamp, in microseconds.
     pub at: i64,
+    /// Without one, `at` only places the line among the others.
+    pub has_timestamp: bool,
     /// The source position: an index into `Log::files`, and the line number.
     pub position: (u16, u32),
     pub server: Member,

@@ -52,12 +52,14 @@ pub enum End {
     /// unknown.
     NewLeader {
         at: i64,
+        has_timestamp: bool,
         term: u64,
         is_own: bool,
     },
     /// The previous leader turns out to be still leading.
     SameLeader {
         at: i64,
+        has_timestamp: bool,
     },
     /// The log stops reporting the lack of a leader.
     Silence,
@@ -80,10 +82,12 @@ pub struct OpenOutage {
     pub server: Member,
     pub cause: Cause,
     pub since: i64,
+    is_since_known: bool,
     /// The term of the leader before, or 0 if that is unknown.
     term: u64,
     /// The time of the latest line that shows the lack of a leader.
     pub latest: i64,
+    is_latest_known: bool,
     /// Whether that line says so explicitly.
     is_explicit: bool,
     /// The servers that have no leader.
@@ -110,6 +114,8 @@ pub struct Outage {
 enum Length {
     Exactly(i64),
     AtLeast(i64),
+    /// It has ended, but its first or its last line has no timestamp.
+    Untimed,
     UntilLogEnds,
     /// The log ends during the first election.
     Undecided,
@@ -126,8 +132,10 @@ impl OpenOutage {
             server,
             cause,
             since: event.at,
+            is_since_known: event.has_timestamp,
             term,
             latest: event.at,
+            is_latest_known: event.has_timestamp,
             is_explicit: false,
             affected,
             first_affected: affected,
@@ -140,6 +148,7 @@ impl OpenOutage {
     /// Lets the outage begin with the leader's step-down instead of a follower's earlier suspicion.
     pub fn begin_again(&mut self, nth: usize, event: &Event, cause: Cause) {
         (self.nth, self.server, self.cause, self.since) = (nth, event.server, cause, event.at);
+        self.is_since_known = event.has_timestamp;
         // The earlier campaigns failed while there was a leader.
         (self.attempts, self.latest_attempts) = Default::default();
         self.add_sign(event, false);
@@ -148,6 +157,7 @@ impl OpenOutage {
     /// Records that the event's server has no leader.
     pub fn add_sign(&mut self, event: &Event, is_explicit: bool) {
         (self.latest, self.is_explicit) = (event.at, is_explicit);
+        self.is_latest_known = event.has_timestamp;
         self.affected.add(event.server);
         // Servers that lose the same leader notice that within an election timeout of each other.
         if event.at - self.since <= 2 * ORDINARY_WAIT_US {
@@ -220,9 +230,9 @@ impl OpenOutage {
     /// `majority` is the number of servers that form one. `is_led` says that the leader stayed in office.
     pub fn close(self, end: End, majority: u32, is_led: bool) -> Option<Outage> {
         let mut failed_elections = self.failed_elections(end);
-        let is_lasting = self.latest - self.since >= 1_000_000;
+        let is_lasting = self.is_since_known && self.is_latest_known && self.latest - self.since >= 1_000_000;
         let length = match end {
-            End::NewLeader { at, .. } | End::SameLeader { at } => Length::Exactly(at - self.since),
+            End::NewLeader { at, .. } | End::SameLeader { at, .. } => Length::Exactly(at - self.since),
             End::LogEnds if self.campaigning.count() > 0 && failed_elections == 1 && !self.is_explicit => {
                 failed_elections = 0;
                 Length::Undecided
@@ -248,6 +258,14 @@ impl OpenOutage {
                 End::SameLeader { .. } | End::Silence => false,
             };
         let is_cluster_wide = follows_step_down || self.first_affected.count() >= majority && !is_led;
+        let length = match end {
+            End::NewLeader { has_timestamp, .. } | End::SameLeader { has_timestamp, .. }
+                if !(has_timestamp && self.is_since_known) =>
+            {
+                Length::Untimed
+            }
+            _ => length,
+        };
         let OpenOutage { nth, server, cause, .. } = self;
         let outage = Outage { nth, server, cause, length, failed_elections, is_cluster_wide };
         (!is_ordinary || failed_elections > 0).then_some(outage)
@@ -300,6 +318,7 @@ impl Outage {
         let (key, us) = match self.length {
             Length::Exactly(us) => (format!("{scope}.for"), us),
             Length::AtLeast(us) => (format!("{scope}.at-least"), us),
+            Length::Untimed => ("untimed".to_string(), 0),
             Length::UntilLogEnds => (format!("{scope}.to-end"), 0),
             Length::Undecided => ("undecided".to_string(), 0),
             Length::Unknown

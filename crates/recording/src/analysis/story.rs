@@ -214,7 +214,7 @@ impl Story<'_> {
         match self.tenure.filter(is_same) {
             Some(tenure) if !tenure.has_ended => {
                 if self.outage.as_ref().is_some_and(|outage| outage.affected.has(event.server)) {
-                    self.close_outage(End::SameLeader { at: event.at });
+                    self.close_outage(End::SameLeader { at: event.at, has_timestamp: event.has_timestamp });
                     (self.lost_at, self.latest_loss) = (None, None);
                 }
                 self.writer(event.server).lost_tenure = None;
@@ -241,7 +241,12 @@ impl Story<'_> {
 
     fn begin_tenure(&mut self, nth: usize, leader: Member, term: u64) {
         let event = &self.events[nth];
-        self.close_outage(End::NewLeader { at: event.at, term, is_own: event.server == leader });
+        self.close_outage(End::NewLeader {
+            at: event.at,
+            has_timestamp: event.has_timestamp,
+            term,
+            is_own: event.server == leader,
+        });
         let before = self.tenure.map(|tenure| (tenure.leader, tenure.nth));
         let lost_at = self.lost_at.take().unwrap_or(event.at);
         let change = self.reasons.explain(nth, leader, before, lost_at, self.latest_loss.take());

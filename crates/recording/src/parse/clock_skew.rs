@@ -25,8 +25,8 @@ pub fn align(events: &mut [Event], servers: usize, files: usize) -> Option<Local
     events.sort_by_key(|event| event.at);
     let skew = ahead.iter().max()? - ahead.iter().min()?;
     // Differences below 1 ms are not reported: `step` in the vendor log parser shifts timestamps by up
-    // to half of that.
-    if differ && skew >= 1_000 {
+    // to half of that. Lines without timestamps say nothing about the clocks.
+    if differ && skew >= 1_000 && events.iter().all(|event| event.has_timestamp) {
         return Some(localized("remark.clocks", &[("seconds", format!("{:.3}", skew as f64 / 1e6))]));
     }
     (files > 1 && delays.is_empty()).then(|| localized("remark.order", &[]))

@@ -73,7 +73,7 @@ pub fn read(
                             place_before(&mut trace.events, at);
                         }
                         trace.untimed += usize::from(time.is_none());
-                        trace.events.push(event);
+                        trace.events.push(Event { has_timestamp: time.is_some(), ..event });
                         upto = ends;
                         // A record may span several lines or share one with the previous record. Count
                         // each line once.
@@ -141,6 +141,7 @@ fn event(
     let message = event.msg.as_ref().map(|raw| message(names, raw)).transpose()?.flatten();
     Ok(Some(Event {
         at,
+        has_timestamp: true,
         position,
         server: names.member(&event.nid.0)?,
         kind: if event.msg.is_some() && message.is_none() { Kind::StateChange } else { event.kind() },

@@ -167,6 +167,23 @@ fn a_step_down_is_told_with_the_outage_after_it() {
 }
 
 #[test]
+fn an_outage_has_a_duration_only_between_two_timestamps() {
+    let begins =
+        "[RaftManager id=3] Did not receive fetch request from the majority of the voters within 3000ms.";
+    let ends = "[RaftManager id=5] Completed transition to Leader(localId=5, epoch=8)";
+    let (early, late) = ("[2026-03-01 10:00:00,000] INFO ", "[2026-03-01 10:00:07,000] INFO ");
+    for (first, last, end) in [
+        (early, late, "for 7 s."),
+        ("", "", "how long this lasts."),
+        (early, "", "how long this lasts."),
+        ("", late, "how long this lasts."),
+    ] {
+        let story = story_of(&[&format!("{first}{begins}\n{last}{ends}\n")]);
+        assert!(story[1].ends_with(end), "{story:?}");
+    }
+}
+
+#[test]
 fn failed_elections_are_counted_once_for_all_candidates() {
     assert_eq!(
         story_of(&[ETCD_SPLIT_VOTE])[1..],
