@@ -124,7 +124,7 @@ impl<'a> Reconstructor<'a, '_> {
         let position = (line.source.file, line.number);
         let state = Event {
             at,
-            has_timestamp: line.time.is_some(),
+            has_timestamp: !line.lacks_own_time,
             position,
             server,
             kind,

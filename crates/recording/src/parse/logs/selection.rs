@@ -37,6 +37,8 @@ pub struct Line<'a> {
     pub number: u32,
     /// The time as it is written.
     pub time: Option<Timestamp>,
+    /// `time` is missing, or only borrowed from a later line. A banner's is close enough to count as its own.
+    pub lacks_own_time: bool,
     /// The time in microseconds since 1970, set by [`super::order`].
     pub at: i64,
     /// The first time of the line's stretch, which is a part of a file that is in order.
@@ -74,9 +76,25 @@ pub fn election_lines<'a>(
                 Some(prefix::of(line)).filter(|prefix| !prefix.is_empty()).or_else(|| known().copied());
             let prefix = prefix.unwrap_or_default();
             let source = Source { file, prefix, program: prefix::program(line, prefix), part: 0 };
-            let time = timestamp::find(line).or_else(|| following().filter(|_| !parsed.precedes_start));
+            let own_time = timestamp::find(line);
+            let time = own_time.or_else(|| following().filter(|_| !parsed.precedes_start));
+            let mut same_record =
+                rest.clone().take(TIME_LOOKAHEAD).take_while(|(_, line)| super::read(line).is_none());
+            let lacks_own_time = time.is_none()
+                || (own_time.is_none() && same_record.all(|(_, line)| timestamp::find(line).is_none()));
             let (writer, has_copy) = (None, false);
-            let line = Line { source, number, time, at: 0, stretch_start: 0, log, parsed, writer, has_copy };
+            let line = Line {
+                source,
+                number,
+                time,
+                lacks_own_time,
+                at: 0,
+                stretch_start: 0,
+                log,
+                parsed,
+                writer,
+                has_copy,
+            };
             let slow_request = sources.entry(source.prefix).or_default();
             if slow_duration(&line).is_some() {
                 if slow_request.is_some_and(|before| adds_nothing(&line, &lines[before])) {
@@ -101,7 +119,10 @@ fn date_banners(lines: &mut [Line]) {
     for line in lines.iter_mut().rev() {
         match line.time {
             Some(time) => _ = next_times.insert(line.source, time),
-            None if line.parsed.precedes_start => line.time = next_times.get(&line.source).copied(),
+            None if line.parsed.precedes_start => {
+                line.time = next_times.get(&line.source).copied();
+                line.lacks_own_time = line.time.is_none();
+            }
             None => {}
         }
     }
