@@ -47,7 +47,7 @@ impl WrongChoice {
     /// The start configuration of the hunt for this choice's counterexample.
     pub fn start(&self) -> Start {
         let mut book = RulebookState::default();
-        book.choose(slot(), self.choice);
+        book.replace_choice(slot(), self.choice);
         book.start(self.seed)
     }
 

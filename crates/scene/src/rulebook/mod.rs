@@ -154,6 +154,11 @@ impl RulebookState {
         if let Some(decision) = decision(slot).filter(|_| self.user_code(slot).is_some()) {
             self.set_user_code(decision, None);
         }
+        self.replace_choice(slot, name);
+    }
+
+    /// Leaves user code alone, so that the home page can call it without loading the lexer.
+    fn replace_choice(&mut self, slot: &Slot, name: &str) {
         for choice in slot.choices.iter().filter(|choice| self.is_active(choice)).collect::<Vec<_>>() {
             match choice.change {
                 Change::Rule(rule) => self.rules.set(rule.right()),
@@ -230,12 +235,13 @@ impl RulebookState {
         segments
     }
 
-    /// A sentence as plain text.
+    /// A sentence as plain text, with the slots' choices. Reading user code here would put the lexer into every page.
     pub fn sentence_text(&self, number: usize, words: &Words) -> String {
         let text = |segment| match segment {
             Segment::Text(text) => text,
             Segment::Slot { slot, particle, tail } => {
-                [self.slot_text(&SLOTS[slot], words), self.particle(slot, &particle, words), tail].concat()
+                let word = self.word(&SLOTS[slot], self.chosen(&SLOTS[slot]), words);
+                [&word, particle_after(&word, &particle), &tail].concat()
             }
         };
         self.sentence(number, words).into_iter().map(text).collect()
