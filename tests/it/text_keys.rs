@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use model::clause::Clause;
 use model::command::Refusal;
 use model::frame::{Answer, EntryKind, EventKind, MessageKind, RecordState, Role};
 use model::shop::Item;
@@ -121,7 +122,8 @@ fn every_variant_that_is_part_of_a_key_has_a_text_in_the_browser() {
     let without =
         |names: Vec<String>, absent: &str| names.into_iter().filter(|name| name != absent).collect();
     let targets = owned(&EmbedTarget::ALL.map(EmbedTarget::name));
-    let families: [(&str, Vec<String>); 15] = [
+    let clauses: Vec<String> = without(owned(Clause::VARIANTS), "whole");
+    let families: [(&str, Vec<String>); 17] = [
         ("answer.", variants::<Answer>()),
         // A redirect has its own speech bubble.
         ("say.answer-", without(variants::<Answer>(), "not-leader")),
@@ -138,6 +140,8 @@ fn every_variant_that_is_part_of_a_key_has_a_text_in_the_browser() {
         ("role.", variants::<Role>()),
         ("share.note-", targets.clone()),
         ("share.place-", targets),
+        ("violation.", clauses.clone()),
+        ("violation-detail.", clauses),
         ("view.", owned(&Theme::ALL.map(Theme::name))),
     ];
     let shared = shared_keys();

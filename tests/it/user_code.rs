@@ -112,7 +112,10 @@ fn election_timeouts_that_meet_the_requirement_pass() {
     assert_eq!(timeouts.len(), 6);
     parallel_for_each(0..sample_size(2, timeouts.len() as u32), |nth| {
         let rules = timeouts[nth as usize];
-        assert_eq!(counterexample::verdict(rules), None);
+        assert_eq!(
+            counterexample::verdict(rules),
+            counterexample::Judgment { counterexample: None, abandoned_runs: 0 }
+        );
         for run in (0..20).map(|seed| search::run(seed, 2_000, rules)) {
             assert_eq!(
                 (run.broken, run.stuck),

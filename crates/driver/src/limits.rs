@@ -1,5 +1,5 @@
-//! The limits on the work that it takes to play a link, a saved run or a script. Reaching one takes many
-//! seconds, so both are extrapolated from the start of the run.
+//! The limits on the work that it takes to play a link, a saved run or a script. Reaching those on events
+//! and lines takes many seconds, so both are extrapolated from the start of the run. A budget stops a flood before them.
 
 use model::command::Timed;
 use model::time::{Span, Time};
@@ -11,6 +11,7 @@ use crate::observed_run::Run;
 use raft::Note;
 use simulation::share::{FILE_DURATION_MAX, FILE_EVENTS_MAX, FILE_LINES_MAX, SharedRun, Unreadable};
 use simulation::sim::{Cause, Detail, Sim, TraceEvent};
+use simulation::work::{self, Budget};
 
 /// Lines are extrapolated only after this many since the last command, so that the burst after a command is
 /// not taken for a steady rate.
@@ -29,24 +30,24 @@ const EVENTS_PER_RECOVERED_ENTRY: u64 = 4;
 /// they are simulated only when the user plays on.
 pub fn check_length(shared: SharedRun) -> Result<SharedRun, Unreadable> {
     let start = &shared.start;
-    let is_short = is_within_limits(Run::new(&Setup::of(start), start).sim, &start.commands, start.at);
-    if is_short { Ok(shared) } else { Err(Unreadable::Endless) }
+    check(Run::new(&Setup::of(start), start).sim, &start.commands, start.at)?;
+    Ok(shared)
 }
 
-/// Whether `sim` gets to `end` within the limits, if it executes `commands` on the way.
-pub(crate) fn is_within_limits(mut sim: Sim, mut commands: &[Timed], end: Time) -> bool {
+/// Checks that `sim` gets to `end` within the limits, if it executes `commands` on the way.
+pub(crate) fn check(mut sim: Sim, mut commands: &[Timed], end: Time) -> Result<(), Unreadable> {
     if end > Time::ZERO + FILE_DURATION_MAX {
-        return false;
+        return Err(Unreadable::Endless);
     }
     let mut limit = WorkLimit { last_command: (sim.now(), 0), ..WorkLimit::shared_by(1) };
     while let Some(event) = sim.play(&mut commands, end) {
-        limit.see(&event, narration::line(&sim, &event).is_some());
+        limit.see(&sim, &event, narration::line(&sim, &event).is_some());
         let next_command = commands.first().map_or(end, |timed| timed.at.min(end));
         if limit.is_exceeded(&sim, next_command, end) {
-            return false;
+            return Err(limit.cause());
         }
     }
-    true
+    Ok(())
 }
 
 /// Whether a slide would exceed the limits if each of its presses took this much work.
@@ -65,6 +66,7 @@ pub(crate) struct WorkLimit {
     steady_events: u64,
     /// The entries that restarts have read from the disks.
     recovered: u64,
+    budget: Budget,
 }
 
 impl WorkLimit {
@@ -77,10 +79,12 @@ impl WorkLimit {
             last_command: (Time::ZERO, 0),
             steady_events: 0,
             recovered: 0,
+            budget: Budget::new(FILE_EVENTS_MAX as i64),
         }
     }
 
-    pub fn see(&mut self, event: &TraceEvent, has_line: bool) {
+    pub fn see(&mut self, sim: &Sim, event: &TraceEvent, has_line: bool) {
+        self.budget.spend(work::cost(sim, event));
         if matches!(event.cause, Cause::Command(_)) {
             self.last_command = (event.at, self.lines);
             self.steady_events = 0;
@@ -94,6 +98,11 @@ impl WorkLimit {
         }
     }
 
+    /// Why the run has exceeded a limit.
+    pub fn cause(&self) -> Unreadable {
+        if self.budget.spent() > 0 { Unreadable::Flood } else { Unreadable::Endless }
+    }
+
     /// Whether the run will have too many lines or events by `next_command`, or too many events by `end`.
     pub fn is_exceeded(&self, sim: &Sim, next_command: Time, end: Time) -> bool {
         let will_exceed = |count: u64, most: u64, since: Time, until: Time| {
@@ -102,7 +111,8 @@ impl WorkLimit {
         };
         let (events, (since, earlier)) = (sim.event_count(), self.last_command);
         let recent = self.lines - earlier;
-        self.lines > self.lines_max
+        self.budget.is_exhausted()
+            || self.lines > self.lines_max
             || events + EVENTS_PER_RECOVERED_ENTRY * self.recovered > self.events_max
             || (recent > LINES_SAMPLE && will_exceed(recent, self.lines_max - earlier, since, next_command))
             || (self.steady_events > STEADY_SAMPLE

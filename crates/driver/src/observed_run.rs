@@ -11,11 +11,12 @@ use crate::narration::steps::{Report, Steps};
 use crate::narration::{ChangeTracker, Focus, Logs, Status, TimelineRecorder, TraceWriter};
 use model::command::Timed;
 use model::frame::{Evaluation, Frame, Line, Mark, PastAction, Stride};
-use model::time::{Span, Time};
+use model::time::Time;
 use model::wire::{Part, Start};
 use raft::decisions::{TracedCall, trace_calls};
 use simulation::promise::Promises;
 use simulation::sim::{Sim, TraceEvent};
+use simulation::work::{self, Budget};
 
 /// The maximum number of commands in a run.
 pub(crate) const COMMANDS_MAX: usize = 2_000;
@@ -52,6 +53,7 @@ pub(crate) struct EventOutput {
     pub(crate) line: Option<Line>,
     pub(crate) marks: Vec<Mark>,
     pub(crate) action: Option<PastAction>,
+    cost: i64,
 }
 
 impl Run {
@@ -111,6 +113,25 @@ impl Run {
             self.last_call = Some((event.clone(), traced, logs));
         }
         Some(self.see(&event))
+    }
+
+    /// Like [`Run::next`], but also returns `None` once the budget is exhausted. Events before `new_from` are free,
+    /// because they have been played before.
+    pub(crate) fn next_within(
+        &mut self,
+        commands: &[Timed],
+        limit: Time,
+        budget: &mut Budget,
+        new_from: Time,
+    ) -> Option<EventOutput> {
+        if budget.is_exhausted() {
+            return None;
+        }
+        let output = self.next(commands, limit)?;
+        if self.sim.now() >= new_from {
+            budget.spend(output.cost);
+        }
+        Some(output)
     }
 
     fn evaluation(&self) -> Option<Evaluation> {
@@ -177,15 +198,7 @@ impl Run {
             line,
             marks: narration::marks(event, &before, &self.status),
             action: narration::past_action(event),
+            cost: work::cost(&self.sim, event),
         }
-    }
-
-    /// Plays everything strictly before `time`, which must be a whole millisecond. A command can then
-    /// still be executed at `time`, ahead of the events due at that time.
-    pub(crate) fn advance_before(&mut self, commands: &[Timed], time: Time) -> Vec<EventOutput> {
-        let last = time - Span::from_us(1);
-        let outputs = std::iter::from_fn(|| self.next(commands, last)).collect();
-        self.sim.advance_to(time);
-        outputs
     }
 }

@@ -33,7 +33,7 @@ pub fn pictures(start: &Start, stride: Stride) -> impl Iterator<Item = Frame> + 
 
 fn frame_after(driver: &mut Driver, request: ToWorker) -> Option<Frame> {
     let FromWorker::Done(done) = driver.receive(request) else { return None };
-    Some(done.frame)
+    done.refused.is_none().then_some(done.frame)
 }
 
 /// The share string of a slide that opens at `start.at`. `None` if the run is too long for a link.
@@ -47,10 +47,10 @@ pub fn steps(start: &Start, opened_at: Time, stride: Stride) -> SlideSteps {
     let acted_at = start.commands.last().map_or(Time::ZERO, |timed| timed.at);
     let is_played = start.at >= acted_at;
     let mut driver = Driver::new();
-    driver.receive(ToWorker::Load(Start {
-        at: if is_played { start.at } else { acted_at + VIOLATION_AHEAD },
-        ..start.clone()
-    }));
+    driver.receive(ToWorker::Load(start.clone()));
+    if !is_played {
+        driver.receive(ToWorker::Seek { at: acted_at + VIOLATION_AHEAD });
+    }
     let stops = match driver.receive(ToWorker::Chain { violation: None }) {
         FromWorker::Chain(Some(chain)) => chain.stops,
         _ => Vec::new(),

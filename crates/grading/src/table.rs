@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use model::decisions::SIGNATURES;
 use model::words::Words;
-use scene::text::promises::violation;
+use scene::text::promises::{abandoned, violation};
 use serde::Serialize;
 
 use crate::class::{CSV_START, Class};
@@ -25,8 +25,11 @@ pub struct Row {
     /// The number of functions that pass.
     pub passed: usize,
     pub cells: Vec<Cell>,
-    /// Describes each function that cannot be read, the first failure, and why functions may be missing.
+    /// Describes each function that cannot be read, the first failure, why functions may be missing, and abandoned runs.
     pub reason: String,
+    /// Abandoned runs alone are no fault.
+    #[serde(skip)]
+    has_fault: bool,
 }
 
 #[derive(Serialize)]
@@ -59,7 +62,7 @@ impl Table {
 
     /// Whether every student passes every function, and no row reports an error.
     pub fn all_pass(&self) -> bool {
-        self.rows.iter().all(|row| row.passed == self.functions.len() && row.reason.is_empty())
+        self.rows.iter().all(|row| row.passed == self.functions.len() && !row.has_fault)
     }
 
     /// The columns are described in `docs/contract/command-line.md`.
@@ -82,12 +85,18 @@ impl Row {
         words: &Words,
     ) -> Row {
         let mut errors = Vec::new();
+        let mut remarks = Vec::new();
         let cell = |task: &usize| {
             let Some(function) = submission.functions.get(task) else { return Cell::Missing };
             errors.extend(&function.error);
             match (function.source.as_deref().map(|source| &verdicts[source]), &function.lint) {
                 (None, _) => Cell::Missing,
-                (Some(Verdict::Passes), _) => Cell::Passes,
+                (Some(Verdict::Passes { abandoned_runs }), _) => {
+                    if let Some(remark) = abandoned(*abandoned_runs, words) {
+                        remarks.push(format!("{}: {remark}", SIGNATURES[*task].name));
+                    }
+                    Cell::Passes
+                }
                 // The failure comes from a misunderstanding of the language rather than of Raft.
                 (Some(Verdict::Fails { .. }), Some(lint)) => {
                     errors.push(lint);
@@ -118,7 +127,8 @@ impl Row {
         Row {
             name: single_line(&submission.name),
             passed: cells.iter().filter(|cell| matches!(cell, Cell::Passes)).count(),
-            reason: single_line(&reasons.join(" – ")),
+            has_fault: !reasons.is_empty(),
+            reason: single_line(&[reasons, remarks].concat().join(" – ")),
             cells,
         }
     }

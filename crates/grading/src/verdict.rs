@@ -1,6 +1,6 @@
 //! Judges one function with a hunt, in a cluster that makes all other decisions correctly.
 
-use driver::counterexample::{blame, explain, reasons, verdict};
+use driver::counterexample::{Judgment, blame, explain, reasons, verdict};
 use model::clause::Clause;
 use model::promise::PromiseId;
 use model::rules::{Rule, Rules, WRITTEN};
@@ -11,7 +11,9 @@ use simulation::share;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Verdict {
-    Passes,
+    Passes {
+        abandoned_runs: u32,
+    },
     Fails {
         clause: Clause,
         /// For a delay or an outage: which result was late, and why.
@@ -25,7 +27,8 @@ pub enum Verdict {
 /// `source` is one of [`Class::sources`](crate::Class::sources).
 pub fn judge(source: &str) -> Verdict {
     let rules: Rules = Rule::read_from(WRITTEN, source).into_iter().collect();
-    let Some(found) = verdict(rules) else { return Verdict::Passes };
+    let Judgment { counterexample, abandoned_runs } = verdict(rules);
+    let Some(found) = counterexample else { return Verdict::Passes { abandoned_runs } };
     let clause = found.clause().expect("a counterexample breaks its promise");
     let reasons = match found.promise {
         PromiseId::WaitsLonger => explain(&found),

@@ -341,7 +341,7 @@ pub enum Refusal {
     NotALeader,
     /// The running servers' votes show no winner of the newest term.
     NoWinner,
-    /// Simulating up to that time would exceed the limits of a run.
+    /// Simulating that far would exceed the limits of a run.
     TooLong,
 }
 

@@ -143,12 +143,12 @@ impl Player {
 
     pub(crate) fn finish_opening(&mut self, source: Source, reply: FromWorker) {
         let words = &self.words;
-        let is_too_long = matches!(reply, FromWorker::Unreadable(OpenError::Endless));
+        let is_too_long = matches!(reply, FromWorker::Unreadable(OpenError::Endless | OpenError::Flood));
         let why = match reply {
             FromWorker::Done(done) => {
                 let (run, is_cut) = (source.start().unwrap_or(&self.opening).clone(), done.refused.is_some());
                 if is_cut {
-                    let kind = NoticeKind::TooLong(Action::Seek(run.at));
+                    let kind = NoticeKind::TooLong(Action::ForceSeek(run.at));
                     self.then(Task::Notify(Notice { text: words.text("share.endless").into(), kind }));
                 }
                 return self.adopt(
@@ -167,7 +167,7 @@ impl Player {
             }
             FromWorker::NeedsHistory { logs } => return self.solve(source, logs),
             FromWorker::Unreadable(error) => match (error, &source) {
-                (OpenError::Endless | OpenError::TooLarge, _) | (_, Source::Link(_)) => {
+                (OpenError::Endless | OpenError::Flood | OpenError::TooLarge, _) | (_, Source::Link(_)) => {
                     words.text(&format!("share.{}", error.into_str())).into()
                 }
                 _ => words.text("share.no-file").into(),

@@ -98,7 +98,7 @@ impl Player {
         }
         match (self.worker.pending.pop_front().expect("the worker only answers"), reply) {
             (Purpose::Open(source), reply) => self.finish_opening(source, reply),
-            (Purpose::Move, FromWorker::Done(done)) => self.show_move(done),
+            (Purpose::Move | Purpose::Advance { .. }, FromWorker::Done(done)) => self.show_move(done),
             (Purpose::Advance { to }, FromWorker::Frame(frame)) => {
                 // A game that waits for the user ends a step early, but a slide still goes to its press.
                 if frame.game.as_ref().is_some_and(|game| game.pauses) {
@@ -165,6 +165,11 @@ impl Player {
         self.worker.refused = done.refused;
         if done.refused.is_none() {
             self.hold = None;
+        }
+        // A host gets the refusal as its answer.
+        if done.refused == Some(Refusal::TooLong) && self.host.reference.is_none() {
+            self.pause();
+            self.notify(Notice::plain(self.words.text("refusal.flood")));
         }
         self.worker.has_news = true;
         self.clock.reach(done.frame.at, true);

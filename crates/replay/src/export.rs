@@ -59,7 +59,7 @@ pub fn print_as(form: ExportFormat, sources: &[String], has_limits: bool) -> Res
         // A script is exported as the run that it plays.
         Source::Script(script) => {
             let (start, _) = script.checked_run().map_err(|why| match why {
-                Unplayable::TooLong(why) => past_limits(&sources[0], why),
+                Unplayable::TooLong(why, _) => past_limits(&sources[0], why),
                 Unplayable::TooManyActions(why) => anyhow!("{}: {why}", sources[0]),
             })?;
             SharedRun { engine: ENGINE, start }

@@ -20,6 +20,7 @@ use driver::counterexample::{explain, needs_only_verdict_runs};
 use model::decisions::SIGNATURES;
 use model::rules::{Rule, Rules, WRITTEN};
 use model::wire::Start;
+use scene::text::promises::abandoned;
 use search::thresholds::VERDICT_RUNS;
 use search::{Batch, EVENTS, Hunt, Progress, Report};
 use simulation::sim::Options;
@@ -117,18 +118,21 @@ fn search(start: &Start, runs: Option<u32>, no_prepared: bool) -> Result<Outcome
         }
     });
     bar.finish_and_clear();
-    let Some(found) = found else { return print(&format!("no harm in {limit} runs\n"), Outcome::Kept) };
+    let words = english()?;
+    let abandoned = abandoned(hunt.abandoned(), &words).map(|text| text + "\n").unwrap_or_default();
+    let Some(found) = found else {
+        return print(&format!("no harm in {} runs\n{abandoned}", limit - hunt.abandoned()), Outcome::Kept);
+    };
     let (runs, count) = (hunt.runs(), found.plan.commands.len() - 1);
     let link = found.link().unwrap_or_else(|| found.file());
     let prepared = if hunt.is_prepared() { ", by a prepared run" } else { "" };
     let (promise, changed_options) = (found.promise, changed_options(start, &found.plan.options));
-    let words = english()?;
     let verdict =
         violation_lines(found.clause().context("the run that was found breaks no promise")?, &words);
     let reasons = if found.plan.rules.written.is_some() { explain(&found) } else { Vec::new() };
     let reasons: String = reasons.iter().map(|reason| words.fill(&reason.key, &reason.args) + "\n").collect();
     let text = format!(
-        "{changed_options}{promise} after {runs} runs{prepared}; steps: {count}\n{verdict}{reasons}replay {link}\n"
+        "{changed_options}{promise} after {runs} runs{prepared}; steps: {count}\n{verdict}{reasons}{abandoned}replay {link}\n"
     );
     print(&text, Outcome::Broken)
 }
@@ -235,7 +239,7 @@ fn compile(file: &str, text: &str) -> Result<Rule> {
         else {
             continue;
         };
-        if grading::judge(&source) != Verdict::Passes {
+        if matches!(grading::judge(&source), Verdict::Fails { .. }) {
             return Err(error(lint));
         }
         print_stderr(&lint.render("hint", file, text));

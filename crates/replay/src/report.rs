@@ -154,7 +154,7 @@ fn play(driver: &mut Driver, start: Start) -> Result<(Vec<Line>, Frame)> {
     let at = start.at;
     // Load at time zero and then seek. Loading directly at `at` would return only the latest lines.
     let first = frame_of(driver.receive(ToWorker::Load(Start { at: Time::ZERO, ..start })))?;
-    let last = frame_of(driver.receive(ToWorker::Seek { at }))?;
+    let last = frame_of(driver.receive(ToWorker::ForceSeek { at }))?;
     // A game's opening may end after `at`. The driver then rewinds and resends all lines.
     let before = if last.lines_reset { Vec::new() } else { first.lines };
     Ok(([before, last.lines.clone()].concat(), last))

@@ -113,6 +113,8 @@ pub struct Report {
     pub mistaken: Option<FailureGroup>,
     /// The number of runs at whose end liveness had no verdict.
     pub unchecked: u32,
+    /// The runs that flooded.
+    pub abandoned: Option<FailureGroup>,
 }
 
 impl Report {
@@ -125,6 +127,7 @@ impl Report {
             stuck: None,
             mistaken: None,
             unchecked: 0,
+            abandoned: None,
         }
     }
 
@@ -136,6 +139,9 @@ impl Report {
     }
 
     fn add_failures(&mut self, run: &RunResult) {
+        if run.is_abandoned {
+            add_to(&mut self.abandoned, run, run.end);
+        }
         if run.mistake.is_some() {
             add_to(&mut self.mistaken, run, run.end);
         }
@@ -180,6 +186,9 @@ impl Report {
             let shrunk = shrink(&case.earliest, *promise);
             lines.extend(shrunk.iter().flat_map(|shrunk| self.describe_broken(case, shrunk)));
         }
+        if let Some(case) = &self.abandoned {
+            lines.push(self.describe("abandoned", case, &Some("its events keep causing more events".into())));
+        }
         if self.unchecked > 0 {
             lines.push(format!(
                 "not checked: serves-again, at the end of {} of {} runs",
@@ -187,7 +196,7 @@ impl Report {
             ));
         }
         if self.passed() {
-            let checked = if self.unchecked > 0 { "other " } else { "" };
+            let checked = if self.unchecked > 0 || self.abandoned.is_some() { "other " } else { "" };
             lines.push(format!("all promises were kept, and all {checked}clusters recovered"));
         }
         lines.iter().map(|line| format!("{line}\n")).collect()

@@ -29,6 +29,9 @@ pub fn search_correct_rules(seed: u32) -> Option<Shrunk> {
     let rules = correct_rules(seed);
     let requested = RequestedOptions::of(&Start::default());
     let search = Search::new(seed.wrapping_mul(100), &requested, rules, true).without_reference();
-    let broken = search.take(RUNS_PER_SEARCH as usize).find_map(|run| run.violation)?;
+    let broken = search.take(RUNS_PER_SEARCH as usize).find_map(|run| {
+        assert!(!run.is_abandoned, "search {seed} floods under the correct rules");
+        run.violation
+    })?;
     Some(Shrinker::new(broken, &[], requested).finish())
 }

@@ -94,7 +94,8 @@ fn joining(seed: u32, rules: Rules, rng: &mut Rng) -> RunResult {
     sell_for(&mut world, 1);
     world.execute(Command::AddServer);
     // Its disk hangs once it has stored the term, without which it would answer nothing.
-    while world.sim.node(newcomer).is_some_and(|node| node.leader().is_none())
+    while !world.is_abandoned()
+        && world.sim.node(newcomer).is_some_and(|node| node.leader().is_none())
         && world.counters.events < 1_000
     {
         wait(&mut world, Span::from_ms(1));
@@ -147,7 +148,7 @@ fn contested(seed: u32, rules: Rules, rng: &mut Rng) -> RunResult {
     let mut world = begin(seed, options, rules);
     let mut clients = FaultGenerator::new(seed, 100);
     let (late_percent, mut last_message) = (rng.pick(&[10, 30, 50]), 0);
-    while world.sim.event_count() < 1_000 {
+    while !world.is_abandoned() && world.sim.event_count() < 1_000 {
         let servers = world.sim.server_ids();
         let server = world.decider.filter(|_| rng.below(2) == 0).unwrap_or(rng.pick(&servers));
         let mut commands = match rng.below(100) {

@@ -38,6 +38,7 @@ pub struct Hunt {
     counters: Counters,
     /// The number of runs that broke no promise. See [`HuntStatus`].
     passed: u32,
+    abandoned: u32,
     swords: Vec<u8>,
     shrinker: Option<Shrinker>,
     /// The most severe failing run so far, and whether it is a prepared counterexample.
@@ -78,6 +79,7 @@ impl Hunt {
             runs: 0,
             counters: Counters::default(),
             passed: 0,
+            abandoned: 0,
             swords: Vec::new(),
             shrinker: None,
             best: None,
@@ -131,6 +133,7 @@ impl Hunt {
             cuts,
             losses,
             passed: self.passed,
+            abandoned: self.abandoned,
             swords: self.swords.clone(),
             counterexample,
         }
@@ -170,9 +173,11 @@ impl Hunt {
             Some(Suggestion::Candidate(prepared)) => Some((prepared, true)),
             None => None,
         };
-        let RunReport { violation, counters, has_sword } = self.searches.next_run();
+        let RunReport { violation, counters, has_sword, is_abandoned } = self.searches.next_run();
         self.counters.add(&counters);
-        if violation.is_none() && prepared.is_none() {
+        if is_abandoned {
+            self.abandoned += 1;
+        } else if violation.is_none() && prepared.is_none() {
             self.count_passed(has_sword);
         }
         for broken in violation.iter().chain(prepared.iter().map(|(broken, _)| broken)) {
@@ -259,6 +264,11 @@ impl Hunt {
     /// The number of runs it took to break a promise, or the number played so far.
     pub fn runs(&self) -> u32 {
         self.runs
+    }
+
+    /// How many of these runs were given up because they flooded.
+    pub fn abandoned(&self) -> u32 {
+        self.abandoned
     }
 
     /// The number of the first run that broke a promise of this kind or a worse one. The hunt may go on, to

@@ -12,6 +12,7 @@ use model::wire::{Part, Start};
 use raft::decisions::TimeoutRange;
 use simulation::promise::Promises;
 use simulation::sim::{Answer, Options, Request, Sim, TraceEvent};
+use simulation::work::Budget;
 
 /// A reproducible run. Commands are timed in whole milliseconds, so that a share string can store them
 /// and the sandbox can replay them.
@@ -127,13 +128,15 @@ impl Plan {
         let reference = self.reference();
         for nth in 0..=CONFIRMING_SEEDS {
             let seed = self.seed.wrapping_add(nth);
-            let [mut run, mut correct] =
-                [self, &reference].map(|plan| Plan { seed, ..plan.clone() }.sim_at(last));
-            times.retain(|time| {
-                play_unobserved(&mut run, &[], *time + DELAY_THRESHOLD);
-                play_unobserved(&mut correct, &[], *time);
-                delay(&run, &correct).is_some()
-            });
+            let mut run = Plan { seed, ..self.clone() }.sim_at(last)?;
+            let mut correct = Plan { seed, ..reference.clone() }.sim_at(last)?;
+            for time in std::mem::take(&mut times) {
+                run = played(run, &[], time + DELAY_THRESHOLD).ok()?;
+                correct = played(correct, &[], time).ok()?;
+                if delay(&run, &correct).is_some() {
+                    times.push(time);
+                }
+            }
             times.first()?;
         }
         // The middle leaves the shrinker room in both directions.
@@ -160,13 +163,19 @@ impl Plan {
 
     /// The delay that a customer has at `until`, with this plan's own seed.
     pub fn delay(&self, until: Time) -> Option<Delay> {
-        delay(&self.sim_at(until), &self.reference().sim_at(until - DELAY_THRESHOLD))
+        delay(&self.sim_at(until)?, &self.reference().sim_at(until - DELAY_THRESHOLD)?)
     }
 
-    fn sim_at(&self, until: Time) -> Sim {
-        let mut sim = self.sim();
-        play_unobserved(&mut sim, &self.commands, until);
-        sim
+    fn sim_at(&self, until: Time) -> Option<Sim> {
+        played(self.sim(), &self.commands, until).ok()
+    }
+
+    /// `until`, or else the last time before the run floods.
+    pub fn playable_until(&self, until: Time) -> Time {
+        match played(self.sim(), &self.commands, until) {
+            Ok(_) => until,
+            Err(flood) => flood - Span::from_us(1),
+        }
     }
 }
 
@@ -196,15 +205,16 @@ fn delay(now: &Sim, correct: &Sim) -> Option<Delay> {
     })
 }
 
-/// Plays the commands and all events through `until`, calling `see` after each event. Stops early and
-/// returns the value if `see` returns `Some`.
+/// Plays the commands and all events through `until`, calling `on_event` after each event. Stops early if that
+/// returns a value, or if the run floods.
 pub fn play<T>(
     sim: &mut Sim,
     mut commands: &[Timed],
     until: Time,
     mut on_event: impl FnMut(&Sim, &TraceEvent) -> Option<T>,
 ) -> Option<T> {
-    while let Some(event) = sim.play(&mut commands, until) {
+    let mut budget = Budget::for_search();
+    while let Some(event) = budget.play(sim, &mut commands, until) {
         if let Some(found) = on_event(sim, &event) {
             return Some(found);
         }
@@ -212,9 +222,11 @@ pub fn play<T>(
     None
 }
 
-/// Like [`play`], but ignores the events.
-pub fn play_unobserved(sim: &mut Sim, commands: &[Timed], until: Time) {
-    play(sim, commands, until, |_, _| None::<()>);
+/// The simulation after all commands and events through `until`, or the time at which it floods.
+fn played(mut sim: Sim, mut commands: &[Timed], until: Time) -> Result<Sim, Time> {
+    let mut budget = Budget::for_search();
+    while budget.play(&mut sim, &mut commands, until).is_some() {}
+    if budget.is_exhausted() { Err(sim.now()) } else { Ok(sim) }
 }
 
 #[cfg(test)]

@@ -35,6 +35,8 @@ pub struct RunResult {
     pub mistake: Option<String>,
     /// Whether liveness had no verdict at the end, after the faults had stopped.
     pub is_liveness_unchecked: bool,
+    /// Whether the run flooded. It then ends in the middle of an instant, and nothing is known of its recovery.
+    pub is_abandoned: bool,
     /// The end time, a whole millisecond. All events due at that time have happened.
     pub end: Time,
     /// The hash of the state at the end.
@@ -83,7 +85,7 @@ pub fn run(seed: u32, events: u64, rules: Rules) -> RunResult {
     if seed.is_multiple_of(3) {
         faults = faults.with_transfers(seed);
     }
-    while world.sim.event_count() < events * 3 / 4 {
+    while world.sim.event_count() < events * 3 / 4 && !world.is_abandoned() {
         let pause = Span::from_ms(1 + rng.below(pause_ms_max));
         let next = world.sim.now() + faults.pause_after_isolation(&world.sim).unwrap_or(pause);
         world.advance_before(next);
@@ -110,6 +112,7 @@ pub fn result(mut world: World, stuck: Option<String>) -> RunResult {
     broken.sort_few_by_key(|(_, at)| *at);
     let is_liveness_unchecked = world.promises.not_checked(&world.sim, PromiseId::ServesAgain).is_some();
     RunResult {
+        is_abandoned: world.is_abandoned(),
         plan: world.plan,
         counters: world.counters,
         broken,
@@ -147,7 +150,7 @@ fn recover(world: &mut World, events: u64) -> Option<String> {
     let quiet_until = world.sim.now() + Span::from_ms(election * 20);
     world.advance_before(quiet_until);
     // If every disk is damaged, the event queue runs empty.
-    while world.sim.event_count() < events && world.sim.next_due().is_some() {
+    while world.sim.event_count() < events && world.sim.next_due().is_some() && !world.is_abandoned() {
         let next = world.sim.now() + world.sim.options().heartbeat;
         world.advance_before(next);
     }
@@ -166,6 +169,9 @@ fn serve_customer(world: &mut World) -> Option<String> {
     world.execute(Command::View { client, server: None });
     loop {
         world.advance_before(world.sim.now() + world.sim.options().heartbeat);
+        if world.is_abandoned() {
+            return None;
+        }
         let customer = &world.sim.clients()[0];
         let (purchase, read) = (customer.requests.last()?, customer.reading?);
         if read.tries == world.sim.options().tries {
@@ -185,6 +191,9 @@ fn settle(world: &mut World, election: u64) -> Option<String> {
     let retry_window = world.sim.options().client_timeout.ms() * u64::from(world.sim.options().tries);
     let end = world.sim.now() + Span::from_ms(retry_window + election * 10);
     loop {
+        if world.is_abandoned() {
+            return None;
+        }
         let stuck = disagreement(&world.sim);
         if stuck.is_none() || world.sim.now() >= end {
             return stuck;

@@ -27,6 +27,9 @@ pub const RUNS_PER_SEARCH: u32 = 2_500;
 /// A function passes if it breaks no promise in this many runs, which takes about a second.
 pub const VERDICT_RUNS: u32 = 5_000;
 
+/// A verdict replaces abandoned runs with further ones, up to this many runs in all.
+pub const VERDICT_RUNS_MAX: u32 = 6_000;
+
 /// After this many runs, the search may also vary the options that the user chose. The result then lists
 /// the options that differ from the requested ones.
 pub const RUNS_BEFORE_OTHER_OPTIONS: u32 = 10_000;

@@ -3,13 +3,13 @@
 
 use model::command::{Command, Timed};
 use model::ids::ServerId;
-use model::rules::{Bug, MemberRule, Rules};
 use model::sorted::SortedSet;
 use model::time::{Span, Time};
 use raft::Note;
 use simulation::election_tracker::ElectionTracker;
 use simulation::promise::Promises;
 use simulation::sim::{Detail, Sim, TraceEvent};
+use simulation::work::{self, Budget};
 
 use super::audit::Audit;
 use super::counters::Counters;
@@ -28,6 +28,7 @@ pub struct World {
     pub lost_disks: SortedSet<ServerId>,
     /// Only random runs have one, and the page plays none, so its download omits the checks.
     pub audit: Option<Box<Audit>>,
+    pub budget: Budget,
 }
 
 impl World {
@@ -41,11 +42,18 @@ impl World {
             decider: None,
             lost_disks: SortedSet::default(),
             audit: None,
+            budget: Budget::for_search(),
         }
+    }
+
+    /// Whether the run has flooded. It then stands still and refuses all commands.
+    pub fn is_abandoned(&self) -> bool {
+        self.budget.is_exhausted()
     }
 
     /// Returns the event without the notes about skipped checks. A real bug gives a search no such hint.
     fn see(&mut self, mut event: TraceEvent) -> TraceEvent {
+        self.budget.spend(work::cost(&self.sim, &event));
         event.details.retain(|detail| !matches!(detail, Detail::Noted { note: Note::Skips(_), .. }));
         self.counters.count(&event);
         self.elections.see(&event);
@@ -66,6 +74,9 @@ impl World {
 
     /// Simulates the next event, if it is due by `end`.
     pub fn step(&mut self, end: Time) -> Option<TraceEvent> {
+        if self.is_abandoned() {
+            return None;
+        }
         let event = self.sim.step_until(end)?;
         Some(self.see(event))
     }
@@ -74,19 +85,16 @@ impl World {
     /// commands precede them.
     pub fn advance_before(&mut self, time: Time) {
         while self.step(time - Span::from_us(1)).is_some() {}
-        self.sim.advance_to(time);
+        if !self.is_abandoned() {
+            self.sim.advance_to(time);
+        }
     }
 
-    /// Executes a command and adds it to the plan, unless it is refused or would flood the run.
+    /// Executes a command and adds it to the plan, unless it is refused.
     pub fn execute(&mut self, command: Command) -> Option<TraceEvent> {
-        if floods(&command, &self.plan.rules) {
+        if self.is_abandoned() {
             return None;
         }
-        self.record(command)
-    }
-
-    /// Like [`World::execute`], but without the check for floods, because a saved run keeps all its commands.
-    fn record(&mut self, command: Command) -> Option<TraceEvent> {
         let at = self.sim.now();
         assert_eq!(at, at.round_up_to_ms(), "share strings store whole milliseconds");
         if let Command::Damage { server, .. } = command {
@@ -101,7 +109,7 @@ impl World {
     pub fn replay(&mut self, commands: Vec<Timed>) {
         for Timed { at, command } in commands {
             self.advance_before(at);
-            self.record(command);
+            self.execute(command);
         }
     }
 
@@ -119,11 +127,6 @@ impl World {
 }
 
 impl Plan {
-    /// Whether one of the commands can cause events without end.
-    pub fn may_flood(&self) -> bool {
-        self.commands.iter().any(|timed| floods(&timed.command, &self.rules))
-    }
-
     /// Replays the plan through `until` and returns its worst violation, if any.
     pub fn find_violation(&self, until: Time) -> Option<FailingRun> {
         let mut world = World::new(Plan { commands: Vec::new(), ..self.clone() });
@@ -131,15 +134,6 @@ impl Plan {
         while world.step(until).is_some() {}
         world.violation()
     }
-}
-
-/// With these two wrong rules, a leader neither notices that it has begun a membership change, nor refuses another.
-/// The operator then resubmits the change after every event, and each copy causes more events. The simulation cannot
-/// stop that without changing saved runs.
-fn floods(command: &Command, rules: &Rules) -> bool {
-    matches!(command, Command::AddServer | Command::RemoveServer { .. } | Command::ReplaceServer { .. })
-        && rules.has(MemberRule::Several)
-        && rules.has(Bug::CountsMembersOnceApplied)
 }
 
 /// The server that decided something in this event.
@@ -163,27 +157,4 @@ pub fn decider(event: &TraceEvent) -> Option<ServerId> {
         | Detail::Learned { from: Some(server), .. } => Some(*server),
         _ => None,
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use model::rules::Rule;
-    use simulation::sim::Options;
-
-    use super::*;
-
-    #[test]
-    fn only_the_two_rules_that_flood_a_run_together_stop_its_membership_changes() {
-        let both: [Rule; 2] = [MemberRule::Several.into(), Bug::CountsMembersOnceApplied.into()];
-        let adds = |wrong: &[Rule]| {
-            let mut rules = Rules::default();
-            wrong.iter().for_each(|rule| rules.set(*rule));
-            let plan = Plan { seed: 1, options: Options::default(), rules, commands: Vec::new() };
-            let mut saved = World::new(plan.clone());
-            saved.replay(vec![Timed { at: Time::ZERO, command: Command::AddServer }]);
-            assert_eq!(saved.plan.commands.len(), 1, "a saved run keeps its change");
-            World::new(plan).execute(Command::AddServer).is_some()
-        };
-        assert_eq!([&both[..1], &both[1..], &both].map(adds), [true, true, false]);
-    }
 }

@@ -6,6 +6,7 @@
 //! - [`promise`]: the invariants, checked after every event.
 //! - [`order_tracker`], [`election_tracker`]: track the progress of each request and each election.
 //! - [`share`]: a run as a compact string, for links and files.
+//! - [`work`]: a budget that stops a run whose events do not end.
 
 pub mod election_tracker;
 pub mod load;
@@ -13,3 +14,4 @@ pub mod order_tracker;
 pub mod promise;
 pub mod share;
 pub mod sim;
+pub mod work;

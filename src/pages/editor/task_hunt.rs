@@ -62,7 +62,9 @@ impl TaskHunt {
                 let reduced_motion = store.settings.with_value(|settings| settings.reduced_motion);
                 set_timeout(on_failed, if reduced_motion { Duration::ZERO } else { COUNTEREXAMPLE_DELAY });
             }
-            HuntState::Ended(HuntStatus { runs, counterexample: None, .. }) => on_passed(runs),
+            HuntState::Ended(HuntStatus { runs, abandoned, counterexample: None, .. }) => {
+                on_passed(runs - abandoned)
+            }
             _ => {}
         });
     }

@@ -21,7 +21,7 @@ use scene::rulebook::note::{mistakes, variant_name};
 use scene::rulebook::{RulebookState, SLOTS, named_bugs};
 use scene::text::commands;
 use scene::text::labels::{args, grouped};
-use scene::text::promises::violation;
+use scene::text::promises::{abandoned, violation};
 
 #[component]
 pub fn HuntPanel(store: Store, book: RwSignal<RulebookState>, game: RwSignal<Option<Game>>) -> impl IntoView {
@@ -63,7 +63,15 @@ pub fn HuntPanel(store: Store, book: RwSignal<RulebookState>, game: RwSignal<Opt
         HuntState::Ended(HuntStatus { runs, counterexample: Some(counterexample), .. }) => {
             view! { <Found store book runs counterexample/> }.into_any()
         }
-        HuntState::Ended(status) => view! { <NothingFound store book runs=status.runs/> }.into_any(),
+        HuntState::Ended(status) => {
+            view! { <NothingFound store book runs=status.runs - status.abandoned/> }.into_any()
+        }
+    };
+    let abandoned = move || match hunt_state.get() {
+        HuntState::Idle | HuntState::Running(_) => None,
+        HuntState::Stopped(status) | HuntState::Ended(status) => {
+            abandoned(status.abandoned, &store.words()).map(|text| view! { <p class="small">{text}</p> })
+        }
     };
     let next = Memo::new(move |_| match hunt_state.get() {
         HuntState::Idle => Some(("search.button", "crash")),
@@ -88,7 +96,7 @@ pub fn HuntPanel(store: Store, book: RwSignal<RulebookState>, game: RwSignal<Opt
     };
     view! {
         <section class="search-panel" aria-live="polite">
-            <div class="search-status">{content}</div>
+            <div class="search-status">{content}{abandoned}</div>
             {button}
             <p class="yourself">
                 <a href=sandbox>{store.text("search.yourself")}</a>

@@ -11,6 +11,7 @@ use model::frame::Evaluation;
 use model::promise::PromiseKind;
 use model::time::Span;
 use simulation::promise::Promises;
+use simulation::work::Budget;
 
 use search::Shrunk;
 
@@ -58,8 +59,9 @@ fn wrong_answers(run: &Shrunk) -> Vec<Blame> {
     // A timeout that meets the task's requirement is correct, even if it differs from the built-in one.
     let is_timeout_correct = run.plan.reference().rules.written.is_some();
     let is_suspect = |call: &&TracedCall| call.decision != Decision::ElectionTimeout || !is_timeout_correct;
+    let mut budget = Budget::for_search();
     loop {
-        let (event, traced) = trace_calls(|| sim.play(&mut commands, run.at));
+        let (event, traced) = trace_calls(|| budget.play(&mut sim, &mut commands, run.at));
         let Some(event) = event else { return wrong };
         wrong.extend(traced.iter().filter(is_suspect).find_map(|traced| {
             Some(Blame {
@@ -75,12 +77,13 @@ fn wrong_answers(run: &Shrunk) -> Vec<Blame> {
 fn differing_events(run: &Shrunk) -> Vec<u64> {
     let (mut sim, mut commands, mut events) = (run.plan.sim(), &run.plan.commands[..], Vec::new());
     let correct_rules = run.plan.corrected_rules();
+    let mut budget = Budget::for_search();
     loop {
         let mut corrected = sim.clone();
         corrected.replace_rules(correct_rules);
         let expected = corrected.play(&mut { commands }, run.at);
         corrected.replace_rules(run.plan.rules);
-        let Some(event) = sim.play(&mut commands, run.at) else { return events };
+        let Some(event) = budget.play(&mut sim, &mut commands, run.at) else { return events };
         if expected.as_ref() != Some(&event) || corrected != sim {
             events.push(event.number);
         }
@@ -93,13 +96,14 @@ fn holds_if_corrected(run: &Shrunk, corrected_events: Range<u64>) -> bool {
     let correct_rules = run.plan.corrected_rules();
     // A correction that only postpones a loss has not prevented it.
     let grace = Span::from_ms(if run.promise.kind() == PromiseKind::Safety { 3_000 } else { 0 });
+    let mut budget = Budget::for_search();
     loop {
         let is_corrected = corrected_events.contains(&(sim.event_count() + 1));
         let rules = if is_corrected { correct_rules } else { run.plan.rules };
         if *sim.rules() != rules {
             sim.replace_rules(rules);
         }
-        let Some(event) = sim.play(&mut commands, run.at + grace) else { break };
+        let Some(event) = budget.play(&mut sim, &mut commands, run.at + grace) else { break };
         promises.see(&sim, &event);
     }
     promises.broken_at(run.promise).is_none()

@@ -35,7 +35,7 @@ const TELLING: [&[EventKind]; 3] = {
 /// `None` if no decision of the run differs from the correct rules.
 pub fn chain(run: &Shrunk) -> Option<Chain> {
     let (blamed, start) = (blamed_event(run)?, run.plan.start(Time::ZERO));
-    let end = run.at + run.promise.display_delay();
+    let end = run.plan.playable_until(run.at + run.promise.display_delay());
     let mut wrong = Replay { run: Run::new(&Setup::of(&start), &start), commands: &run.plan.commands, end };
     wrong.play_through(blamed - 1);
     let mut correct = wrong.clone();

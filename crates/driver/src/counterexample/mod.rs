@@ -14,7 +14,7 @@ use search::Hunt;
 
 pub use blame::{Blame, blame};
 pub use chain::chain;
-pub use verdict::{explain, needs_only_verdict_runs, reasons, verdict};
+pub use verdict::{Judgment, explain, needs_only_verdict_runs, reasons, verdict};
 
 /// A hunt that falls back on a prepared counterexample, so that nobody waits for thousands of runs.
 pub fn hunt(start: &Start) -> Hunt {

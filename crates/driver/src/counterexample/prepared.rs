@@ -40,9 +40,6 @@ fn try_with_user_code(hunt: &Hunt) -> Option<FailingRun> {
     let nth = hunt.runs().checked_sub(RUNS_WITH_ALL_PREPARED.start)?;
     let prepared = prepared(&Rule::all_wrong().nth(nth as usize)?.into(), hunt.requested())?;
     let plan = Plan { rules: *hunt.rules(), ..prepared.plan };
-    if plan.may_flood() {
-        return None;
-    }
     plan.find_violation(prepared.at).or_else(|| {
         let waits = prepared.promise == PromiseId::WaitsLonger && plan.delays_a_customer(prepared.at);
         waits.then_some(FailingRun { plan, ..prepared })

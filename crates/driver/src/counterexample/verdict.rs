@@ -9,15 +9,27 @@ use model::wire::{Reason, Start};
 use model::words::{Arg, plain};
 use raft::decisions::{TimeoutFlaw, TimeoutRange};
 
-use search::thresholds::VERDICT_RUNS;
-use search::{DELAY_THRESHOLD, Delay, Shrunk};
+use search::thresholds::{VERDICT_RUNS, VERDICT_RUNS_MAX};
+use search::{DELAY_THRESHOLD, Delay, Hunt, Shrunk};
 
 use super::{Blame, blame, hunt};
 
-/// The shrunk counterexample to the user code in these rules, or `None` if it passes. These are the
-/// first runs of `replay hunt --code`.
-pub fn verdict(rules: Rules) -> Option<Shrunk> {
-    hunt(&Start { seed: 1, rules: rules.non_default(), ..Start::default() }).finish(VERDICT_RUNS, |_, _| ())
+#[derive(Debug, PartialEq, Eq)]
+pub struct Judgment {
+    /// `None` if the code passes.
+    pub counterexample: Option<Shrunk>,
+    pub abandoned_runs: u32,
+}
+
+/// Judges the user code in these rules. These are the first runs of `replay hunt --code`.
+pub fn verdict(rules: Rules) -> Judgment {
+    let mut hunt = hunt(&Start { seed: 1, rules: rules.non_default(), ..Start::default() });
+    let needed = |hunt: &Hunt| (VERDICT_RUNS + hunt.abandoned()).min(VERDICT_RUNS_MAX);
+    let mut counterexample = None;
+    while counterexample.is_none() && hunt.runs() < needed(&hunt) {
+        counterexample = hunt.finish(needed(&hunt), |_, _| ());
+    }
+    Judgment { counterexample, abandoned_runs: hunt.abandoned() }
 }
 
 /// Whether the rules change only the election timeout. No timeout can break a safety promise, and more

@@ -37,6 +37,7 @@ use model::rules::Rules;
 use model::time::{Span, StoryClock, Time};
 use model::wire::{Part, Start};
 use simulation::sim::{Options, Sim, TraceEvent};
+use simulation::work::Budget;
 
 pub use chapter::{Chapter, Cue};
 pub use game::{Ending, Game, Move, Situation};
@@ -210,31 +211,19 @@ impl Setup {
         for (from, to, delay) in &self.delays {
             sim.set_delay(*from, *to, *delay);
         }
+        let mut budget = Budget::for_request();
         let mut prelude = &self.prelude[..];
         if !self.sessions.is_empty() {
-            run_before(&mut sim, &mut prelude, SESSIONS_OPEN, &mut observe);
+            budget.advance_before(&mut sim, &mut prelude, SESSIONS_OPEN, &mut observe);
         }
         for client in &self.sessions {
             if let Some(event) = sim.open_session(*client) {
                 observe(&sim, &event);
             }
         }
-        run_before(&mut sim, &mut prelude, Time::ZERO, &mut observe);
+        budget.advance_before(&mut sim, &mut prelude, Time::ZERO, &mut observe);
         sim
     }
-}
-
-/// Advances to the given time, without processing the events that are due exactly then.
-fn run_before(
-    sim: &mut Sim,
-    commands: &mut &[Timed],
-    time: Time,
-    observe: &mut impl FnMut(&Sim, &TraceEvent),
-) {
-    while let Some(event) = sim.play(commands, time - Span::from_us(1)) {
-        observe(sim, &event);
-    }
-    sim.advance_to(time);
 }
 
 /// Returns a setup in which server A campaigns first and leads from about -2.5 seconds on.

@@ -7,6 +7,7 @@
 use model::command::{Command, Timed};
 use model::time::{Span, Time};
 use simulation::sim::{Sim, TraceEvent};
+use simulation::work::Budget;
 
 /// A step that waits for an event gives up after this time.
 const WAIT_TIMEOUT: Span = Span::from_ms(60_000);
@@ -41,23 +42,24 @@ pub struct Resolved {
     pub opens: Time,
 }
 
-/// Runs the steps from this state. Stops early if an awaited event does not occur.
+/// Runs the steps from this state. Stops early if an awaited event does not occur, or if the run floods.
 pub fn resolve(mut sim: Sim, steps: Vec<LessonStep>) -> Resolved {
     let (mut commands, mut opens) = (Vec::new(), None);
+    let mut budget = Budget::for_request();
     for step in steps {
         match step {
-            LessonStep::At(ms) => wait_before(&mut sim, Time::from_ms(ms)),
+            LessonStep::At(ms) => wait_before(&mut sim, &mut budget, Time::from_ms(ms)),
             LessonStep::Later(ms) => {
                 let time = sim.now().round_up_to_ms() + Span::from_ms(ms);
-                wait_before(&mut sim, time);
+                wait_before(&mut sim, &mut budget, time);
             }
             LessonStep::After(predicate) => {
-                if !wait_for(&mut sim, predicate) {
+                if !wait_for(&mut sim, &mut budget, predicate) {
                     break;
                 }
             }
-            LessonStep::Do(command) => act(&mut sim, |_| Some(command), &mut commands),
-            LessonStep::Choose(command) => act(&mut sim, command, &mut commands),
+            LessonStep::Do(command) => act(&mut sim, &mut budget, |_| Some(command), &mut commands),
+            LessonStep::Choose(command) => act(&mut sim, &mut budget, command, &mut commands),
             LessonStep::Open => opens = Some(sim.now()),
         }
     }
@@ -66,14 +68,13 @@ pub fn resolve(mut sim: Sim, steps: Vec<LessonStep>) -> Resolved {
 
 /// Advances to the given time, without processing the events that are due exactly then. Does nothing if
 /// the time has passed.
-fn wait_before(sim: &mut Sim, time: Time) {
-    while sim.step_before(time).is_some() {}
-    sim.advance_to(time);
+fn wait_before(sim: &mut Sim, budget: &mut Budget, time: Time) {
+    budget.advance_before(sim, &mut &[][..], time, |_, _| ());
 }
 
-fn wait_for(sim: &mut Sim, predicate: Predicate) -> bool {
+fn wait_for(sim: &mut Sim, budget: &mut Budget, predicate: Predicate) -> bool {
     let latest = sim.now() + WAIT_TIMEOUT;
-    while let Some(event) = sim.step_until(latest) {
+    while let Some(event) = budget.play(sim, &mut &[][..], latest) {
         if predicate(sim, &event) {
             return true;
         }
@@ -82,9 +83,17 @@ fn wait_for(sim: &mut Sim, predicate: Predicate) -> bool {
 }
 
 /// Executes a command at the earliest time at which a user could.
-fn act(sim: &mut Sim, command: impl FnOnce(&Sim) -> Option<Command>, commands: &mut Vec<Timed>) {
+fn act(
+    sim: &mut Sim,
+    budget: &mut Budget,
+    command: impl FnOnce(&Sim) -> Option<Command>,
+    commands: &mut Vec<Timed>,
+) {
     let at = sim.next_command_time();
-    wait_before(sim, at);
+    wait_before(sim, budget, at);
+    if budget.is_exhausted() {
+        return;
+    }
     if let Some(command) = command(sim).filter(|command| sim.execute(command).is_ok()) {
         commands.push(Timed { at, command });
     }

@@ -30,6 +30,7 @@ impl Driver {
             Back(_)
                 | PreviousKey
                 | Seek { .. }
+                | ForceSeek { .. }
                 | SeekWithinLimits { .. }
                 | SeekLine { .. }
                 | Do(_)
@@ -42,7 +43,12 @@ impl Driver {
             AdvanceToStep { stride, .. } if stride == self.stride => return self.passed_steps.clear(),
             AdvanceToStep { stride, .. } | Step(stride) | Back(stride) => stride,
             SeekLine { .. } | NextKey | PreviousKey => Stride::Line,
-            Advance { .. } | Seek { .. } | SeekWithinLimits { .. } | FinishEpisode | NextStop => Stride::Raft,
+            Advance { .. }
+            | Seek { .. }
+            | ForceSeek { .. }
+            | SeekWithinLimits { .. }
+            | FinishEpisode
+            | NextStop => Stride::Raft,
             Rest { .. } => Stride::Raft,
             Do(_) | Press(_) | Choose { .. } | Undo | Redo => Stride::Raft,
             Chain { .. } | RunUserCode { .. } | CompareRight => Stride::Raft,
@@ -57,7 +63,10 @@ impl Driver {
     /// second, so no frame is sent if nothing has happened.
     pub(super) fn advance(&mut self, play: impl FnOnce(&mut Driver) -> bool) -> FromWorker {
         let before = (self.run.sim.event_count(), self.outlook);
-        let pauses = play(self);
+        let pauses = match self.within_budget(play) {
+            Ok(pauses) => pauses,
+            Err(refusal) => return FromWorker::Done(self.done(Some(refusal))),
+        };
         let quiet =
             !pauses && (self.run.sim.event_count(), self.outlook) == before && self.advance_comparison();
         if quiet && !self.lines_reset {
@@ -125,6 +134,29 @@ impl Driver {
             && line_count(&ahead) <= line_count(&self.run)
     }
 
+    pub(super) fn step_forward(&mut self, stride: Stride) {
+        self.next_step(stride);
+        if stride != Stride::Line {
+            self.rest(None);
+        }
+    }
+
+    pub(super) fn step_back(&mut self, stride: Stride) {
+        if stride == Stride::Line {
+            return self.previous_step(stride);
+        }
+        self.go_back_and_rest(|driver| driver.previous_step(stride));
+    }
+
+    pub(super) fn next_key_event(&mut self) {
+        self.next_line(KEY_MAX, |line| line.key);
+        self.rest(None);
+    }
+
+    pub(super) fn previous_key_event(&mut self) {
+        self.go_back_and_rest(|driver| driver.previous_line(|line| line.key));
+    }
+
     /// Goes to the next step, or to where a game pauses if that comes first. A costly search that has found
     /// nothing is not continued, and a distant action is reached only within the limits of a run.
     pub(super) fn next_step(&mut self, stride: Stride) {
@@ -145,7 +177,7 @@ impl Driver {
         let finds = |driver: &mut Driver, to| {
             driver.play_to(to, is_step) || driver.run.sim.event_count() > events && is_step(driver)
         };
-        if finds(self, nearby) {
+        if finds(self, nearby) || self.budget.is_exhausted() {
             return;
         }
         let is_too_far = next_action > nearby && !self.can_reach(next_action);

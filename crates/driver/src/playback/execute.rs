@@ -122,6 +122,7 @@ impl Driver {
         start.options.push(("customers".to_string(), number.into()));
         let mut joined = Driver::of(&start);
         joined.seek(self.run.sim.now());
+        joined.budget = self.budget.clone();
         Some(joined)
     }
 
@@ -134,7 +135,17 @@ impl Driver {
         };
         let base = run.sim.event_count();
         let done_before = &self.commands[..self.commands_kept()];
-        let mut outputs = run.advance_before(done_before, at);
+        let mut outputs = Vec::new();
+        while let Some(output) =
+            run.next_within(done_before, at - Span::from_us(1), &mut self.budget, self.end)
+        {
+            outputs.push(output);
+        }
+        if self.budget.is_exhausted() {
+            return Err(Refusal::TooLong);
+        }
+        run.sim.advance_to(at);
+
         while let Some(timed) = done_before.get(run.commands_done).filter(|timed| timed.at <= at) {
             run.commands_done += 1;
             if let Ok(event) = run.sim.execute(&timed.command) {

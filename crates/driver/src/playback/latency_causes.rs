@@ -6,6 +6,7 @@ use crate::lesson::Setup;
 use model::command::Timed;
 use model::frame::{Condition, Purchase, SandboxMeasurements};
 use model::time::Time;
+use simulation::work::Budget;
 
 use super::Driver;
 use crate::observed_run::Run;
@@ -51,7 +52,8 @@ impl Driver {
             Some(first) => self.checkpoint(|run| run.sim.now() < first.at),
             None => return false,
         };
-        while run.next(&commands, answered_at).is_some() {}
+        let mut budget = Budget::for_request();
+        while run.next_within(&commands, answered_at, &mut budget, Time::ZERO).is_some() {}
         let again = run.latency.purchase().filter(|again| again.requested_at == purchase.requested_at);
         let sooner = again.and_then(|again| again.replied_at);
         sooner.is_some_and(|sooner| {

@@ -6,6 +6,7 @@
 //! past discards the rest of the run, and undo restores it.
 
 mod advance;
+mod budget;
 mod execute;
 mod game;
 mod latency_causes;
@@ -18,6 +19,8 @@ mod timeline;
 mod undo;
 mod user_code;
 mod walkthrough;
+
+use std::sync::Arc;
 
 use crate::counterexample;
 use crate::lesson::{Lesson, Setup, are_one_action};
@@ -36,6 +39,7 @@ use model::wire::{Abilities, Counterexample, ExportedRun, FrameReply, FromWorker
 use search::{Hunt, Plan, Shrunk};
 use simulation::share::{self, SharedRun, Unreadable};
 use simulation::sim::ENGINE;
+use simulation::work::Budget;
 
 use latency_causes::LatencyCauses;
 use timeline::TimelineCache;
@@ -74,8 +78,10 @@ pub struct Driver {
     awaited_command: Option<usize>,
     /// How far the run has been simulated.
     end: Time,
-    undo: Vec<Version>,
-    redo: Vec<Version>,
+    /// Unlimited, except during [`Driver::within_budget`].
+    budget: Budget,
+    undo: Vec<Arc<Version>>,
+    redo: Vec<Arc<Version>>,
     /// In comparison mode, the same run under the correct rules.
     comparison: Option<Box<Driver>>,
     /// Whether the run is told as a single episode, as each of two compared runs is.
@@ -135,6 +141,7 @@ impl Driver {
             marks,
             actions: Vec::new(),
             end: Time::ZERO,
+            budget: Budget::unlimited(),
             undo: Vec::new(),
             redo: Vec::new(),
             opens_at,
@@ -214,40 +221,38 @@ impl Driver {
             ToWorker::ContinueHunt => return self.continue_hunt(),
             ToWorker::Load(start) => {
                 *self = Driver::of(&start);
-                self.seek(start.at.max(self.opens_at));
+                self.seek(start.at);
+                self.play_opening();
             }
             ToWorker::LoadWithinLimits(start) => {
                 *self = Driver::of(&start);
                 refused = self.seek_within_limits(start.at).err();
-                self.run_to(self.opens_at);
+                self.play_opening();
                 // The new run must not get the previous run's stride.
                 return FromWorker::Done(self.done(refused));
             }
             ToWorker::Restore(saved) => *self = Driver::restored(saved),
             ToWorker::SeekWithinLimits { at } => refused = self.seek_within_limits(at).err(),
-            ToWorker::Do(command) => refused = self.execute(command).err(),
-            ToWorker::Press(commands) => refused = self.press(commands).err(),
-            ToWorker::Choose { name } => refused = self.make_move(&name).err(),
+            ToWorker::Do(command) => refused = self.within_budget(|it| it.execute(command)).flatten().err(),
+            ToWorker::Press(commands) => {
+                refused = self.within_budget(|it| it.press(commands)).flatten().err()
+            }
+            ToWorker::Choose { name } => {
+                refused = self.within_budget(|it| it.make_move(&name)).flatten().err()
+            }
             ToWorker::LoadStep { start, stride, steps, shown } => {
-                self.load_step(&start, stride, steps, &shown)
+                refused = self.load_step(&start, stride, steps, &shown).err()
             }
-            ToWorker::Step(Stride::Line) => self.next_step(Stride::Line),
-            ToWorker::Back(Stride::Line) => self.previous_step(Stride::Line),
-            ToWorker::Step(stride) => {
-                self.next_step(stride);
-                self.rest(None);
-            }
-            ToWorker::Back(stride) => self.go_back_and_rest(|driver| driver.previous_step(stride)),
-            ToWorker::Rest { keeps } => self.rest(keeps),
-            ToWorker::FinishEpisode => self.finish_episode(),
-            ToWorker::NextStop => self.next_stop(),
-            ToWorker::Seek { at } => self.seek(at),
+            ToWorker::Step(stride) => refused = self.within_budget(|it| it.step_forward(stride)).err(),
+            ToWorker::Back(stride) => refused = self.within_budget(|it| it.step_back(stride)).err(),
+            ToWorker::Rest { keeps } => refused = self.within_budget(|it| it.rest(keeps)).err(),
+            ToWorker::FinishEpisode => refused = self.within_budget(Driver::finish_episode).err(),
+            ToWorker::NextStop => refused = self.within_budget(Driver::next_stop).err(),
+            ToWorker::NextKey => refused = self.within_budget(Driver::next_key_event).err(),
+            ToWorker::PreviousKey => refused = self.within_budget(Driver::previous_key_event).err(),
+            ToWorker::Seek { at } => refused = self.within_budget(|it| it.seek(at)).err(),
+            ToWorker::ForceSeek { at } => self.seek(at),
             ToWorker::SeekLine { event_number } => self.seek_line(event_number),
-            ToWorker::NextKey => {
-                self.next_line(KEY_MAX, |line| line.key);
-                self.rest(None);
-            }
-            ToWorker::PreviousKey => self.go_back_and_rest(|driver| driver.previous_line(|line| line.key)),
             ToWorker::Undo => self.undo(),
             ToWorker::Redo => self.redo(),
             ToWorker::Columns { first } => self.focus.columns = first.map(|first| first.max(1)),
@@ -261,6 +266,13 @@ impl Driver {
             self.stride = previous_stride;
         }
         FromWorker::Done(self.done(refused))
+    }
+
+    /// If the opening floods, the run stays before it, and playing on says why.
+    fn play_opening(&mut self) {
+        if self.run.sim.now() <= self.opens_at {
+            let _ = self.within_budget(|driver| driver.run_to(driver.opens_at));
+        }
     }
 
     /// Exports the run up to the playback position as a link, a file and a script.
@@ -302,7 +314,7 @@ impl Driver {
         let script = if has_limits { script } else { script.map(Script::without_limits) };
         match script.map(|script| script.checked_run()) {
             Err(error) | Ok(Err(Unplayable::TooManyActions(error))) => FromWorker::FileError(error),
-            Ok(Err(Unplayable::TooLong(_))) => self.open(Err(Unreadable::Endless)),
+            Ok(Err(Unplayable::TooLong(_, why))) => self.open(Err(why)),
             Ok(Ok((start, failures))) => {
                 let mut opened = self.open(Ok(SharedRun { engine: ENGINE, start }));
                 if let FromWorker::Opened { failed_expectations, .. } = &mut opened {

@@ -1,18 +1,25 @@
 //! Opens a run at one press of a slide.
 
+use model::command::Refusal;
 use model::frame::{ProgressMarks, Stride};
 use model::wire::Start;
 
 use super::Driver;
 
 impl Driver {
-    pub(super) fn load_step(&mut self, start: &Start, stride: Stride, steps: u16, shown: &[u16]) {
+    pub(super) fn load_step(
+        &mut self,
+        start: &Start,
+        stride: Stride,
+        steps: u16,
+        shown: &[u16],
+    ) -> Result<(), Refusal> {
         *self = Driver {
             has_other_engine: self.has_other_engine,
             cited_progress: Driver::at_first_picture(start, stride).progress_cited_in(shown),
             ..Driver::at_first_picture(start, stride)
         };
-        (0..steps).for_each(|_| self.next_step(stride));
+        (0..steps).try_for_each(|_| self.within_budget(|driver| driver.next_step(stride)))
     }
 
     fn at_first_picture(start: &Start, stride: Stride) -> Driver {
@@ -27,7 +34,9 @@ impl Driver {
         let mut cited = ProgressMarks::default();
         let last = shown.last().copied().unwrap_or(0);
         for nth in 1..=last {
-            self.next_step(self.stride);
+            if self.within_budget(|driver| driver.next_step(driver.stride)).is_err() {
+                break;
+            }
             if shown.contains(&nth)
                 && let Some(explanation) = self.run.steps.step(self.stride).and_then(|step| step.explanation)
             {

@@ -27,9 +27,11 @@ impl Driver {
         if kept.is_some_and(|flight| flight.due < next && !flight.is_held()) {
             let previous = Time::from_ms(self.run.sim.now().ms());
             self.seek(previous - Span::from_us(1));
-            self.run.sim.advance_to(previous);
+            self.set_clock(previous);
             while self.commands.get(self.run.commands_done).is_some_and(|timed| timed.at == previous) {
-                self.next(previous);
+                if self.next(previous).is_none() {
+                    break;
+                }
             }
             return;
         }
@@ -42,8 +44,7 @@ impl Driver {
                 shown = current;
             }
         }
-        self.run.sim.advance_to(next);
-        self.end = self.end.max(next);
+        self.set_clock(next);
     }
 
     fn current_step(&self) -> Option<PassedStep> {

@@ -8,10 +8,14 @@ use super::Driver;
 
 impl Driver {
     pub(super) fn save(&self) -> FromWorker {
-        let start = Start { commands: self.commands.clone(), at: self.run.sim.now(), ..self.start.clone() };
-        let file = share::save(&SharedRun { engine: ENGINE, start: start.clone() });
-        let run = SavedRun {
-            start,
+        let run = self.saved();
+        let file = share::save(&SharedRun { engine: ENGINE, start: run.start.clone() });
+        FromWorker::Saved { run, file }
+    }
+
+    pub(super) fn saved(&self) -> SavedRun {
+        SavedRun {
+            start: Start { commands: self.commands.clone(), at: self.run.sim.now(), ..self.start.clone() },
             event_count: self.run.sim.event_count(),
             end: self.end,
             opens_at: self.opens_at,
@@ -20,8 +24,7 @@ impl Driver {
             cited_progress: self.cited_progress,
             is_compared: self.comparison.is_some(),
             has_other_engine: self.has_other_engine,
-        };
-        FromWorker::Saved { run, file }
+        }
     }
 
     pub(super) fn restored(saved: SavedRun) -> Driver {

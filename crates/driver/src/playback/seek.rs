@@ -5,6 +5,7 @@ use crate::lesson::Setup;
 use model::command::Refusal;
 use model::frame::{Line, Stride};
 use model::time::{Span, Time};
+use simulation::work::Budget;
 
 use super::Driver;
 use crate::limits;
@@ -28,9 +29,9 @@ const NEAR_PARTS: u64 = 16;
 
 impl Driver {
     /// Executes the next command or event and returns its event list line, if it has one. The outer
-    /// `None` means that nothing is due by `limit`.
+    /// `None` means that nothing is due by `limit`, or that the budget is exhausted.
     pub(super) fn next(&mut self, limit: Time) -> Option<Option<Line>> {
-        let output = self.run.next(&self.commands, limit)?;
+        let output = self.run.next_within(&self.commands, limit, &mut self.budget, self.end)?;
         let line = output.line.clone();
         self.keep(output);
         self.checkpoint_if_due();
@@ -84,8 +85,15 @@ impl Driver {
             return;
         }
         while self.next(to).is_some() {}
-        self.run.sim.advance_to(to);
-        self.end = self.end.max(to);
+        self.set_clock(to);
+    }
+
+    /// Advances the clock after `next` has found no more events before `to`.
+    pub(super) fn set_clock(&mut self, to: Time) {
+        if !self.budget.is_exhausted() {
+            self.run.sim.advance_to(to);
+            self.end = self.end.max(to);
+        }
     }
 
     pub(super) fn seek(&mut self, at: Time) {
@@ -100,7 +108,7 @@ impl Driver {
     /// Whether `at` is already simulated, or getting there stays within the limits of a run.
     pub(super) fn can_reach(&self, at: Time) -> bool {
         let pending = &self.commands[self.run.commands_done..];
-        at <= self.end || limits::is_within_limits(self.run.sim.clone(), pending, at)
+        at <= self.end || limits::check(self.run.sim.clone(), pending, at).is_ok()
     }
 
     pub(super) fn seek_within_limits(&mut self, at: Time) -> Result<(), Refusal> {
@@ -162,9 +170,15 @@ impl Driver {
     /// The time after this many further steps, if each follows soon.
     pub(super) fn step_time(&self, stride: Stride, count: u16) -> Option<Time> {
         let mut run = self.run.clone();
+        let mut budget = Budget::for_request();
         for _ in 0..count {
             let limit = run.sim.now() + super::STEP_MAX;
-            while !run.next(&self.commands, limit).map(|output| run.stops(stride, output.line.as_ref()))? {}
+            loop {
+                let output = run.next_within(&self.commands, limit, &mut budget, self.end)?;
+                if run.stops(stride, output.line.as_ref()) {
+                    break;
+                }
+            }
         }
         Some(run.sim.now())
     }

@@ -1,6 +1,8 @@
 //! Keeps the undo and redo stacks. A new command discards everything
 //! after the current time, so the driver first saves the old version of the run for undo.
 
+use std::sync::Arc;
+
 use crate::narration;
 use model::command::Timed;
 use model::frame::{Branch, MARKS_MAX, Mark, SliderTrack};
@@ -25,16 +27,16 @@ pub(super) struct Version {
 }
 
 impl Driver {
-    fn version(&self) -> Version {
+    fn version(&self) -> Arc<Version> {
         let event_count = self.run.sim.event_count();
         let ahead = self.marks.iter().filter(|mark| mark.event_number > event_count);
-        Version {
+        Arc::new(Version {
             commands: self.commands.clone(),
             event_count,
             at: self.run.sim.now(),
             end: self.end,
             marks: ahead.cloned().collect(),
-        }
+        })
     }
 
     /// The slider marks of this run and of the discarded branch that undo would restore.
@@ -68,8 +70,8 @@ impl Driver {
         }
     }
 
-    fn restore(&mut self, version: Version) {
-        self.replace_commands(version.commands);
+    fn restore(&mut self, version: Arc<Version>) {
+        self.replace_commands(version.commands.clone());
         self.replay(version.end, version.event_count, version.at);
     }
 

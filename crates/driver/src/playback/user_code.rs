@@ -25,8 +25,8 @@ impl Driver {
         let Some(Counterexample { start, clause, at, .. }) = before else {
             let now = self.run.sim.now();
             *self = self.with_rules(rules);
-            self.seek(now);
-            return FromWorker::UserCodeApplied { rule, violation: None, lint, done: self.done(None) };
+            let refused = self.within_budget(|driver| driver.seek(now)).err();
+            return FromWorker::UserCodeApplied { rule, violation: None, lint, done: self.done(refused) };
         };
         *self = Driver::of(&Start { rules, ..start });
         let promise = clause.promise();
@@ -42,8 +42,9 @@ impl Driver {
                 chain: chain(&run),
             })
         });
-        self.seek(violation.as_ref().map_or(at, |violation| violation.at));
-        FromWorker::UserCodeApplied { rule, violation, lint, done: self.done(None) }
+        let shown_at = violation.as_ref().map_or(at, |violation| violation.at);
+        let refused = self.within_budget(|driver| driver.seek(shown_at)).err();
+        FromWorker::UserCodeApplied { rule, violation, lint, done: self.done(refused) }
     }
 
     /// Replays the run up to `until` and returns its worst violation, considering `promise` and the

@@ -55,7 +55,7 @@ pub struct Script {
 #[derive(Debug)]
 pub enum Unplayable {
     /// [`Script::without_limits`] would play it.
-    TooLong(String),
+    TooLong(String, Unreadable),
     TooManyActions(String),
 }
 
@@ -153,9 +153,9 @@ impl Script {
         self.has_limits.then_some((time, WorkLimit::shared_by(passes)))
     }
 
-    fn overrun_message(&self, line: &Line) -> String {
+    fn overrun_message(&self, (line, why): &(&Line, Unreadable)) -> String {
         let replays = if self.replays() > 0 { ", including the replay for each `under` line" } else { "" };
-        line.error_message(&format!("{}{replays}", Unreadable::Endless))
+        line.error_message(&format!("{why}{replays}"))
     }
 
     fn steps(&self) -> impl Iterator<Item = &ScriptStep> {
@@ -215,7 +215,7 @@ impl Script {
     pub fn checked_run(&self) -> std::result::Result<(Start, Vec<String>), Unplayable> {
         let player = Player::new(self, &[], true).play();
         match player.overrun {
-            Some(line) => Err(Unplayable::TooLong(self.overrun_message(line))),
+            Some(overrun) => Err(Unplayable::TooLong(self.overrun_message(&overrun), overrun.1)),
             None if player.commands.len() > COMMANDS_MAX => Err(Unplayable::TooManyActions(format!(
                 "a run holds at most {COMMANDS_MAX} actions, and this script has {}",
                 player.commands.len()

@@ -12,6 +12,7 @@ use model::frame;
 use model::rules::Rule;
 use model::sort::SortFew;
 use model::time::{Span, Time};
+use simulation::share::Unreadable;
 use simulation::sim::{MessageId, TraceEvent};
 
 use super::Script;
@@ -38,8 +39,8 @@ pub struct Player<'a> {
     /// The latest time and the most work that the script may reach.
     limits: Option<(Time, WorkLimit)>,
     is_past_limits: bool,
-    /// The line that passed a limit. Later lines are not played.
-    pub overrun: Option<&'a Line>,
+    /// The line that passed a limit, and why. Later lines are not played.
+    pub overrun: Option<(&'a Line, Unreadable)>,
 }
 
 impl<'a> Player<'a> {
@@ -58,7 +59,7 @@ impl<'a> Player<'a> {
             failures: Vec::new(),
             limits: script.limits(),
             is_past_limits: false,
-            overrun: script.declared_overrun(),
+            overrun: script.declared_overrun().map(|line| (line, Unreadable::Endless)),
         }
     }
 
@@ -83,7 +84,9 @@ impl<'a> Player<'a> {
         }
         let result = self.perform(line, step);
         self.check_limits(self.run.sim.now());
-        self.overrun = self.is_past_limits.then_some(line);
+        if self.is_past_limits {
+            self.overrun = self.limits.as_ref().map(|(_, work)| (line, work.cause()));
+        }
         result
     }
 
@@ -132,7 +135,7 @@ impl<'a> Player<'a> {
     fn see(&mut self, event: &TraceEvent) {
         let line = self.run.see(event).line;
         if let Some((_, work)) = &mut self.limits {
-            work.see(event, line.is_some());
+            work.see(&self.run.sim, event, line.is_some());
         }
         if let Some(line) = line.filter(|_| is_in_scripts(event)) {
             *self.line_counts.entry(line.kind.name()).or_default() += 1;

@@ -30,7 +30,7 @@ pub fn print(script: &Script, words: &Words) -> Played {
     Played {
         text: texts.join("\n"),
         failures: missed.chain(player.broken()).collect(),
-        overrun: player.overrun.map(|line| script.overrun_message(line)),
+        overrun: player.overrun.as_ref().map(|overrun| script.overrun_message(overrun)),
     }
 }
 
@@ -84,8 +84,8 @@ fn replay_under<'a>(
     breaks: Option<PromiseId>,
 ) -> String {
     let other = Player::new(script, &[rule], false).play();
-    player.overrun = other.overrun;
     let broken = other.broken();
+    player.overrun = other.overrun;
     if breaks.is_some_and(|promise| !broken.iter().any(|broken| broken.starts_with(promise.into_str()))) {
         player.failures.push((line, format!("{line}: got {broken:?}")));
     }

@@ -48,7 +48,8 @@ fn zipped(files: &[(&str, impl AsRef<[u8]>)]) -> Class {
 
 /// The table if no function fails. Tests of the reader use this to avoid the slow search.
 fn unjudged(class: &Class, language: &Language) -> Table {
-    let verdicts = class.sources().into_iter().map(|source| (source, Verdict::Passes)).collect();
+    let verdicts =
+        class.sources().into_iter().map(|source| (source, Verdict::Passes { abandoned_runs: 0 })).collect();
     Table::new(class, &verdicts, &language.words)
 }
 

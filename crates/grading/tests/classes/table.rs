@@ -1,6 +1,6 @@
 //! Verdicts, and the table and CSV that show them.
 
-use grading::{Cell, Class, Table, judge};
+use grading::{Cell, Class, Table, Verdict, judge};
 use model::decisions::Decision;
 use simulation::share;
 
@@ -83,4 +83,13 @@ fn a_constant_outside_the_function_is_not_called_unknown() {
     for outside in ["// TWO = 2", "I divide by TWO.", "def other():\n    TWO = 2"] {
         assert!(reason(outside).contains("Unknown name `TWO`."), "{}", reason(outside));
     }
+}
+
+#[test]
+fn abandoned_runs_are_mentioned_but_fail_nobody() {
+    let class = folder(&[("a.txt", MAJORITY)]);
+    let verdicts =
+        class.sources().into_iter().map(|source| (source, Verdict::Passes { abandoned_runs: 3 })).collect();
+    let table = Table::new(&class, &verdicts, &LANGUAGES[0].words);
+    assert!(table.all_pass() && table.rows[0].reason.starts_with("is_majority: 3 runs were abandoned"));
 }

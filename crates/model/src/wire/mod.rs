@@ -64,7 +64,8 @@ pub enum ToWorker {
         /// The answer to `NeedsHistory`: the solver's script or its error message. Absent on the first attempt.
         history: Option<Result<String, String>>,
     },
-    /// Simulates up to this time. Answered by `Frame`, or by `Unchanged` if nothing visible happened.
+    /// Simulates up to this time. Answered by `Frame`, or by `Unchanged` if nothing visible happened. If the
+    /// run floods, the answer is `Done` with a refusal.
     Advance {
         to: Time,
     },
@@ -107,8 +108,12 @@ pub enum ToWorker {
     StepTime(Stride, u16),
     /// Goes to the previous such line.
     Back(Stride),
-    /// Goes to the state after everything due at `at`.
+    /// Goes to the state after everything due at `at`. Like every move, it is refused if the run floods.
     Seek {
+        at: Time,
+    },
+    /// Like `Seek`, but never refused.
+    ForceSeek {
         at: Time,
     },
     /// Like `Seek`, but refused if it would exceed the limits of a run.
@@ -246,6 +251,8 @@ pub struct HuntStatus {
     pub losses: u64,
     /// The number of runs that broke no promise.
     pub passed: u32,
+    /// The number of runs that were given up because they flooded. They have not passed.
+    pub abandoned: u32,
     /// A bitmap over the first of the passing runs. A bit is set if Cheolsu got a sword in that run.
     pub swords: Vec<u8>,
     pub counterexample: Option<Counterexample>,
@@ -401,8 +408,9 @@ pub enum OpenError {
     Unknown,
     TooLate,
     TooLarge,
-    /// It would open without the limits of a run.
+    /// These two would open without the limits of a run, though a flood may never end.
     Endless,
+    Flood,
     /// The worker plays a recording.
     NotHere,
 }

@@ -44,7 +44,7 @@ impl Player {
             Request::Speed { value } => self.clock.speed = Some(value),
             Request::Step => self.pause_and_move(ToWorker::Step(Stride::Line)),
             Request::Back => self.pause_and_move(ToWorker::Back(Stride::Line)),
-            Request::Seek { at, force: true } => self.then_move(ToWorker::Seek { at }),
+            Request::Seek { at, force: true } => self.then_move(ToWorker::ForceSeek { at }),
             Request::Seek { at, force: false } => self.then_move(ToWorker::SeekWithinLimits { at }),
             Request::Act(command) => self.then_move(ToWorker::Do(command)),
             Request::Press(_) if self.press().is_none() => {

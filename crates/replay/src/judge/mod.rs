@@ -94,7 +94,7 @@ fn verdicts(class: &Class) -> BTreeMap<&str, Verdict> {
 
 fn text(table: &Table) -> String {
     let width = table.rows.iter().map(|row| row.name.width()).max().unwrap_or(0).min(NAME_WIDTH_MAX);
-    let line = |Row { name, passed, cells, reason }: &Row| {
+    let line = |Row { name, passed, cells, reason, .. }: &Row| {
         let marks = cells.iter().map(|cell| match cell {
             Cell::Passes => "✓ ",
             Cell::Fails { .. } => "✕ ",

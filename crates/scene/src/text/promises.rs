@@ -5,10 +5,10 @@ use model::clause::Clause;
 use model::frame::{Frame, Promise, Verdict};
 use model::promise::{NotChecked, PromiseId, PromiseKind};
 use model::rules::Reads;
-use model::words::{Words, word};
+use model::words::{Words, plain, word};
 
 use super::concepts::Concept;
-use super::labels::args;
+use super::labels::{args, grouped};
 
 /// The promises that check the five properties in Figure 3 of the Raft paper, in its order.
 pub const FIGURE_3: [PromiseId; 5] = [
@@ -60,6 +60,11 @@ pub fn violation(clause: Clause, words: &Words) -> ViolationText {
         classification,
         property,
     }
+}
+
+/// Says that a search has given up this many runs, unless that is zero.
+pub fn abandoned(runs: u32, words: &Words) -> Option<String> {
+    (runs > 0).then(|| words.fill("verdict.abandoned", &args([("count", plain(grouped(runs.into())))])))
 }
 
 /// The text key of the heading under which a list of promises shows this one.

@@ -54,6 +54,8 @@ pub struct RunReport {
     pub counters: Counters,
     /// Whether Cheolsu was told that he has bought a sword.
     pub has_sword: bool,
+    /// Whether the run flooded. It may have broken a promise before that.
+    pub is_abandoned: bool,
 }
 
 /// An endless sequence of runs, determined by the seed, the options and the rules.
@@ -114,7 +116,9 @@ impl Iterator for Search {
         let has_waited = mover.play();
         let SavedRun { mut world, divergence, .. } = mover.trial.run;
         let mut violation = world.violation();
-        if violation.is_none() && has_waited && divergence.is_some() && !self.has_found_delay {
+        let is_abandoned = world.is_abandoned();
+        if violation.is_none() && !is_abandoned && has_waited && divergence.is_some() && !self.has_found_delay
+        {
             violation = world.plan.find_delay().map(|at| FailingRun {
                 plan: world.plan.clone(),
                 promise: PromiseId::WaitsLonger,
@@ -123,7 +127,7 @@ impl Iterator for Search {
             self.has_found_delay = violation.is_some();
         }
         let has_sword = world.sim.clients()[0].requests.iter().any(is_bought_sword);
-        Some(RunReport { violation, counters: world.counters, has_sword })
+        Some(RunReport { violation, counters: world.counters, has_sword, is_abandoned })
     }
 }
 

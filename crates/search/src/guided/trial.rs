@@ -18,6 +18,9 @@ use simulation::sim::{Cause, Sim, TraceEvent};
 use super::corpus::{COMMAND_LENGTH, Corpus, SavedRun};
 use super::features::features;
 
+/// A run that has spent this much is probably flooding, and so would each run that continues it.
+const SAVED_WORK_MAX: i64 = 10_000;
+
 #[derive(Clone, Copy)]
 pub struct Divergence {
     /// The number of moves that have begun since the divergence.
@@ -104,6 +107,9 @@ impl Trial<'_> {
 
     fn advance_before(&mut self, time: Time) {
         while self.step(time - Span::from_us(1)).is_some() {}
+        if self.run.world.is_abandoned() {
+            return;
+        }
         self.run.world.sim.advance_to(time);
         // The twin may have an earlier timer.
         match &mut self.twin {
@@ -122,7 +128,9 @@ impl Trial<'_> {
             (self.twin, self.run.divergence) =
                 (None, Some(Divergence { age: 0, servers: participants(sim, event) }));
         }
-        if (diverges || !event.details.is_empty()) && !self.run.world.promises.is_any_broken() {
+        let can_go_on =
+            !self.run.world.promises.is_any_broken() && self.run.world.budget.spent() < SAVED_WORK_MAX;
+        if (diverges || !event.details.is_empty()) && can_go_on {
             let offer = |feature| self.corpus.offer(feature, &self.base, &self.run);
             features(&self.run, event, diverges, offer);
         }

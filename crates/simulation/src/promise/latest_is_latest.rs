@@ -246,7 +246,7 @@ mod tests {
     fn a_restart_changes_nothing_about_earlier_replies() {
         let starts = noted(ServerId::new(0), Note::Recovers { snapshot: Index(0), last: Index(2) });
         let then = [starts, asks_view(CHEOLSU, true, 1), saw(CHEOLSU, true, 1, 100_000, 0)];
-        assert_eq!(check_after(purchase(), &then), Err(Clause::OutdatedCopy));
+        assert_eq!(check_after(purchase(), &then), Err(Clause::StaleRead));
     }
 
     #[test]
@@ -358,7 +358,7 @@ mod tests {
         }
         // Once the purchase is applied, later views must reflect it like any other.
         let then = [purchase, asks_view(CHEOLSU, true, 1), saw(CHEOLSU, true, 1, 100_000, 0)];
-        assert_eq!(check_after(events, &then), Err(Clause::OutOfOrder));
+        assert_eq!(check_after(events, &then), Err(Clause::StaleRead));
     }
 
     /// The server restarts, repeats a saved reply, and counts its indexes from 1 again.

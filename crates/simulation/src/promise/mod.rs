@@ -191,7 +191,12 @@ impl Promises {
 
     /// How the promise first broke, if it did.
     pub fn failed_clause(&self, promise: PromiseId) -> Option<Clause> {
-        self.violation(promise).map(|(clause, _)| clause)
+        use Clause::{WrongRead, WrongReason, WronglyConfirmed, WronglyRefused};
+        let (clause, at) = self.violation(promise)?;
+        // These clauses compare a reply with the one log of the cluster. Once there are several, no reply is the right one.
+        let needs_one_log = matches!(clause, WronglyConfirmed | WronglyRefused | WrongReason | WrongRead);
+        let has_diverged = self.broken_at(PromiseId::SameOrder).is_some_and(|diverged| diverged <= at);
+        Some(if needs_one_log && has_diverged { Clause::DivergedCopy } else { clause })
     }
 
     /// The broken promises, each with the time at which it first broke.

@@ -76,6 +76,10 @@ impl EventQueue {
         self.last_number
     }
 
+    pub fn pending(&self) -> usize {
+        self.entries.len()
+    }
+
     pub fn next_due(&self) -> Option<Time> {
         self.entries.front().map(|(slot, _)| slot.due)
     }

@@ -143,6 +143,11 @@ impl Sim {
         self.event_queue.added()
     }
 
+    /// How many of them are still to come.
+    pub fn queue_len(&self) -> usize {
+        self.event_queue.pending()
+    }
+
     pub fn options(&self) -> &Options {
         &self.options
     }

@@ -113,7 +113,7 @@ mod tests {
                 status.counterexample.filter(|counterexample| counterexample.is_minimal)
             });
             let found = found.expect("an endless search");
-            assert_eq!(found.promise, bug.breaks, "{}", bug.id);
+            assert_eq!(found.clause.promise(), bug.breaks, "{}", bug.id);
             let recording = to_recording(&found);
             let page = recording.findings()[0].first().and_then(|finding| finding.page.clone());
             named.extend((page.as_deref() == Some(bug.id)).then_some(bug.id));
