@@ -121,7 +121,14 @@ fn search(start: &Start, runs: Option<u32>, no_prepared: bool) -> Result<Outcome
     let words = english()?;
     let abandoned = abandoned(hunt.abandoned(), &words).map(|text| text + "\n").unwrap_or_default();
     let Some(found) = found else {
-        return print(&format!("no harm in {} runs\n{abandoned}", limit - hunt.abandoned()), Outcome::Kept);
+        let text = match hunt.abandoned() {
+            0 => format!("no harm in {limit} runs\n"),
+            count => format!(
+                "inconclusive: no promise broke in the {} runs that ended\n{abandoned}",
+                limit - count
+            ),
+        };
+        return print(&text, Outcome::Kept);
     };
     let (runs, count) = (hunt.runs(), found.plan.commands.len() - 1);
     let link = found.link().unwrap_or_else(|| found.file());

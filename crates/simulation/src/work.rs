@@ -53,7 +53,7 @@ impl Budget {
 
     /// For one run of a search.
     pub const fn for_search() -> Budget {
-        Budget::new(500_000)
+        Budget::new(200_000)
     }
 
     /// For one action, one step, or the playback of one animation frame.
