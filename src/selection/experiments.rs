@@ -1,4 +1,5 @@
 //! "Things to try": the button that offers them, the panel's list of questions, and the card with the current step.
+//! The steps are plain text, and the lab sheet below the stage has the same texts.
 
 use leptos::prelude::*;
 
