@@ -35,6 +35,7 @@ fn others(frame: &Frame, target: Selection) -> (Vec<u64>, Vec<model::frame::Link
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn a_paused_action_is_accepted_and_changes_only_its_target() {
     for seed in 0..sample_size(40, 1_000) {
         let mut rng = Rng::new(seed, 129);

@@ -176,6 +176,7 @@ fn claims(episode: &EpisodeView, trace: &Trace, follows_repetition: bool) -> Vec
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn a_settled_episode_shows_what_mattered_and_agrees_with_the_debits() {
     let checked = Mutex::new(BTreeSet::new());
     let broken = Mutex::new(BTreeMap::new());

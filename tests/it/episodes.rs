@@ -632,6 +632,7 @@ fn an_hour_of_elections_leaves_a_bounded_list() {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn however_the_network_stays_split_no_line_piles_up() {
     // Each digit in base 3 is the group of one server.
     parallel_for_each(1..81, |split| {
@@ -778,6 +779,7 @@ fn random_world(seed: u32) -> World {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn every_line_is_true_of_its_moment_and_every_takeaway_of_the_present() {
     let (languages, lessons, runs) =
         (["en", "ko"].map(words), lessons_and_incidents(), sample_size(400, 5_000));

@@ -21,6 +21,7 @@ use tests::{World, rule, sample_size, words};
 use crate::support::random_runs::for_each_step;
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn every_decision_of_random_runs_is_explained_with_the_servers_values() {
     let languages = [words("en"), words("ko")];
     // For each kind of problem, the first example.

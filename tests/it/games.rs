@@ -46,6 +46,7 @@ fn play(lesson: LessonId, walkthrough: &str, seed: u32) -> Frame {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn every_ending_is_reached_with_nearly_every_seed_and_breaks_its_promise() {
     for lesson in Lesson::ALL.iter().chain(Lesson::INCIDENTS) {
         for Ending { name, walkthrough, breaks, .. } in lesson.endings() {
@@ -222,6 +223,7 @@ fn switch_for_right_rules(lesson: &Lesson) -> Option<bool> {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn random_moves_break_no_promise_under_the_right_rule() {
     for lesson in Lesson::ALL {
         let Some(is_switched) = switch_for_right_rules(lesson) else { continue };

@@ -19,12 +19,14 @@ use tests::{World, rule, sample_size};
 use crate::support::from_env;
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn all_promises_are_kept_and_the_cluster_recovers() {
     check_random_runs(Rules::default());
 }
 
 /// Both extensions mask liveness bugs, so Raft as the paper describes it gets its own runs.
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn all_promises_are_kept_without_pre_vote_and_check_quorum() {
     check_random_runs([rule("pre-vote:off"), rule("check-quorum:off")].into_iter().collect());
 }
@@ -93,6 +95,7 @@ fn no_rule_and_no_combination_of_rules_makes_an_assertion_fail() {
 /// Proves that a hunt can find bugs: under each of these rules, some run breaks this promise.
 /// For `serves-again` it may also be a run that never settles.
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn a_hunt_notices_wrong_rules() {
     for (wrong, promise) in [
         ("log:in-place", PromiseId::MoneyAndGoods),
@@ -131,6 +134,7 @@ fn a_hunt_notices_wrong_rules() {
 /// The search must report no false positives. `HUNT_RUNS` sets the number of runs; a million take a few
 /// minutes.
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn the_search_finds_nothing_under_the_right_rules() {
     parallel_for_each(0..from_env("HUNT_RUNS", 10_000) / search::thresholds::RUNS_PER_SEARCH, |seed| {
         assert_eq!(search::search_correct_rules(seed).map(|found| found.file()), None, "search {seed}");
@@ -139,6 +143,7 @@ fn the_search_finds_nothing_under_the_right_rules() {
 
 /// Each of these bugs needs several faults in the right order, as in Figure 8 of the Raft paper.
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn the_search_finds_rare_bugs_without_prepared_counterexamples() {
     let rare = [
         "commit:index-only",
@@ -165,6 +170,7 @@ fn the_search_finds_rare_bugs_without_prepared_counterexamples() {
 /// The search that tests our own servers cannot compare with the correct rules. Only a safety violation
 /// shows that it has found a safety bug.
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn the_search_finds_the_bug_of_2015_without_a_comparison() {
     let start = Start { seed: 1, rules: vec![rule("first-change:at-once")], ..Start::default() };
     let found = Hunt::of(&start).without_reference().finish(search::thresholds::RUNS_FOR_SAFETY, |_, _| ());
@@ -172,6 +178,7 @@ fn the_search_finds_the_bug_of_2015_without_a_comparison() {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn a_seed_gives_the_same_runs_on_any_number_of_threads() {
     let [one, three] = [1, 3].map(|threads| {
         let threads = NonZeroUsize::new(threads).expect("at least one");
@@ -185,6 +192,7 @@ fn a_seed_gives_the_same_runs_on_any_number_of_threads() {
 
 /// The search must not change an option that the user has set.
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn a_found_run_has_the_options_that_were_asked_for() {
     let asked = Options::table().filter(|(name, _)| !["users", "web-servers"].contains(name));
     let asked = asked.map(|(name, _)| name).chain(["region-DE"]);
@@ -224,6 +232,7 @@ fn unusual(name: &str) -> u32 {
 
 /// A snapshot bug cannot occur with snapshots turned off, so the search eventually turns them on.
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn the_search_changes_an_option_that_hides_the_bug() {
     let rules = vec![rule("bug:snapshot-without-sessions")];
     let options = vec![("snapshot-every".to_string(), 0)];
@@ -238,6 +247,7 @@ fn the_search_changes_an_option_that_hides_the_bug() {
 
 /// The link to a counterexample must break the same promise on the page, at the same time.
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn counterexamples_for_two_wrong_rules_replay_on_the_page() {
     let each: Vec<Rule> = Rule::all_wrong().collect();
     let found = AtomicU32::new(0);
@@ -271,6 +281,7 @@ fn counterexamples_for_two_wrong_rules_replay_on_the_page() {
 
 /// Users can change rules while messages sent under the old ones are in flight.
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn rules_that_change_in_a_run_make_no_assertion_fail() {
     let all: Vec<Rule> = Rule::ALL.iter().copied().filter(|rule| !rule.needs_reset()).collect();
     for seed in 0..sample_size(30, 100) {

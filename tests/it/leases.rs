@@ -10,6 +10,7 @@ use search::{Batch, EVENTS};
 use tests::{rule, sample_size};
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn within_the_drift_bound_leases_keep_every_promise() {
     for others in [&[][..], &["pre-vote:off", "check-quorum:off"]] {
         let rules: Rules = ["reads:lease"].iter().chain(others).map(|name| rule(name)).collect();
@@ -24,6 +25,7 @@ fn within_the_drift_bound_leases_keep_every_promise() {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn the_search_finds_a_stale_read_only_with_a_lease_and_a_clock_beyond_the_bound() {
     let search = |reads: &str, rate: ClockRate| {
         let options = vec![("clock-percent".to_string(), rate.percent())];

@@ -59,6 +59,7 @@ fn a_late_vote_is_drawn_with_the_votes_that_came_in_time() {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn a_retry_that_the_cache_answers_is_legible_at_every_leader() {
     let findings = Findings::default();
     for (servers, leader) in (3..=7).flat_map(|servers| ServerId::all(servers).map(move |id| (servers, id))) {
@@ -87,6 +88,7 @@ fn a_retry_that_the_cache_answers_is_legible_at_every_leader() {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn the_notes_of_episodes_are_legible() {
     let findings = Findings::default();
     parallel_for_each(0..sample_size(30, 300), |seed| {
@@ -160,6 +162,7 @@ fn a_leader_has_a_legible_shelf_wherever_it_stands() {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn every_cluster_size_fits() {
     let findings = Findings::default();
     for servers in 1..=9 {

@@ -149,6 +149,7 @@ fn shown(screen: &mut Screen) -> String {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn a_press_always_shows_the_same() {
     parallel_for_each(0..sample_size(300, 5_000), |seed| {
         let (url, mut rng) = (SLIDES[seed as usize % SLIDES.len()], Rng::new(seed, 104));
@@ -160,6 +161,7 @@ fn a_press_always_shows_the_same() {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn opening_a_run_leaves_nothing_of_the_previous_one() {
     let urls = [&SLIDES[..], &OTHERS].concat();
     parallel_for_each(0..sample_size(550, 5_000), |seed| {

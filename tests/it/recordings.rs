@@ -46,6 +46,7 @@ fn judge(seed: u32, rules: Rules) -> [BTreeSet<PromiseId>; 3] {
 
 /// `RECORDED_RUNS` sets the number of runs; `cargo xtask test --all` uses more.
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn a_trace_of_a_correct_run_has_no_findings() {
     parallel_for_each(0..from_env("RECORDED_RUNS", 30), |seed| {
         let [_, found, in_states] = judge(seed, Rules::default());
@@ -86,6 +87,7 @@ fn a_vendor_log_reveals_two_leaders() {
 /// The checker may miss a violation that falls between two lines, but it must never report one that the
 /// simulation does not.
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn trace_findings_agree_with_the_simulation() {
     let mut named = BTreeSet::new();
     for rule in Rule::all_wrong() {

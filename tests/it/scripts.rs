@@ -58,6 +58,7 @@ fn a_script_that_cannot_be_opened_says_why_and_the_run_goes_on() {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn a_script_stops_at_the_line_that_exceeds_a_limit() {
     let overrun = |text: &str| Script::read(text).expect("a script").play(&words("en")).overrun.expect(text);
     let too_long = "this run is too long: the limit is 12 simulated hours and 20 million events, \

@@ -74,6 +74,7 @@ fn read_mark(mark: &Shape, headings: &[Shape]) -> Option<u64> {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn the_marks_equal_the_values_of_the_selected_or_else_the_newest_leader() {
     let (mut read, mut folded, mut of_old_leader) = (0, 0, 0);
     experiment(|Screen { frame, .. }, rng| {
@@ -123,6 +124,7 @@ fn the_list_equals_the_network() {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn no_selection_moves_a_server_a_heading_or_a_tile() {
     experiment(|Screen { frame, .. }, rng| {
         let layout = RaftLayout::new(frame, pick(rng, &[LAPTOP, PHONE]));

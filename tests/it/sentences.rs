@@ -82,6 +82,7 @@ fn start(seed: u32, view: View) -> Start {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn no_sentence_is_false_after_random_clicks() {
     let words = words("en");
     // For each pattern, how often it was checked and the first frame that contradicts it.

@@ -143,6 +143,7 @@ fn a_link_holds_at_most_one_hour() {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn a_file_beyond_twelve_hours_opens_only_on_request() {
     let saved = |ms| share::save(&shared(Start { at: Time::from_ms(ms), ..Start::default() }));
     let (mut driver, text) = (Driver::new(), saved(43_200_001));
@@ -182,6 +183,7 @@ fn a_time_beyond_the_limits_is_refused_before_it_is_simulated() {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn a_run_with_a_changed_or_missing_character_never_opens_as_another_one() {
     for seed in 0..sample_size(3, 20) {
         let run = shared(run(seed));
@@ -199,6 +201,7 @@ fn a_run_with_a_changed_or_missing_character_never_opens_as_another_one() {
 
 /// Mail and chat programs add text around a share string, wrap it across lines, and encode it.
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn a_run_opens_however_it_was_wrapped() {
     let before = [
         "",
@@ -312,6 +315,7 @@ fn playing_a_hostile_run_does_not_panic() {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn a_shared_run_opens_in_the_same_state() {
     for seed in 0..20 {
         let mut driver = Driver::new();

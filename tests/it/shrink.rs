@@ -62,6 +62,7 @@ fn a_hunt_finds_a_run_and_shrinks_it_step_by_step() {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn shrinking_may_find_a_worse_violation() {
     let promises = |seed| {
         let rules = vec![rule("dedupe:last-five")];

@@ -59,6 +59,7 @@ fn the_description_has_each_role_log_and_cache() {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn the_description_has_each_cut_link_and_only_the_numbers_that_are_drawn() {
     let words = words("en");
     let mut faults = BTreeMap::new();

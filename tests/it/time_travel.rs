@@ -333,6 +333,7 @@ fn assert_same(there: &FrameReply, fresh: &FrameReply, context: &str) {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn in_random_runs_seeks_and_branches_give_the_state_of_a_fresh_run() {
     for seed in 0..sample_size(6, 30) {
         let run = search::run(seed, 800, Rules::default());

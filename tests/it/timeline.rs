@@ -174,6 +174,7 @@ fn random_request(frame: &Frame, rng: &mut Rng) -> ToWorker {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn the_timeline_equals_that_of_a_full_replay_after_random_actions_seeks_and_undos() {
     for seed in 0..sample_size(12, 300) {
         let mut world = World::start([Start::home, Start::sandbox, Start::paper][seed as usize % 3](seed));

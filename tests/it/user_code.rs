@@ -102,6 +102,7 @@ fn code_with_a_lint_runs_and_its_links_and_scripts_open() {
 
 /// The other functions in `variants.txt` are compared with the reference in `crates/dsl`.
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn election_timeouts_that_meet_the_requirement_pass() {
     let variants = include_str!("../../crates/dsl/tests/variants.txt").split("\n--- ").skip(1);
     let sources = variants.filter_map(|variant| Some(variant.split_once('\n')?.1));
@@ -129,6 +130,7 @@ fn election_timeouts_that_meet_the_requirement_pass() {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn a_liveness_verdict_says_what_was_slower_and_why() {
     let timeout = |body| format!("fn election_timeout(shortest, random) {{ {body} }}");
     for (code, expected) in [
@@ -146,6 +148,7 @@ fn a_liveness_verdict_says_what_was_slower_and_why() {
 
 /// The hunt finds the violation from the code alone, without a hint about the bug.
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn the_search_finds_bugs_in_user_code() {
     for (code, promise) in [
         (HALF, "done-is-kept"),

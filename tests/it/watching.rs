@@ -262,6 +262,7 @@ fn play_by_main_button(lesson: LessonId) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn the_eye_can_follow_every_lesson_and_incident_to_its_subject() {
     let lessons = [LessonId::ALL, LessonId::INCIDENTS].concat();
     parallel_for_each(0..lessons.len() as u32, |nth| {
@@ -324,6 +325,7 @@ fn the_order_of_lesson_3_leaves_within_a_second_of_the_press() {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn skipping_reaches_the_same_stops_as_watching() {
     let lessons = [LessonId::ALL, LessonId::INCIDENTS].concat();
     parallel_for_each(0..lessons.len() as u32, |nth| {
@@ -346,6 +348,7 @@ fn skipping_reaches_the_same_stops_as_watching() {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn the_eye_can_follow_the_answer_to_each_question() {
     let lessons: Vec<LessonId> = Lesson::with_questions().map(|(lesson, _)| lesson.id).collect();
     parallel_for_each(0..lessons.len() as u32, |nth| {
@@ -364,6 +367,7 @@ fn the_eye_can_follow_the_answer_to_each_question() {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn the_eye_can_follow_a_counterexample() {
     let names = [
         "quorum:one",

@@ -27,6 +27,7 @@ fn replay(folder: &Path, arguments: &[&str]) -> (Option<i32>, String) {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn the_table_is_aligned_and_does_not_list_its_own_csv() {
     let may_buy = "fn may_buy(customer, price, shop) { customer.money >= price && shop.stock > 0 }";
     let class = folder("class", &[("anna.txt", may_buy), ("ben.pdf", "%PDF"), ("김/a/b.txt", HALF)]);
@@ -44,6 +45,7 @@ The functions are is_majority, may_buy.
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn hunt_reports_a_lint_as_an_error_only_if_its_own_function_fails() {
     let correct = "fn is_majority(count, servers) {\n    count * 2 > servers // 3/5\n}\n";
     let with_other_bug = format!("{correct}fn confirmed(log) {{ log.last_index }}");

@@ -62,6 +62,7 @@ fn a_hunt_prints_a_link_that_shows_the_broken_promise() {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn a_search_can_be_limited_and_kept_from_prepared_runs() {
     let search = |flags: &[&str]| {
         replay(&[&["hunt", "--rule", "first-change=at-once", "--seed", "2"], flags].concat())
@@ -383,6 +384,7 @@ fn a_short_link_has_the_limits_of_a_saved_run() {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn a_picture_shows_unknown_roles_and_has_a_limit() {
     let send = r#"{"event":{"name":"Send","nid":1,"role":"Leader","state":{"term":1},"msg":{"type":"MsgVote","from":1,"to":2,"term":1}}}"#;
     let draw = |count: usize| {

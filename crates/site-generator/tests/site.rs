@@ -144,6 +144,7 @@ fn check_policy(name: &str, page: &str) {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn a_site_with_a_url_can_be_found_and_embedded() {
     let url = "https://example.org/some/path";
     let site = Site::write("with-address", Some(&format!("{url}/"))).unwrap();

@@ -73,6 +73,7 @@ fn mutate(rng: &mut Rng, mut bytes: Vec<u8>) -> Vec<u8> {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn damaged_submissions_never_stop_the_class() {
     let mut samples = correct_files();
     samples.retain(|(_, bytes)| bytes.len() < 10_000);

@@ -34,6 +34,7 @@ fn an_order_dropped_as_a_duplicate_is_not_reported_as_slow() {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn a_lint_is_an_error_only_if_the_function_fails() {
     let code = |body: &str| format!("fn is_majority(count, servers) {{\n    {body}\n}}");
     let table = judged(&folder(&[

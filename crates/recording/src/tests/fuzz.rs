@@ -73,6 +73,7 @@ fn damage(text: &str, rng: &mut Rng) -> Vec<u8> {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn damaged_files_are_played_or_refused() {
     let runs = 2_000 * std::env::var("FUZZ_FACTOR").map_or(1_u64, |factor| factor.parse().expect("a number"));
     let append = |name: &str, state: &str| {

@@ -15,6 +15,7 @@ fn width_px(screen: &Screen) -> f64 {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn course_sized_pictures_fit_a_phone_in_both_languages() {
     let figure_7 = "1 1 1 4 4 5 5 6 6 6 / 1 1 1 4 4 5 5 6 6 / 1 1 1 4 / 1 1 1 4 4 5 5 6 6 6 6 / 1 1 1 4 4 5 5 6 6 6 7 7 \
             / 1 1 1 4 4 4 4 / 1 1 1 2 2 2 3 3 3 3 3";

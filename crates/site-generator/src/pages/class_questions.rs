@@ -385,6 +385,7 @@ mod tests {
     use scene::graphics::label::regular_width;
 
     #[test]
+    #[ignore = "slow; `cargo xtask test --full` runs it"]
     fn slide_image_and_handout_show_the_url_if_it_is_known() {
         let (asked, words) = (
             &ClassQuestion::all().unwrap()[..1],

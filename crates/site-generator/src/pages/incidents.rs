@@ -103,6 +103,7 @@ mod tests {
     /// The page uses the same seeds, so it finds the same runs. For some of the bugs, the analysis of
     /// the run's trace file also links to the bug's page.
     #[test]
+    #[ignore = "slow; `cargo xtask test --full` runs it"]
     fn each_bug_breaks_the_promise_that_its_page_is_about() {
         let mut named = Vec::new();
         for bug in BUGS {

@@ -299,6 +299,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow; `cargo xtask test --full` runs it"]
     fn every_press_has_a_reason_and_each_slide_says_its_key_sentence() {
         for (name, ..) in SCRIPTS {
             let sentences = sentences(name);

@@ -85,6 +85,7 @@ fn winners_after_appending(states: &[&State], known: &mut Known) -> BTreeSet<Log
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn the_fates_agree_on_every_small_picture() {
     for (servers, terms, entries_max) in
         sample_size([(3, 4, 3), (4, 3, 2), (5, 3, 2)], [(3, 5, 4), (4, 4, 3), (5, 4, 3)])

@@ -39,6 +39,7 @@ fn random_picture(seed: u32) -> Picture {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn the_run_of_a_history_ends_in_exactly_its_logs_and_breaks_no_promise() {
     let possible = (0..).map(random_picture).filter_map(|picture| match picture.verdict() {
         Verdict::Possible(rounds) if !rounds.is_empty() => Some((picture, rounds)),

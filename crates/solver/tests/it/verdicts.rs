@@ -122,6 +122,7 @@ fn a_history_is_found_for_random_pictures_up_to_the_limits() {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn the_logs_of_simulated_runs_are_never_called_impossible() {
     let changes_members = |command: &Command| {
         matches!(command, Command::AddServer | Command::RemoveServer { .. } | Command::ReplaceServer { .. })

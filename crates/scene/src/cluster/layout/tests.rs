@@ -45,6 +45,7 @@ fn describe(layout: &Layout) -> String {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn servers_strips_and_customers_stand_inside_the_picture_and_apart() {
     /// The width of a server without its timer.
     const BODY_WIDTH: f64 = 74.0;
@@ -81,6 +82,7 @@ fn the_two_directions_never_share_a_line() {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn every_ring_beside_one_or_two_customers_has_room_for_receipts() {
     for layout in RINGS.iter().filter(|layout| !layout.has_crowd() && !layout.form.is_comparison()) {
         let strip_width = layout.strips.first().map_or(0.0, |(_, strip)| strip.width);

@@ -65,6 +65,7 @@ mod tests {
     use model::words::toml_loader;
 
     #[test]
+    #[ignore = "slow; `cargo xtask test --full` runs it"]
     fn every_concept_has_a_name_a_definition_and_an_entry() {
         for language in toml_loader::load(&toml_loader::folder()).unwrap() {
             let ids = |prefix: &'static str| {

@@ -211,6 +211,7 @@ mod tests {
     use super::*;
 
     #[test]
+    #[ignore = "slow; `cargo xtask test --full` runs it"]
     fn every_link_opens_at_a_moment_that_shows_its_concept() {
         let check = |concept: &Concept| -> Result<()> {
             let link = link(*concept)?;
