@@ -23,7 +23,7 @@ use tests::{World, words};
 
 use crate::support::parameters;
 
-const SHARES: [&str; 7] = [
+const SHARES: [&str; 8] = [
     include_str!("../released/shares.txt"),
     include_str!("../released/shares-v1.txt"),
     include_str!("../released/e08a8f5/shares.txt"),
@@ -31,6 +31,7 @@ const SHARES: [&str; 7] = [
     include_str!("../released/e855c43e/shares.txt"),
     include_str!("../released/1.4.0/shares.txt"),
     include_str!("../released/1.5.0/shares.txt"),
+    include_str!("../released/dd67e8d9/shares.txt"),
 ];
 
 #[test]
