@@ -52,7 +52,7 @@ fn told(frame: &Frame, words: &Words) -> String {
     prompt(frame, words).unwrap_or_default().into_texts().join(" ")
 }
 
-/// Phrases of endings and buttons, each with whether it would be true of this frame.
+/// Phrases of prompts, endings and buttons, each with whether it would be true of this frame.
 fn claims(frame: &Frame) -> Vec<(String, bool)> {
     let facts = || frame.episode.iter().flat_map(|episode| &episode.lines).map(|line| &line.fact);
     let down = frame.server_ids().filter(|id| frame.is_down(*id)).count();
@@ -60,6 +60,8 @@ fn claims(frame: &Frame) -> Vec<(String, bool)> {
         ("survived two crashes".to_string(), down >= 2),
         ("told everyone".to_string(), down == 0),
         ("in its reply cache".to_string(), facts().any(|fact| matches!(fact, Fact::FindsInCache { .. }))),
+        (" is the new leader".to_string(), frame.leader().is_some()),
+        ("A tells her that the sword is sold out".to_string(), false),
         ("{".to_string(), false),
     ];
     for id in frame.server_ids() {
@@ -82,6 +84,18 @@ fn claims(frame: &Frame) -> Vec<(String, bool)> {
             (format!("follows {id}"), leads),
             (format!("new leader {id}"), leads),
         ]);
+        for state in [
+            "is the leader",
+            "sends a heartbeat",
+            "leads term",
+            "answers reads",
+            "may answer reads",
+            "measures its",
+            "cannot reach",
+            "has no lease",
+        ] {
+            claims.push((format!("{id} {state}"), is_up));
+        }
         for button in ["Pick", "Crash", "swords from", "asks", "Retry with", "Cut"] {
             claims.push((format!("{button} {id}"), is_up));
         }
@@ -93,16 +107,14 @@ fn check(frame: &Frame, words: &Words, case: &str) {
     let game = frame.game.as_ref().expect("a game");
     let labels = game.moves.iter().filter_map(|name| words.get(&game.text_key(&format!("move-{name}"))));
     let mut shown: Vec<String> = labels.map(str::to_string).collect();
-    if game.ending.is_some() {
-        shown.push(told(frame, words));
-    }
+    shown.push(told(frame, words));
     for (claim, is_true) in claims(frame) {
         assert!(is_true || !shown.iter().any(|text| text.contains(&claim)), "{case}: “{claim}” in {shown:?}");
     }
 }
 
 #[test]
-fn no_crash_makes_an_ending_or_a_button_false() {
+fn no_crash_makes_a_prompt_an_ending_or_a_button_false() {
     let few = [LessonId::LeaderAndFollowers, LessonId::GenerationClock, LessonId::MajorityQuorum];
     let lessons = sample_size(&few[..], LessonId::ALL);
     let words = words("en");

@@ -37,16 +37,18 @@ pub struct Cue {
     /// Whether the button makes the move with that name. Otherwise it only resumes playback.
     pub is_move: bool,
     pub is_due: fn(&Situation) -> bool,
+    /// Whether the servers are as its prompt says. Otherwise the game is off course.
+    pub has_its_servers: fn(&Situation) -> bool,
 }
 
 impl Cue {
     /// Offers a move, provided that it is possible.
     pub const fn press(name: &'static str, is_due: fn(&Situation) -> bool) -> Cue {
-        Cue { name, is_move: true, is_due }
+        Cue { name, is_move: true, is_due, has_its_servers: |_| true }
     }
 
     /// Offers to resume playback. While the cue stays due, its prompt stays on screen.
     pub const fn resume(name: &'static str, is_due: fn(&Situation) -> bool) -> Cue {
-        Cue { name, is_move: false, is_due }
+        Cue { name, is_move: false, is_due, has_its_servers: |_| true }
     }
 }

@@ -30,6 +30,7 @@ pub const LESSON: Lesson = Lesson {
         moves: &[
             Move {
                 name: "at-once",
+                has_its_servers: |now| now.sim.rules().writes == Writes::AnyServer || now.leads(A),
                 is_possible: has_not_bought,
                 steps: |_, _| vec![sword(), shield()],
                 ..Move::BUTTON

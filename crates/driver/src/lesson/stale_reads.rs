@@ -39,7 +39,7 @@ pub const LESSON: Lesson = Lesson {
             READ,
             Move {
                 name: "read-new",
-                has_its_servers: |now| now.sim.leader().is_some_and(|leader| leader != A),
+                has_its_servers: has_new_leader,
                 steps: |sim, _| read_at(sim.leader()),
                 ..READ
             },
@@ -59,7 +59,13 @@ pub const LESSON: Lesson = Lesson {
         opening,
         switch: None,
         moves: &[
-            Move { name: "leased", is_possible: is_opening, steps: |_, _| read_at(Some(A)), ..Move::BUTTON },
+            Move {
+                name: "leased",
+                has_its_servers: |now| now.leads(A),
+                is_possible: is_opening,
+                steps: |_, _| read_at(Some(A)),
+                ..Move::BUTTON
+            },
             Move {
                 name: "compare",
                 has_its_servers: |now| now.leads(A),
@@ -72,12 +78,14 @@ pub const LESSON: Lesson = Lesson {
             },
             Move {
                 name: "slow",
+                has_its_servers: |now| now.leads(A),
                 is_possible: is_opening,
                 steps: |_, _| set_clock(ClockRate::SLOW),
                 ..Move::BUTTON
             },
             Move {
                 name: "drift",
+                has_its_servers: |now| now.leads(A),
                 is_possible: is_opening,
                 steps: |_, _| set_clock(ClockRate::SLOWEST_SAFE),
                 ..Move::BUTTON
@@ -139,14 +147,22 @@ const READ: Move = Move {
 /// These two pause at Yeonghui's reply, before the timeline replaces the servers.
 const STALE: Cue =
     Cue::resume("stale", |now| now.is_broken(PromiseId::LatestIsLatest) && result(now).is_none());
-const FRESH: Cue =
-    Cue::resume("fresh", |now| has_asked_a(now) && stock_shown(now) == Some(0) && result(now).is_none());
+const FRESH: Cue = Cue {
+    has_its_servers: has_new_leader,
+    ..Cue::resume("fresh", |now| has_asked_a(now) && stock_shown(now) == Some(0) && result(now).is_none())
+};
+
+fn has_new_leader(now: &Situation) -> bool {
+    now.sim.leader().is_some_and(|leader| leader != A)
+}
 
 /// Due while Yeonghui has waited at A for longer than a confirmed read takes.
-const WAITS: Cue = Cue::resume("wait", |now| {
+const WAITS: Cue = Cue { has_its_servers: |now| now.leads(A), ..Cue::resume("wait", waits_at_a) };
+
+fn waits_at_a(now: &Situation) -> bool {
     let waiting = now.sim.clients().iter().find_map(|client| client.reading?.waiting);
     waiting.is_some_and(|waiting| waiting.asked == A) && now.idle_for(600)
-});
+}
 
 /// Turns off `check-quorum`, so that A stays in office for as long as the user takes.
 fn last_sword(reads: Reads) -> Setup {

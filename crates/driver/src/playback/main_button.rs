@@ -38,6 +38,9 @@ impl Driver {
         if self.ending().is_some() {
             return self.names_of_ending().is_none();
         }
+        if self.cue().is_some_and(|cue| !(cue.has_its_servers)(&self.situation())) {
+            return true;
+        }
         let Some(MainButton::Move(name)) = self.planned_button() else { return false };
         self.offered_moves().any(|one| one.has_choice(&name) && !(one.has_its_servers)(&self.situation()))
     }
