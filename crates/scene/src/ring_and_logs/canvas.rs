@@ -128,7 +128,7 @@ impl<'a> Canvas<'a> {
         if self.layout.playback.is_live() { self.frame.leader() } else { self.deciding_leader }
     }
 
-    /// What that leader knows of a follower.
+    /// That leader's matchIndex and nextIndex for a follower.
     pub fn marked_progress(&self, follower: ServerId) -> Option<&'a Progress> {
         progress_of(self.marked_leader()?, follower)
     }

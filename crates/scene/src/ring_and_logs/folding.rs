@@ -38,7 +38,7 @@ impl Column {
 pub fn important_indexes(frame: &Frame, cited: &[u64], marks: ProgressMarks) -> Vec<u64> {
     let servers = &frame.servers;
 
-    // What the step is about.
+    // The indexes that matter for the current step.
     let mut indexes = cited.to_vec();
     for server in servers {
         indexes.extend(entries::truncated(frame, server).map(|entry| entry.index));

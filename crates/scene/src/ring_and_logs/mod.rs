@@ -20,7 +20,7 @@ mod seats;
 mod table;
 mod viewport;
 
-// What the parts of one frame share.
+// The shared context for drawing one frame.
 mod canvas;
 mod columns;
 mod entries;

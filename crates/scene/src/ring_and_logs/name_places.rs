@@ -58,7 +58,7 @@ struct Slanted<'a> {
     direction: Point,
 }
 
-/// What a name must not cover.
+/// The areas that a name must not cover.
 struct Obstacles {
     zones: Vec<Zone>,
     /// The centres of the messages, which also have zones.

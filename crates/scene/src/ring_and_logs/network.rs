@@ -14,7 +14,7 @@ use crate::graphics::shape::{Shape, path, path_shape};
 #[derive(Default)]
 pub struct Network {
     pub floors: Vec<Floor>,
-    /// What lies on the floor: the band of a remote region, and the wires of working links.
+    /// The background layer: the band of a remote region, and the wires of working links.
     pub bands: Vec<Shape>,
     pub links: Vec<LinkShape>,
     /// The cut links that appear only while their server is selected. Messages do not stop at them.

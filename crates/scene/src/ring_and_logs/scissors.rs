@@ -28,7 +28,7 @@ const ICON_SCALE: f64 = 0.8;
 pub struct Scissors {
     pub at: Point,
     pub repairs: bool,
-    /// What a press does.
+    /// The commands that a press sends.
     pub commands: Vec<Command>,
 }
 

@@ -31,7 +31,7 @@ const ZOOMED_WIDTH_MIN: f64 = 470.0;
 const FILE_WIDTH: f64 = 1_600.0;
 const FILE_MARGIN: f64 = 12.0;
 
-/// What the picture shows in addition to the logs.
+/// The answer that is drawn with the logs.
 #[derive(Clone, Copy)]
 pub enum Marks<'a> {
     None,
