@@ -108,7 +108,6 @@ fn playback_pauses_before_a_flood_and_says_why() {
 }
 
 #[test]
-#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn a_lesson_with_a_flood_refuses_to_go_on() {
     let options = vec![("sync-ms".to_string(), 0)];
     let mut world = World::start(Start {

@@ -100,7 +100,7 @@ impl WorkLimit {
 
     /// Why the run has exceeded a limit.
     pub fn cause(&self) -> Unreadable {
-        if self.budget.spent() > 0 { Unreadable::Flood } else { Unreadable::Endless }
+        if self.budget.suggests_flood() { Unreadable::Flood } else { Unreadable::Endless }
     }
 
     /// Whether the run will have too many lines or events by `next_command`, or too many events by `end`.

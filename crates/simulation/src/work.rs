@@ -20,6 +20,8 @@ const UNAPPLIED_PER_UNIT: u64 = 40;
 /// that is merely long or busy therefore never spends its budget.
 const ALLOWANCE: i64 = 1_000;
 
+const ORDINARY_BURST: i64 = 10_000;
+
 /// The work of the event that `sim` has just played, less its allowance.
 pub fn cost(sim: &Sim, event: &TraceEvent) -> i64 {
     let mut cost = if event.details.is_empty() { 1 } else { NOTABLE_COST };
@@ -69,13 +71,13 @@ impl Budget {
         self.spent += cost;
     }
 
-    /// Negative for an ordinary run.
-    pub fn spent(&self) -> i64 {
-        self.spent
-    }
-
     pub fn is_exhausted(&self) -> bool {
         self.spent > self.limit
+    }
+
+    /// Whether more is spent than ordinary bursts need, so that the run is probably flooding.
+    pub fn suggests_flood(&self) -> bool {
+        self.spent >= ORDINARY_BURST
     }
 
     /// Like [`Sim::play`], but also returns `None` once the budget is exhausted.

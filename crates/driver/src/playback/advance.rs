@@ -128,6 +128,10 @@ impl Driver {
 
     /// Whether this instant has another event, and the episode gets no further line with it.
     pub(super) fn instant_goes_on_without_line(&self) -> bool {
+        // The copy below is too costly for each event of a flood.
+        if self.budget.suggests_flood() {
+            return false;
+        }
         let line_count = |run: &Run| run.episodes.as_ref().map_or(0, |episodes| episodes.lines().len());
         let mut ahead = self.run.clone();
         ahead.next(&self.commands, self.run.sim.now()).is_some()

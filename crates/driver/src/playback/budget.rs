@@ -3,26 +3,42 @@
 //! The run never enters an instant that it cannot finish. So everything up to `Driver::end` can be replayed without a
 //! budget: for a seek, Redo, the Timeline or a link.
 
+use std::sync::Arc;
+
 use model::command::Refusal;
+use model::wire::SavedRun;
 use simulation::work::Budget;
 
 use super::Driver;
+use super::undo::Version;
+
+struct Backup {
+    run: SavedRun,
+    undo: Vec<Arc<Version>>,
+    redo: Vec<Arc<Version>>,
+}
 
 impl Driver {
     /// Carries out a request that may simulate something new. Once the budget is exhausted, `next` finds no events and
     /// the clock stands still, so the request ends by itself.
     pub(super) fn within_budget<T>(&mut self, request: impl FnOnce(&mut Driver) -> T) -> Result<T, Refusal> {
-        let before = self.saved();
-        let undo = self.undo.clone();
-        let redo = self.redo.clone();
-
-        self.budget = Budget::for_request();
+        let before = self.begin_request();
         let result = request(self);
+        self.end_request(before)?;
+        Ok(result)
+    }
+
+    fn begin_request(&mut self) -> Backup {
+        self.budget = Budget::for_request();
+        Backup { run: self.saved(), undo: self.undo.clone(), redo: self.redo.clone() }
+    }
+
+    fn end_request(&mut self, Backup { run: before, undo, redo }: Backup) -> Result<(), Refusal> {
         let budget = std::mem::replace(&mut self.budget, Budget::unlimited());
         let is_known_instant =
             self.run.sim.now() == before.start.at && self.commands == before.start.commands;
         if !budget.is_exhausted() && (is_known_instant || self.can_finish_instant()) {
-            return Ok(result);
+            return Ok(());
         }
 
         *self = Driver {

@@ -18,9 +18,6 @@ use simulation::sim::{Cause, Sim, TraceEvent};
 use super::corpus::{COMMAND_LENGTH, Corpus, SavedRun};
 use super::features::features;
 
-/// A run that has spent this much is probably flooding, and so would each run that continues it.
-const SAVED_WORK_MAX: i64 = 10_000;
-
 #[derive(Clone, Copy)]
 pub struct Divergence {
     /// The number of moves that have begun since the divergence.
@@ -128,8 +125,8 @@ impl Trial<'_> {
             (self.twin, self.run.divergence) =
                 (None, Some(Divergence { age: 0, servers: participants(sim, event) }));
         }
-        let can_go_on =
-            !self.run.world.promises.is_any_broken() && self.run.world.budget.spent() < SAVED_WORK_MAX;
+        // Each run that continues a flood would flood too.
+        let can_go_on = !self.run.world.promises.is_any_broken() && !self.run.world.budget.suggests_flood();
         if (diverges || !event.details.is_empty()) && can_go_on {
             let offer = |feature| self.corpus.offer(feature, &self.base, &self.run);
             features(&self.run, event, diverges, offer);
