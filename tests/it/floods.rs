@@ -69,6 +69,13 @@ fn a_request_that_floods_changes_nothing() {
     }
 }
 
+#[test]
+fn a_script_that_ends_with_the_action_that_floods_is_refused_too() {
+    let (script, action) = &floods()[1];
+    let refusal = Script::read(&format!("{script}\n{action}")).unwrap().checked_run();
+    assert!(matches!(refusal, Err(Unplayable::TooLong(_, Unreadable::Flood))));
+}
+
 /// A link to such an instant would not open, and the Timeline would not end.
 #[test]
 fn no_step_enters_an_instant_that_does_not_end() {

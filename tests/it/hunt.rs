@@ -39,7 +39,7 @@ fn check_random_runs(rules: Rules) {
     let seconds = begin.elapsed().as_secs_f64();
     let summary = report.summary();
     println!("{batch}\n{:.0} events per second\n{summary}", report.counters.events as f64 / seconds);
-    assert!(report.passed() && report.abandoned.is_none(), "{batch}\n{summary}");
+    assert!(report.passed(), "{batch}\n{summary}");
     assert_eq!(report.runs, batch.seeds.end);
 }
 

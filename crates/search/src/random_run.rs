@@ -107,6 +107,8 @@ pub fn result(mut world: World, stuck: Option<String>) -> RunResult {
     // The run ends on a whole millisecond. Play the events due at exactly that time too.
     let end = world.sim.now();
     while world.step(end).is_some() {}
+    let is_own_bug = world.is_abandoned() && are_correct(&world.plan.rules);
+    let stuck = if is_own_bug { Some("the run floods under the correct rules".into()) } else { stuck };
     world.counters.split_votes = world.elections.split_votes().count() as u64;
     let mut broken: Vec<(PromiseId, Time)> = world.promises.broken().collect();
     broken.sort_few_by_key(|(_, at)| *at);

@@ -213,7 +213,8 @@ impl Script {
     ///
     /// If the script lasts too long, or has more actions than a run can hold.
     pub fn checked_run(&self) -> std::result::Result<(Start, Vec<String>), Unplayable> {
-        let player = Player::new(self, &[], true).play();
+        let mut player = Player::new(self, &[], true).play();
+        player.finish_instant();
         match player.overrun {
             Some(overrun) => Err(Unplayable::TooLong(self.overrun_message(&overrun), overrun.1)),
             None if player.commands.len() > COMMANDS_MAX => Err(Unplayable::TooManyActions(format!(

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use crate::lesson::Setup;
-use crate::limits::WorkLimit;
+use crate::limits::{self, WorkLimit};
 use crate::narration::is_in_scripts;
 use crate::observed_run::Run;
 use model::command::{Command, Refusal, Timed};
@@ -70,6 +70,17 @@ impl<'a> Player<'a> {
             let _ = self.step(line, step);
         }
         self
+    }
+
+    /// A script can end in the middle of an instant, but its run opens after all events of that time.
+    pub fn finish_instant(&mut self) {
+        let Some((line, _)) = self.script.blocks.iter().flat_map(|block| &block.lines).next_back() else {
+            return;
+        };
+        if self.overrun.is_none() && self.limits.is_some() {
+            let checked = limits::check(self.run.sim.clone(), &[], self.run.sim.now());
+            self.overrun = checked.err().map(|why| (line, why));
+        }
     }
 
     /// Plays one line. `under` is a no-op here, because the printer handles it by replaying the whole
