@@ -192,7 +192,8 @@ test('a double click on the main button makes one move', async ({ page }) => {
 
 test('a loading lesson says so, shows a waiting press, and skips nothing unseen', async ({ page }) => {
   const release = await holdWasm(page, /worker_bg\.wasm/);
-  await Playground.open(page, 'en/heartbeat/', { speed: 0.01 });
+  await page.goto('en/heartbeat/?speed=0.01');
+  await new Playground(page).ready();
   const note = () => page.locator('.stage > .pictures').evaluate(it => getComputedStyle(it, '::after').content);
   await expect.poll(note).toBe('"Loading…"');
   await page.locator('#move-watch').click();
