@@ -13,8 +13,12 @@ const SEEN = {
   'One request was applied twice.': '.client.harmed',
 };
 
+/** The editor must not stop at these violations, but go on to the harm that follows from them. */
+const ONLY_CAUSES = ['leader-appends-only', 'leader-lacks-entry', 'index-committed-twice', 'servers-keep-committed', 'lease-is-exclusive'];
+
 const invariants = readFileSync(new URL('../../locales/en/invariants.toml', import.meta.url), 'utf8');
-const headlines = invariants.split('[violation]')[1].split('[violation-detail]')[0].match(/(?<=").*(?=")/g);
+const violations = [...invariants.split('[violation]')[1].split('[violation-detail]')[0].matchAll(/^(\S+) = "(.*)"$/gm)];
+const headlines = violations.filter(([, clause]) => !ONLY_CAUSES.includes(clause)).map(([, , headline]) => headline);
 
 /** The headline about the first code of a task. */
 const words = readFileSync(new URL('../../locales/en/write.toml', import.meta.url), 'utf8').split('[write.starter-failure]')[1];
