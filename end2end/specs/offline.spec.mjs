@@ -87,7 +87,20 @@ test('the code of 1.3.0 works with the newest files', async ({ page }) => {
   await follow(page, 'PageDown', [0, 1, 2, 3, 4, 5, 'After']);
 });
 
-for (const release of ['e855c43e', '1.4.0', '1.5.0']) {
+test('the live slides of 1.6.0 play from the newest single file', async ({ page }) => {
+  const code = readFileSync(ours('../../tests/released/1.6.0/live-slides.txt'), 'utf8');
+  const folder = await writeDeck(code, { 'playground.html': readFileSync(ours('../../dist/playground.html')) });
+  await page.goto(pathToFileURL(join(folder, 'index.html')).href);
+  await page.waitForFunction(() => window.Reveal?.isReady());
+  for (const slide of [1, 2]) {
+    await page.evaluate(slide => Reveal.slide(slide), slide);
+    const playground = new Playground(page.frameLocator('.slide-background.present iframe'));
+    await playground.ready();
+    await expect(playground.time).not.toHaveValue(await playground.time.inputValue());
+  }
+});
+
+for (const release of ['e855c43e', '1.4.0', '1.5.0', '1.6.0']) {
   test(`a deck with the embed.js of ${release} plays the newest single file`, async ({ page }) => {
     const released = name => readFileSync(ours(`../../tests/released/${name}`), 'utf8');
     const slides = released('e855c43e/slides.txt').match(/^<section><script src="embed.js".*$/gm);

@@ -1,0 +1,362 @@
+// For pages and slides that embed the playground: an element, and a plugin for reveal.js. Both make
+// an ordinary frame and send it messages (docs/contract.md); a plain <iframe> does without them.
+//
+//   <script src="…/embed.js"></script>     or, in a module: import '…/embed.js'
+//   <consensus-playground lesson="heartbeat" lang="en" theme="dark"></consensus-playground>
+//
+//   Reveal.initialize({ plugins: [ConsensusPlayground] });
+//   <p class="fragment" data-at="6500">…</p>     takes the frame of the slide to that moment
+(() => {
+  'use strict';
+  // Server-side rendering imports this file too.
+  if (typeof document === 'undefined') return;
+  // A module has no element. But errors name the script in which they arise, with line and column.
+  const script = document.currentScript?.src ?? /\w+:\/\/\S+?(?=:\d+:\d+)/.exec(new Error().stack)?.[0];
+  /** The folders of the site's languages, the default one first. */
+  const LANGUAGES = ['en', 'ko'];
+  /** Attributes that are parameters of the frame's address under the same name. */
+  const PARAMETERS = ['theme', 'autoplay', 'speed', 'controls', 'present', 'host', 'links', 'ctl',
+    'motion', 'predict', 'at', 'servers', 'seed', 'faces', 'view', 'find', 'cause', 'saboteur',
+    'ask', 'answers', 'right', 'step', 'steps', 'presses', 'stride', 'topic', 'stops', 'point', 'panels', 'pictures', 'deck', 'task',
+    'embed', 'autosize', 'purchase', 'paper', 'logs', 'question', 'make-slide', 'position', 'try'];
+
+  class Playground extends HTMLElement {
+    static observedAttributes =
+      ['site', 'lesson', 'lang', 'frame-id', 'slide-title', 'rule', 'option', 'share', 'width', 'height', ...PARAMETERS];
+
+    /** The address of the frame. */
+    get src() {
+      const get = name => this.getAttribute(name);
+      const lang = (get('lang') ?? document.documentElement.lang).split('-')[0];
+      const folder = lang || get('lesson') ? `${LANGUAGES.includes(lang) ? lang : 'en'}/` : '';
+      // The site has this script in its root, unless a bundler has moved it.
+      const site = get('site')?.replace(/\/?$/, '/');
+      const root = site ? new URL(site, document.baseURI) : new URL('./', script);
+      const url = new URL(folder + (get('lesson') ? `${get('lesson')}/` : ''), root);
+      url.searchParams.set('embed', '1');
+      for (const name of PARAMETERS) {
+        if (get(name) !== null) url.searchParams.set(name, get(name) || '1');
+      }
+      if (get('slide-title')) url.searchParams.set('title', get('slide-title'));
+      if (get('frame-id')) url.searchParams.set('id', get('frame-id'));
+      for (const name of ['rule', 'option']) {
+        // Code contains spaces, so a `written` rule extends to the end of the attribute.
+        const values = get(name)?.match(/written:[^]*|\S+/g) ?? [];
+        for (const value of values) url.searchParams.append(name, value);
+      }
+      if (get('share')) url.hash = `s=${get('share')}`;
+      return url.href;
+    }
+
+    connectedCallback() {
+      this.frame ??= Object.assign(document.createElement('iframe'),
+        { allow: 'fullscreen; clipboard-write; web-share', loading: 'lazy' });
+      this.style.display ||= 'block';
+      Object.assign(this.frame.style, { border: '0', display: 'block', maxWidth: '100%' });
+      addEventListener('message', this);
+      this.attributeChangedCallback();
+      if (!this.frame.isConnected) this.append(this.frame);
+    }
+
+    disconnectedCallback() {
+      removeEventListener('message', this);
+    }
+
+    attributeChangedCallback() {
+      if (!this.frame) return;
+      this.frame.title = this.title || 'Consensus Playground';
+      this.frame.width = this.getAttribute('width') ?? '100%';
+      this.frame.height = this.getAttribute('height') ?? '540';
+      if (this.frame.src !== this.src) this.frame.src = this.src;
+    }
+
+    handleEvent({ source, data }) {
+      if (source !== this.frame.contentWindow || data?.playground !== 1) return;
+      const type = `playground-${data.ev}`;
+      this.dispatchEvent(new CustomEvent(type, { detail: data, bubbles: true }));
+    }
+
+    /** Sends a command, such as `send('seek', { at: 6500 })`. */
+    send(cmd, fields = {}) {
+      this.frame?.contentWindow?.postMessage({ playground: 1, cmd, ...fields }, '*');
+    }
+  }
+  if (!customElements.get('consensus-playground')) {
+    customElements.define('consensus-playground', Playground);
+  }
+
+  /**
+   * A fragment with `data-at` takes the frames of its slide to that moment; when it is hidden
+   * again, they go back. A frame that was still loading when its slide came starts later.
+   */
+  window.ConsensusPlayground = () => ({
+    id: 'consensus-playground',
+    init(deck) {
+      /** @param {HTMLElement} slide */
+      const hasMoments = slide => slide.querySelector('.fragment[data-at]') !== null;
+      /** @param {HTMLElement} slide */
+      const framesOf = slide => [slide, deck.getSlideBackground(slide)]
+        .flatMap(part => [...part?.querySelectorAll('iframe') ?? []]);
+      /** @param {HTMLElement} slide */
+      const showMoment = slide => {
+        if (!hasMoments(slide)) return;
+        const visible = [...slide.querySelectorAll('.fragment.visible[data-at]')]
+          .sort((one, other) => Number(one.dataset.fragmentIndex) - Number(other.dataset.fragmentIndex));
+        const at = Number((visible.pop() ?? slide).dataset.at ?? 0);
+        for (const { src, contentWindow } of framesOf(slide)) {
+          // For a PDF, the deck may have replaced the slide by now.
+          if (!contentWindow || !/[?&]embed=1/.test(src)) continue;
+          contentWindow.postMessage({ playground: 1, cmd: 'pause' }, '*');
+          contentWindow.postMessage({ playground: 1, cmd: 'seek', at }, '*');
+        }
+      };
+      /**
+       * After its events the deck itself tells a frame to play; our commands must come later.
+       * @param {HTMLElement} slide
+       */
+      const soon = slide => setTimeout(() => showMoment(slide));
+      for (const event of ['ready', 'slidechanged', 'fragmentshown', 'fragmenthidden']) {
+        deck.on(event, () => soon(deck.getCurrentSlide()));
+      }
+      addEventListener('message', ({ source, data }) => {
+        if (data?.playground !== 1 || data.ev !== 'ready') return;
+        const slides = [...document.querySelectorAll('section')];
+        // A stack of slides contains the frames of its own slides, which come after it.
+        const slide = slides.findLast(slide => framesOf(slide).some(frame => frame.contentWindow === source));
+        if (!slide) return;
+        // For a PDF, the deck copies the slide for each of its fragments.
+        if (hasMoments(slide)) return soon(slide);
+        const isShown = slide === deck.getCurrentSlide() && !deck.isSpeakerNotes();
+        source.postMessage(isShown ? 'slide:start' : 'slide:stop', '*');
+      });
+    },
+  });
+})();
+// <consensus-slide href="…" presses="6">: a slide whose presses the deck counts. The deck keeps the keyboard, and
+// this element tells its frame which press to show. The build appends this file to `embed.js`.
+//
+// The element's text is what the audience sees if this script or the frame's page is missing.
+(() => {
+  'use strict';
+  // Every pasted slide brings its own <script>, and server-side rendering imports the file too.
+  if (typeof document === 'undefined' || customElements.get('consensus-slide')) return;
+
+  const SLIDES = '.reveal .slides section:not(.stack), .bespoke-marp-slide, .slidev-page';
+  const SHOWN_FRAGMENTS = '.visible, [data-bespoke-marp-fragment=active]';
+
+  /** The decks share no event for a new slide, and a speaker view gets none when a frame takes the focus. */
+  const POLL_MS = 200;
+
+  /** How long a printout waits for the pictures of one slide. */
+  const PATIENCE_MS = 60_000;
+
+  /** How long a frame may give no sign of life before the element shows its text. */
+  const SILENCE_MS = 3_000;
+
+  /** In a frame with this name, `start.js` sends a message at once. Browsers tell nobody that a frame's file is missing. */
+  const FRAME_NAME = 'consensus-slide';
+
+  // reveal.js scales a box that is smaller than the deck, and the slide should fill the deck. No wrapper around the
+  // element may become its containing block.
+  const STYLE = `
+    consensus-slide { display: block; aspect-ratio: 16 / 9; overflow: hidden }
+    :is(.reveal, [data-marpit-svg], .slidev-page) consensus-slide { position: absolute; inset: 0; aspect-ratio: auto }
+    .reveal :not(.pdf-page) > section:not(.stack):has(consensus-slide) { top: 0 !important; height: 100% }
+    .reveal section:not(.stack) :has(consensus-slide) { position: static !important; transform: none !important }
+    .reveal consensus-slide { inset: 50% auto auto 50%; translate: -50% -50%;
+      width: calc(var(--viewport-width, 100vw) / var(--slide-scale, 1));
+      height: calc(var(--viewport-height, 100vh) / var(--slide-scale, 1)) }
+    :is(.print-pdf .reveal, .reveal.overview) consensus-slide {
+      position: static; translate: none; width: 100%; height: auto; aspect-ratio: 16 / 9 }`;
+  const style = Object.assign(document.createElement('style'), { textContent: STYLE });
+  const FILLS = 'display: block; width: 100%; height: 100%; border: 0; object-fit: contain';
+
+  /** @typedef {{ svg: string, text: string | null, heading?: { description: string } }} Picture */
+
+  /** @type {Map<string, Promise<Picture[]>>} */
+  const pictures = new Map();
+
+  /** @type {Set<string>} The pages, without their queries, that have answered from a frame. */
+  const foundPages = new Set();
+  const pageOf = (/** @type {string} */ src) => src.split('?')[0];
+
+  /**
+   * A printed deck has a copy of a slide for each press. One frame draws them all, one slide after the other.
+   * @param {string} src
+   */
+  function picturesOf(src) {
+    const drawn = pictures.get(src) ?? Promise.all(pictures.values()).then(() => draw(src));
+    pictures.set(src, drawn);
+    return drawn;
+  }
+
+  /**
+   * @param {string} src
+   * @returns {Promise<Picture[]>}
+   */
+  function draw(src) {
+    const frame = Object.assign(document.createElement('iframe'), { src, name: FRAME_NAME });
+    frame.style.cssText = 'position: fixed; inset: 0; opacity: 0';
+    document.body.append(frame);
+    const drawn = new Promise(resolve => {
+      setTimeout(resolve, PATIENCE_MS, []);
+      addEventListener('message', ({ source, data }) => {
+        if (!source || source !== frame.contentWindow) return;
+        foundPages.add(pageOf(src));
+        if (data?.ev === 'ready') frame.contentWindow?.postMessage({ playground: 1, cmd: 'pictures' }, '*');
+        if (['pictures', 'error'].includes(data?.ev)) resolve(data.pictures ?? []);
+      });
+    });
+    return drawn.finally(() => frame.remove());
+  }
+
+  /** @param {Element} slide */
+  function isCurrent(slide) {
+    if (slide.matches('.slidev-page')) return slide.getClientRects().length > 0;
+    return slide.matches(':not(.past, .future) > .present, .bespoke-marp-active');
+  }
+
+  customElements.define('consensus-slide', class extends HTMLElement {
+    // In a shadow root, reveal.js neither copies the frame nor tells it to play.
+    #root = this.attachShadow({ mode: 'open' });
+    #frame = Object.assign(document.createElement('iframe'), { name: FRAME_NAME });
+    #fallback = document.createElement('slot');
+    #loadingSince = Infinity;
+    #observer = new MutationObserver(() => this.#update());
+    #timer = 0;
+    /** @type {number | undefined} */
+    #shown;
+    #hasOpenPanel = false;
+
+    /** Escape closes the frame's panel before it reaches the deck. */
+    #passEscape = (/** @type {KeyboardEvent} */ event) => {
+      const slide = this.closest(SLIDES);
+      if (event.key !== 'Escape' || !this.#hasOpenPanel || slide && !isCurrent(slide)) return;
+      event.stopImmediatePropagation();
+      this.#hasOpenPanel = false;
+      this.#frame.contentWindow?.postMessage('consensus-slide:escape', '*');
+    };
+
+    connectedCallback() {
+      if (!style.isConnected) document.head.append(style);
+      // One empty fragment for each press. Slidev sets `press` instead, and a copy for a PDF has them already.
+      while (!this.hasAttribute('press') && this.querySelectorAll('.fragment').length < this.#last) {
+        const fragment = Object.assign(document.createElement('i'), { className: 'fragment' });
+        this.appendChild(fragment).dataset.marpitFragment = '';
+      }
+      // `slidev export` waits for this selector.
+      this.dataset.waitfor = '[data-shown]';
+      this.#observer.observe(this, { subtree: true, attributeFilter: ['class', 'data-bespoke-marp-fragment', 'press'] });
+      this.#timer = window.setInterval(() => this.#update(), POLL_MS);
+      addEventListener('message', this);
+      addEventListener('keydown', this.#passEscape, true);
+    }
+
+    disconnectedCallback() {
+      this.#observer.disconnect();
+      clearInterval(this.#timer);
+      removeEventListener('message', this);
+      removeEventListener('keydown', this.#passEscape, true);
+    }
+
+    /** @param {MessageEvent} message */
+    handleEvent({ source, data }) {
+      if (!source || source !== this.#frame.contentWindow) return;
+      foundPages.add(pageOf(this.#frame.src));
+      if (data?.ev === 'state') this.#frame.dataset.shown = data.ref;
+      if (data === 'consensus-slide:open') this.#hasOpenPanel = true;
+      if (data === 'consensus-slide:closed') this.#hasOpenPanel = false;
+      // A prepared slide takes presses from its first sign of life on.
+      if (data?.ev !== 'ready' && data !== 'consensus-slide:found') return;
+      this.#shown = undefined;
+      this.#update();
+    }
+
+    get #last() {
+      return Math.min(Number(this.getAttribute('presses')), 200);
+    }
+
+    /** `marp --pdf` runs no deck, and prints as soon as the network is idle. */
+    get #isMarpExport() {
+      return document.readyState !== 'loading' && this.matches('[data-marpit-svg]:not(.bespoke-marp-slide) *');
+    }
+
+    get #press() {
+      const counted = this.getAttribute('press') ?? this.querySelectorAll(SHOWN_FRAGMENTS).length;
+      return this.#isMarpExport ? this.#last : Math.min(Number(counted), this.#last);
+    }
+
+    get #isNear() {
+      const [slides, own] = [[...document.querySelectorAll(SLIDES)], this.closest(SLIDES)];
+      if (!own) return document.readyState !== 'loading';
+      const nth = slides.indexOf(own);
+      return slides.slice(Math.max(nth - 1, 0), nth + 2).some(isCurrent);
+    }
+
+    #update() {
+      const url = new URL(this.getAttribute('href') ?? '', document.baseURI);
+      const isPrinted = this.#isMarpExport || this.matches(':is(.print-pdf, .print-slide-container, html.print) *');
+      url.searchParams.set('host', 'deck');
+      if (isPrinted) url.searchParams.set('motion', 'reduce');
+      if (isPrinted && !url.searchParams.has('ask')) this.#showPicture(url.href);
+      else if (isPrinted || this.#isNear) this.#showFrame(url.href);
+      else this.#frame.remove();
+      this.#showFallback(!foundPages.has(pageOf(url.href)) && performance.now() > this.#loadingSince + SILENCE_MS);
+      if (this.#isMarpExport && !this.#root.querySelector('[data-shown]') && performance.now() < PATIENCE_MS) {
+        fetch(url, { method: 'HEAD', mode: 'no-cors', cache: 'no-store' }).catch(() => {});
+      }
+    }
+
+    /** @param {boolean} isMissing */
+    #showFallback(isMissing) {
+      // reveal.js reads a slide's text to a screen reader, except that of hidden elements. The text begins with the title.
+      for (const text of [...this.childNodes].filter(node => node instanceof Text)) {
+        this.insertBefore(document.createElement('span'), text).append(text);
+      }
+      const spans = [...this.querySelectorAll('span')];
+      for (const span of spans) span.ariaHidden = isMissing ? null : 'true';
+      const title = this.querySelector('b') ?? this.appendChild(document.createElement('b'));
+      title.textContent ||= this.getAttribute('label') ?? '';
+      // Code that an earlier release copied has no text.
+      title.hidden = isMissing && spans.some(span => span.textContent.trim());
+      if (!isMissing) return this.#fallback.remove();
+      if (this.#fallback.isConnected) return;
+      // It pushes the frame out of sight, where the frame goes on loading.
+      this.#fallback.style.cssText = 'display: grid; place-content: center; height: 100%; padding: 0 8%; text-align: center';
+      this.#root.prepend(this.#fallback);
+    }
+
+    /** @param {string} src */
+    #showFrame(src) {
+      const [frame, press] = [this.#frame, this.#press];
+      if (!frame.isConnected || frame.src !== src) {
+        const title = this.getAttribute('label') ?? 'Consensus Playground';
+        Object.assign(frame, { src, title, tabIndex: -1, allow: 'clipboard-write' }).style.cssText = FILLS;
+        delete frame.dataset.shown;
+        this.#loadingSince = performance.now();
+        this.#root.replaceChildren(frame);
+      }
+      // The position is absolute, so a lost or late message does no harm.
+      if (press !== this.#shown) frame.contentWindow?.postMessage({ playground: 1, cmd: 'press', press, ref: String(press) }, '*');
+      this.#shown = press;
+      if (this.#root.activeElement !== frame) return;
+      frame.blur();
+      window.focus();
+    }
+
+    /** @param {string} src */
+    async #showPicture(src) {
+      const press = this.#press;
+      if (press === this.#shown && !this.#frame.isConnected) return;
+      this.#shown = press;
+      this.#loadingSince = performance.now();
+      this.#root.replaceChildren();
+      const { svg, text, heading } = (await picturesOf(src))[press] ?? { svg: '', text: this.getAttribute('label') };
+      const alt = `${text}\n${heading?.description ?? ''}`;
+      const image = Object.assign(new Image(), { src: `data:image/svg+xml,${encodeURIComponent(svg)}`, alt });
+      image.style.cssText = FILLS;
+      image.dataset.shown = String(press);
+      this.#root.replaceChildren(image);
+    }
+  });
+})();
