@@ -50,7 +50,7 @@ test('the opening plays by itself, and its messages move', async ({ page }) => {
   await expect(page.getByRole('button', { name: 'Crash it' })).toBeVisible();
 });
 
-test('the keyboard makes a wrong choice without wasm, and opens its run', { tag: '@core' }, async ({ page }) => {
+test('the keyboard makes a wrong choice without wasm, and opens its run', async ({ page }) => {
   const release = await holdWasm(page);
   await page.goto('en/how-raft-works/');
   const figure = page.locator('[data-film=copies]');

@@ -29,7 +29,7 @@ test('the audience follows the speaker view', async ({ page, context }) => {
   await follow(page, 'PageDown', [1, 2], speaker.keyboard);
 });
 
-test('a printed deck has a picture of every press', { tag: '@core' }, async ({ page }) => {
+test('a printed deck has a picture of every press', async ({ page }) => {
   await openDeck(page, ['election'], '&print-pdf');
   const pictures = page.locator('.pdf-page img');
   await expect(pictures).toHaveCount(7);

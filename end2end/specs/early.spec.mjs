@@ -20,8 +20,8 @@ async function episodeOf(page) {
 }
 
 // The press comes at this line of the arrival, and the wasm at this line of the answer.
-for (const [button, pressAt, releaseAt, tag] of [['crashLeader', 1, 1, '@core'], ['crashLeader', 3, 3], ['retry', 2, 2]]) {
-  test(`${button} at line ${pressAt} gets a recorded answer, and the app goes on with the same run`, { tag }, async ({ page, context }) => {
+for (const [button, pressAt, releaseAt] of [['crashLeader', 1, 1], ['crashLeader', 3, 3], ['retry', 2, 2]]) {
+  test(`${button} at line ${pressAt} gets a recorded answer, and the app goes on with the same run`, async ({ page, context }) => {
     const ready = await context.newPage();
     await (await Playground.open(ready, 'en/', {})).button(button).click();
     const expected = await episodeOf(ready);

@@ -116,7 +116,7 @@ test('a question slide shows the run of its logs', async ({ page }) => {
 });
 
 for (const path of ['en/exercises/?theme=light', 'ko/exercises/?theme=dark&seed=3']) {
-  test(`${path} fits a phone, and axe finds nothing`, { tag: '@core' }, async ({ page }) => {
+  test(`${path} fits a phone, and axe finds nothing`, async ({ page }) => {
     await page.setViewportSize({ width: 320, height: 664 });
     await page.goto(path);
     await expect(page.locator('html[data-ready]')).toHaveCount(1);

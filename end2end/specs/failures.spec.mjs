@@ -51,7 +51,7 @@ test.describe('on a phone', () => {
   });
 });
 
-test('a part that fails to load is retried, and if it is gone, the page offers to reload', { tag: '@core' }, async ({ page, allowed }) => {
+test('a part that fails to load is retried, and if it is gone, the page offers to reload', async ({ page, allowed }) => {
   allowed.push(/^console: Failed to load resource/);
   let answer = route => route.abort();
   await page.route(/split_inside\.wasm/, route => answer(route));
@@ -128,7 +128,7 @@ test('a missing program gives a card with the error', { tag: '@core' }, async ({
 });
 
 for (const side of ['page', 'simulation']) {
-  test(`a panic of the ${side} gives a card with the error`, { tag: '@core' }, async ({ page, allowed }) => {
+  test(`a panic of the ${side} gives a card with the error`, async ({ page, allowed }) => {
     allowed.push(/^console: panicked at/, /^uncaught: RuntimeError: unreachable/);
     await page.addInitScript(() => {
       const { postMessage } = MessagePort.prototype;

@@ -57,7 +57,7 @@ for (const [lang, width, height, query] of [['en', 1280, 680, {}], ['ko', 1280, 
   });
 }
 
-test('time waits during a menu, goes on after each way out, and plays during a closer look', { tag: '@core' }, async ({ page }) => {
+test('time waits during a menu, goes on after each way out, and plays during a closer look', async ({ page }) => {
   const playground = await Playground.open(page, 'en/sandbox/', FREE_PLAY);
   const item = name => page.getByRole('menuitem', { name });
   const ways = [
