@@ -24,12 +24,18 @@ pub struct Judgment {
 /// Judges the user code in these rules. These are the first runs of `replay hunt --code`.
 pub fn verdict(rules: Rules) -> Judgment {
     let mut hunt = hunt(&Start { seed: 1, rules: rules.non_default(), ..Start::default() });
-    let needed = |hunt: &Hunt| (VERDICT_RUNS + hunt.abandoned()).min(VERDICT_RUNS_MAX);
-    let mut counterexample = None;
-    while counterexample.is_none() && hunt.runs() < needed(&hunt) {
-        counterexample = hunt.finish(needed(&hunt), |_, _| ());
-    }
+    let counterexample = finish_replacing_abandoned(&mut hunt, VERDICT_RUNS, VERDICT_RUNS_MAX);
     Judgment { counterexample, abandoned_runs: hunt.abandoned() }
+}
+
+/// Searches until `runs` runs have ended, or `runs_max` have begun.
+fn finish_replacing_abandoned(hunt: &mut Hunt, runs: u32, runs_max: u32) -> Option<Shrunk> {
+    let needed = |hunt: &Hunt| (runs + hunt.abandoned()).min(runs_max);
+    let mut counterexample = None;
+    while counterexample.is_none() && hunt.runs() < needed(hunt) {
+        counterexample = hunt.finish(needed(hunt), |_, _| ());
+    }
+    counterexample
 }
 
 /// Whether the rules change only the election timeout. No timeout can break a safety promise, and more
@@ -107,4 +113,24 @@ fn wrong_answer(Blame { evaluation, correct_answer, .. }: &Blame) -> Reason {
         ("inputs", plain(inputs.join(", "))),
     ];
     reason("answer", args)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    #[ignore = "slow; `cargo xtask test --full` runs it"]
+    fn abandoned_runs_are_replaced_up_to_the_bound() {
+        let flooding = ["members:several", "bug:counts-members-once-applied"];
+        let rules = flooding.map(|rule| rule.parse().unwrap()).to_vec();
+        let mut hunt = hunt(&Start { seed: 1, rules, ..Start::default() });
+
+        assert_eq!(finish_replacing_abandoned(&mut hunt, 390, 391), None);
+        assert!(hunt.abandoned() > 1, "otherwise the bound would not matter");
+        assert_eq!(hunt.runs(), 391);
+
+        assert_eq!(finish_replacing_abandoned(&mut hunt, 390, 500), None);
+        assert_eq!(hunt.runs() - hunt.abandoned(), 390);
+    }
 }
