@@ -12,7 +12,7 @@ use model::wire::{Start, ToWorker};
 use player::Action;
 use player::host::incoming::Request;
 use simulation::share::Unreadable;
-use tests::{World, rule, words};
+use tests::{World, rule, sample_size, words};
 
 use crate::support::opening::host;
 use crate::support::screen::Screen;
@@ -146,6 +146,17 @@ fn bursts_that_end_and_busy_runs_still_open_and_play() {
 fn a_random_run_that_floods_is_abandoned_and_keeps_its_violation() {
     let run = search::run(21_922, search::EVENTS, Rules::from(rule("votes:many")));
     assert!(run.is_abandoned && !run.broken.is_empty() && run.stuck.is_none());
+}
+
+/// In these runs, each refusal of a duplicated or reordered append causes more appends, until the links are full.
+#[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
+fn under_the_correct_rules_a_random_run_outlasts_its_burst() {
+    for &seed in sample_size(&[92_610][..], &[92_610, 4_548, 77_896, 88_633]) {
+        let run = search::run(seed, search::EVENTS, Rules::from(rule("reads:lease")));
+        assert!(run.counters.events > 10 * search::EVENTS, "seed {seed} has no burst");
+        assert!(!run.is_abandoned && run.stuck.is_none(), "seed {seed}");
+    }
 }
 
 #[test]

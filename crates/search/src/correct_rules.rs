@@ -2,6 +2,7 @@
 
 use model::rules::{CheckQuorum, PreVote, Reads, Rules};
 use model::wire::Start;
+use simulation::work::Budget;
 
 use crate::RequestedOptions;
 use crate::guided::Search;
@@ -22,6 +23,11 @@ pub fn correct_rules(number: u32) -> Rules {
 /// Whether these are our own decisions, in one of the [`correct_rules`].
 pub fn are_correct(rules: &Rules) -> bool {
     (0..8).any(|number| correct_rules(number) == *rules)
+}
+
+/// The work after which a run under these rules is abandoned.
+pub(crate) fn budget_under(rules: &Rules) -> Budget {
+    if are_correct(rules) { Budget::for_correct_search() } else { Budget::for_search() }
 }
 
 /// Plays one search of [`RUNS_PER_SEARCH`] runs under [`correct_rules`], and returns its first violation.

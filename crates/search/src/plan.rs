@@ -12,7 +12,8 @@ use model::wire::{Part, Start};
 use raft::decisions::TimeoutRange;
 use simulation::promise::Promises;
 use simulation::sim::{Answer, Options, Request, Sim, TraceEvent};
-use simulation::work::Budget;
+
+use crate::correct_rules::budget_under;
 
 /// A reproducible run. Commands are timed in whole milliseconds, so that a share string can store them
 /// and the sandbox can replay them.
@@ -213,7 +214,7 @@ pub fn play<T>(
     until: Time,
     mut on_event: impl FnMut(&Sim, &TraceEvent) -> Option<T>,
 ) -> Option<T> {
-    let mut budget = Budget::for_search();
+    let mut budget = budget_under(sim.rules());
     while let Some(event) = budget.play(sim, &mut commands, until) {
         if let Some(found) = on_event(sim, &event) {
             return Some(found);
@@ -224,7 +225,7 @@ pub fn play<T>(
 
 /// The simulation after all commands and events through `until`, or the time at which it floods.
 fn played(mut sim: Sim, mut commands: &[Timed], until: Time) -> Result<Sim, Time> {
-    let mut budget = Budget::for_search();
+    let mut budget = budget_under(sim.rules());
     while budget.play(&mut sim, &mut commands, until).is_some() {}
     if budget.is_exhausted() { Err(sim.now()) } else { Ok(sim) }
 }

@@ -12,6 +12,7 @@ use simulation::sim::{Detail, Sim, TraceEvent};
 use simulation::work::{self, Budget};
 
 use super::audit::Audit;
+use super::correct_rules::budget_under;
 use super::counters::Counters;
 use super::plan::{FailingRun, Plan};
 
@@ -38,11 +39,11 @@ impl World {
             promises: Promises::default(),
             counters: Counters::default(),
             elections: ElectionTracker::default(),
+            budget: budget_under(&plan.rules),
             plan,
             decider: None,
             lost_disks: SortedSet::default(),
             audit: None,
-            budget: Budget::for_search(),
         }
     }
 

@@ -58,6 +58,12 @@ impl Budget {
         Budget::new(200_000)
     }
 
+    /// For one run of a search under the correct rules. If the network duplicates and reorders appends, even these have
+    /// bursts that cost a few million. Such a run ends, and must be checked to its end.
+    pub const fn for_correct_search() -> Budget {
+        Budget::new(100_000_000)
+    }
+
     /// For one action, one step, or the playback of one animation frame.
     pub const fn for_request() -> Budget {
         Budget::new(3_000_000)
