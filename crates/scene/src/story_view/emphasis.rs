@@ -7,7 +7,7 @@ use model::ids::{ClientId, Endpoint, ServerId};
 use super::Center;
 use super::episode_notes::Note;
 use crate::cluster::customer::ClientShape;
-use crate::cluster::layout::{Lane, Layout, Seat};
+use crate::cluster::layout::{Form, Lane, Layout, Seat};
 use crate::cluster::{PacketShape, ServerShape, Speech, ViewShape, smooth_path};
 use crate::graphics::arrow::{Arrow, ArrowKind};
 use crate::graphics::geometry::{Point, Route, along, fractions, length, rounded};
@@ -186,7 +186,10 @@ fn read(client: &ClientShape, episode: &Episode, layout: &Layout) -> Option<Spee
     }
     let &ViewShape { server, money, swords_in_stock, .. } = client.view.as_ref()?;
     // A lone customer on a phone stands too close to the ring for a sentence.
-    let is_short = layout.form.is_small() && !client.seat.has_name;
+    let is_near_ring = layout.form.is_small() && !client.seat.has_name;
+    // In a low picture, replies to the customer on the right pass above the first strip, where a sentence would begin.
+    let is_near_replies = layout.form == Form::Low && client.seat.facing < 0.0 && !layout.strips.is_empty();
+    let is_short = is_near_ring || is_near_replies;
     Some(match swords_in_stock {
         Some(swords) if is_short => Speech::Left(swords),
         Some(swords) => Speech::Stock { server, swords },

@@ -12,11 +12,15 @@ use super::goods::Shelf;
 use crate::cluster::ServerShape;
 use crate::cluster::layout::{Form, Lane, Layout, Seat};
 use crate::cluster::majority::{self, Counted, Majority};
-use crate::cluster::message::{receipt, request_number};
+use crate::cluster::message::{self, receipt, request_number};
 use crate::graphics::geometry::{Point, Rect, along};
 use crate::graphics::label::{Anchor, LINE, Label};
 use crate::graphics::ring::REACH;
 use crate::graphics::shape::{Shape, group, line, path_shape, translate};
+use crate::paint::SERVER_HALF_SIZE;
+
+/// How much wider than its spot the caption of a count may be.
+const CAPTION_OVERHANG: f64 = 12.0;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Note {
@@ -114,7 +118,7 @@ fn counts(frame: &Frame, layout: &Layout, occupied: Occupied) -> Vec<Note> {
     let beside = |id: ServerId| {
         let spot = layout.spot_beside(layout.at(Endpoint::Server(id))?);
         spot.filter(|spot| occupied.shelves.iter().all(|shelf| !shelf.place.overlaps(spot)))
-            .filter(|spot| ways.iter().all(|at| spot.distance(*at) > 4.0))
+            .filter(|spot| ways.iter().all(|at| spot.distance(*at) > message::RADIUS))
     };
     let collides = |one: &Majority, other: &Majority| {
         beside(one.server).zip(beside(other.server)).is_none_or(|(a, b)| one != other && a.overlaps(&b))
@@ -137,7 +141,7 @@ fn counts(frame: &Frame, layout: &Layout, occupied: Occupied) -> Vec<Note> {
         if matches!(majority.counted, Counted::Copies(_)) && layout.has_room_inside() {
             return Some(Note::Count {
                 majority,
-                spot: layout.spot_inside(layout.middle),
+                spot: between_servers(layout.spot_inside(layout.middle), occupied.servers),
                 pointer: Vec::new(),
             });
         }
@@ -145,9 +149,27 @@ fn counts(frame: &Frame, layout: &Layout, occupied: Occupied) -> Vec<Note> {
             return Some(Note::Count { majority, spot, pointer: Vec::new() });
         }
         let (spot, pointer) = spot(layout, majority.server, None)?;
+        let spot = between_servers(spot, occupied.servers);
         layout.has_room_inside().then_some(Note::Count { majority, spot, pointer })
     };
     counts.into_iter().filter_map(count).collect()
+}
+
+/// Narrows a spot inside the ring until its caption clears the servers that stand level with it.
+fn between_servers(spot: Rect, servers: &[ServerShape]) -> Rect {
+    let caption = Point::new(spot.center().x, spot.top + LINE / 2.0);
+    let mut width = spot.width;
+    for server in servers {
+        let half_size = SERVER_HALF_SIZE * server.scale;
+        let offset = caption.vector_to(server.at);
+        let is_level = offset.y.abs() < half_size + LINE / 2.0;
+        let gap = offset.x.abs() - half_size;
+        // No width would clear a server right above the caption.
+        if is_level && gap > half_size {
+            width = width.min(2.0 * gap - CAPTION_OVERHANG);
+        }
+    }
+    Rect::around(spot.center(), width, spot.height)
 }
 
 fn is_incident_without_pre_vote(frame: &Frame) -> bool {
@@ -246,6 +268,7 @@ fn cut_off(notes: &[Note], occupied: Occupied, layout: &Layout) -> Option<Note> 
     if !occupied.strips.is_empty() {
         taken.extend(layout.strips.iter().map(|(_, strip)| *strip));
     }
+    taken.extend(occupied.strips.iter().filter_map(|strip| strip.name_place));
     // A server at the top has its strip on the right, so the name counts as being left of the middle.
     let at = Point::new(island.at.x - 2.0, island.at.y);
     let place = layout.place_beside(at, Point::new(56.0, LINE), 10.0, &taken)?;
@@ -320,8 +343,8 @@ impl Note {
         let shapes = match *self {
             Note::Count { ref majority, spot, pointer: ref points } => {
                 let x = spot.center().x;
-                let caption =
-                    Label::new(majority.caption_beside(spot.width + 12.0, words), x, spot.top + LINE / 2.0);
+                let room = spot.width + CAPTION_OVERHANG;
+                let caption = Label::new(majority.caption_beside(room, words), x, spot.top + LINE / 2.0);
                 let sockets = majority.sockets(spot.width);
                 let sockets = sockets.at(Point::new(x, spot.bottom() - majority::HEIGHT / 2.0));
                 vec![pointer(points), caption.bold().shape(), sockets]

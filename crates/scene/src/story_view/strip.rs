@@ -33,7 +33,7 @@ pub struct Strip {
     is_fleeting: bool,
     /// The scale of the receipt at a cache hit, and the place of its name if there is room.
     hit_scale: f64,
-    name_at: Option<Point>,
+    pub(super) name_place: Option<Rect>,
     /// The number of the newest purchase in the reply cache, or else of the newest refusal.
     pub receipt: Option<u64>,
     /// True if the server has just answered from its reply cache.
@@ -141,7 +141,7 @@ pub(super) fn strips(frame: &Frame, layout: &Layout) -> Vec<Strip> {
             is_down: server.role == Role::Down,
             is_fleeting: frame.rules.dedupe == Dedupe::LeaderMemory,
             hit_scale,
-            name_at: hit.and_then(|_| name_place(layout, *area, cache_at, hit_scale)),
+            name_place: hit.and_then(|_| name_place(layout, *area, cache_at, hit_scale)),
             receipt: hit.or(newest.map(|saved| saved.number)),
             is_hit: hit.is_some(),
             purchases,
@@ -185,7 +185,7 @@ fn closer(area: Rect, frame: &Frame, server: &Server, layout: &Layout) -> Rect {
 }
 
 /// The place of the name "reply cache", below its receipt or above it. The messages of the ring's top server pass below.
-fn name_place(layout: &Layout, strip: Rect, receipt: Point, scale: f64) -> Option<Point> {
+fn name_place(layout: &Layout, strip: Rect, receipt: Point, scale: f64) -> Option<Rect> {
     let size = Point::new(88.0, 14.0);
     let others: Vec<Rect> = layout
         .strips
@@ -202,7 +202,7 @@ fn name_place(layout: &Layout, strip: Rect, receipt: Point, scale: f64) -> Optio
             Point::new(x, receipt.y + side * (15.0 * scale + 11.0))
         })
     });
-    places.into_iter().find(|at| layout.is_free(Rect::around(*at, size.x, size.y), &others))
+    places.map(|at| Rect::around(at, size.x, size.y)).find(|place| layout.is_free(*place, &others))
 }
 
 /// The last purchase that a server has deleted. It stays drawn while it is the newest line, and at an ending.
@@ -230,7 +230,8 @@ pub fn paint(strip: &Strip, words: &Words) -> Shape {
         let cache = receipt(request_number(number), strip.is_hit);
         if strip.is_hit {
             let name = strip
-                .name_at
+                .name_place
+                .map(|place| place.center())
                 .map(|at| Label::new(words.text("strip.reply-cache"), at.x, at.y).bold().shape());
             let transform = format!("{} scale({})", translate(at), strip.hit_scale);
             let enlarged = group("enlarged", vec![cache]).with("transform", transform);
