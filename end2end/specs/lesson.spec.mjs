@@ -9,7 +9,7 @@ import { test, expect } from '../support/test.mjs';
 // plays every lesson to its first ending, and tests/it/games.rs to all of them.
 const SAMPLE = {
   mouse: ['write-ahead-log'],
-  touch: ['generation-clock'],
+  touch: ['generation-clock', 'majority-quorum'],
   keyboard: ['generation-clock', 'high-water-mark'],
 };
 
