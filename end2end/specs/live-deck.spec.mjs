@@ -40,6 +40,13 @@ async function coveredControls(page, frame) {
     .map(({ name }) => name), centres);
 }
 
+/** Clicks a control of a frame that fills the window. In Firefox, Playwright cannot locate a frame in a shadow root. */
+async function clickCentre(page, control) {
+  await expect(control).toBeVisible();
+  const { x, y, width, height } = await control.evaluate(element => element.getBoundingClientRect().toJSON());
+  await page.mouse.click(x + width / 2, y + height / 2);
+}
+
 test('each card preloads, plays when shown, stays clear of the deck, and prints', async ({ page, browserName }) => {
   const deck = await deckOf(page, CARDS);
   await page.goto(deck);
@@ -111,7 +118,7 @@ for (const card of ['free-play', 'election']) {
     const openers = ['.server', '.view > button', '.playback [aria-haspopup=dialog]'];
     if (card === 'free-play') openers.push('.over-customer');
     for (const opener of openers) {
-      await frame.locator(opener).first().click();
+      await clickCentre(page, frame.locator(opener).first());
       await expect(panel, opener).toBeVisible();
       await page.keyboard.press('Escape');
       await expect(panel, opener).toHaveCount(0);
