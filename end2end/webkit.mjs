@@ -183,6 +183,9 @@ async function run(name, check) {
   } catch (error) {
     process.exitCode = 1;
     console.log(`FAILED  ${name}\n        ${String(error).split('\n')[0]}`);
+    // The screenshot shows the page's error report folded.
+    const report = await browser.executeScript('return document.querySelector(".report pre")?.textContent');
+    if (report) console.log(report);
     mkdirSync(PICTURES, { recursive: true });
     writeFileSync(`${PICTURES}${name.replace(/\W+/g, '-')}.png`, await browser.takeScreenshot(), 'base64');
   }
