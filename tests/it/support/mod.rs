@@ -9,6 +9,7 @@ pub mod opening;
 pub mod random_input;
 pub mod random_runs;
 pub mod screen;
+pub mod tasks;
 pub mod vendor_logs;
 
 use percent_encoding::percent_decode_str;
