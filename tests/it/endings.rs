@@ -20,16 +20,6 @@ use crate::support::screen::Screen;
 /// No chapter has more stops.
 const STOPS_MAX: usize = 10;
 
-/// `None` if the lesson has fewer stops.
-fn at_stop(lesson: LessonId, stop: usize) -> Option<Screen> {
-    let mut screen = Screen::at(lesson.name());
-    for _ in 0..stop {
-        screen.press(main_press(&screen.frame)?);
-        screen.press(Action::SkipToStop);
-    }
-    Some(screen)
-}
-
 /// The frame at each further stop of the chapter.
 fn stops_after_crash(mut screen: Screen, server: ServerId) -> Vec<Frame> {
     screen.press(Action::Commands(vec![Command::Crash { server }]));
@@ -120,9 +110,9 @@ fn no_crash_makes_a_prompt_an_ending_or_a_button_false() {
     let words = words("en");
     parallel_for_each(0..lessons.len() as u32, |nth| {
         let lesson = lessons[nth as usize];
-        for (stop, screen) in (0..).map_while(|stop| at_stop(lesson, stop)).enumerate() {
+        for (stop, screen) in (0..).map_while(|stop| Screen::at_stop(lesson, stop)).enumerate() {
             for server in focus_target::ids(&screen.frame) {
-                let again = at_stop(lesson, stop).expect("the same stop");
+                let again = Screen::at_stop(lesson, stop).expect("the same stop");
                 for frame in stops_after_crash(again, server) {
                     check(&frame, &words, &format!("{lesson}, {server} crashed at stop {stop}"));
                 }

@@ -51,6 +51,7 @@ mod text_keys;
 mod texts;
 mod time_travel;
 mod timeline;
+mod transcripts;
 mod user_code;
 mod verdicts;
 mod vocabulary;

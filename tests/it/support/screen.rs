@@ -97,6 +97,8 @@ pub struct Screen {
     pub kept_run: Option<Box<Bookmark>>,
     pub answers: Vec<Answer>,
     pub is_hunting: bool,
+    /// Each action so far, with the frame on which it was made.
+    pub presses: Vec<(Action, Frame)>,
     /// The screen time so far, and that of one animation frame.
     pub now_ms: f64,
     pub frame_ms: f64,
@@ -115,6 +117,7 @@ impl Screen {
             kept_run: None,
             answers: Vec::new(),
             is_hunting: false,
+            presses: Vec::new(),
             now_ms: 0.0,
             frame_ms: 1_000.0 / 60.0,
         };
@@ -182,6 +185,7 @@ impl Screen {
     /// Returns whether the action has caused no notice.
     pub fn press(&mut self, action: Action) -> bool {
         self.notice = None;
+        self.presses.push((action.clone(), self.frame.clone()));
         self.input(Input::Action(action));
         self.settle();
         self.notice.is_none()

@@ -1,0 +1,130 @@
+//! Writes down the presses and the episodes of a visit to the home page or the sandbox.
+
+use model::command::{Command, format_sides};
+use model::frame::{Frame, Takeaway};
+use model::words::Words;
+use player::Action;
+use scene::selection::Selection;
+use scene::text::description::Detail;
+use scene::text::episode::EpisodeView;
+use tests::CHEOLSU;
+
+use super::{Row, Transcript, in_both_languages};
+use crate::support::hands::offered;
+use crate::support::screen::Screen;
+
+/// A case that has no answer by then is printed without one.
+const PATIENCE_MS: f64 = 90_000.0;
+
+impl Screen {
+    pub(super) fn wait_ms(&mut self, ms: f64) {
+        let end_ms = self.now_ms + ms;
+        while self.now_ms < end_ms {
+            self.tick();
+        }
+    }
+
+    /// Plays until the answer has stood for ten seconds, because it can change, and lines can still arrive.
+    pub(super) fn read_answer(&mut self) {
+        self.press(Action::Play);
+        let limit_ms = self.now_ms + PATIENCE_MS;
+        let mut open_at_ms = self.now_ms;
+        while self.now_ms < limit_ms.min(open_at_ms + 10_000.0) {
+            self.tick();
+            if !is_answered(&self.frame) || is_selling(&self.frame) {
+                open_at_ms = self.now_ms;
+            }
+        }
+    }
+}
+
+impl Transcript {
+    /// Prints the screen's presses, each episode that had its answer at the next press, and the last one.
+    pub(super) fn visit(&mut self, screen: &Screen) {
+        let mut first_frame = None;
+        let mut labels = Vec::new();
+        for (action, frame) in &screen.presses {
+            let Some(label) = label(action, frame) else { continue };
+            if is_answered(frame)
+                && let Some(before) = first_frame.take()
+            {
+                self.press(&std::mem::take(&mut labels).join(", "));
+                self.result(screen, before, frame);
+            }
+            first_frame.get_or_insert(frame);
+            labels.push(label);
+        }
+
+        if !labels.is_empty() {
+            self.press(&labels.join(", "));
+        }
+        self.result(screen, first_frame.unwrap_or(&screen.frame), &screen.frame);
+    }
+
+    fn result(&mut self, screen: &Screen, before: &Frame, frame: &Frame) {
+        self.episode(&in_both_languages(|words| rows(frame, screen.player.shows_raft(), words)));
+        if !screen.player.shows_raft() {
+            let hint = |words: &Words| EpisodeView::of(frame, words).unwrap_or_default().hint;
+            self.episode(&in_both_languages(|words| vec![("hint", hint(words))]));
+        }
+        self.account(before, frame);
+    }
+}
+
+fn is_answered(frame: &Frame) -> bool {
+    frame.episode.as_ref().is_some_and(|episode| episode.takeaway.is_some())
+}
+
+/// Whether a customer waits for a shop that can still answer.
+fn is_selling(frame: &Frame) -> bool {
+    let is_stuck = frame.episode.as_ref().is_some_and(|it| matches!(it.takeaway, Some(Takeaway::Stuck(_))));
+    !is_stuck && frame.clients.iter().flat_map(|client| &client.requests).any(|request| request.waiting)
+}
+
+fn rows(frame: &Frame, shows_raft: bool, words: &Words) -> Vec<Row> {
+    let detail = if shows_raft { Detail::Entries } else { Detail::Orders };
+    let episode = EpisodeView::in_detail(frame, detail, words).expect("a cluster");
+    let mut rows = vec![
+        ("recall", episode.recall.clone().unwrap_or_default()),
+        ("question", episode.question.clone().unwrap_or_default()),
+    ];
+    rows.extend(episode.lines.iter().map(|line| (episode.prominence(line.event_number).into(), line.text())));
+    rows.push(("answer", episode.takeaway));
+    rows.push(("note", episode.extension));
+    rows
+}
+
+/// The button that has made an action on this frame. `None` if it only controls the playback.
+fn label(action: &Action, frame: &Frame) -> Option<String> {
+    Some(match action {
+        Action::Crash => match frame.crashed_instead_of_leader() {
+            Some(server) => format!("Crash {server}"),
+            None => "Crash leader".into(),
+        },
+        Action::BringBack => format!("Bring {} back", frame.server_ids().find(|id| frame.is_down(*id))?),
+        Action::StartEmpty => "Start with empty logs".into(),
+        Action::Command(Command::Buy { .. }) => "Buy another".into(),
+        Action::Command(Command::Retry { .. }) => "Retry request".into(),
+        Action::Command(Command::HealAll) => "Heal network".into(),
+        Action::Command(Command::Partition { groups, .. }) => format!("Split {}", format_sides(groups)),
+        Action::Command(command) => format!("`{}`", command.name()),
+        Action::Commands(commands) => label_in_panel(commands, frame),
+        _ => return None,
+    })
+}
+
+fn label_in_panel(commands: &[Command], frame: &Frame) -> String {
+    let mut panels = vec![(Selection::Customer(CHEOLSU), "Cheolsu".to_string())];
+    panels.extend(frame.packets.iter().map(|it| (Selection::Message(it.id), "a message".to_string())));
+    for id in frame.server_ids() {
+        panels.push((Selection::Server(id), id.to_string()));
+        panels.extend(frame.server_ids().map(|other| (Selection::Link(id, other), format!("{id}–{other}"))));
+    }
+
+    for (target, name) in panels {
+        if let Some((label, _)) = offered(frame, target).into_iter().find(|(_, runs)| runs == commands) {
+            return format!("{label} ({name})");
+        }
+    }
+    panic!("no panel offers {commands:?}")
+}
