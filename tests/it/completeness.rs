@@ -53,6 +53,8 @@ struct Trace {
     saved: BTreeSet<(ServerId, u64)>,
     /// The order that the user has repeated last.
     repeated: u64,
+    /// The order that the newest press has repeated. A duplicate of any other is the customer's own retry.
+    provoked: Option<u64>,
     since_press: BTreeSet<Happening>,
 }
 
@@ -62,10 +64,10 @@ fn order_of(entry: &Entry) -> Option<u64> {
 
 impl Trace {
     /// It plays from the beginning, because a command can go before events of its millisecond that have been shown.
-    fn up_to(frame: &Frame, start: &Start, commands: &[Timed]) -> Trace {
+    fn up_to(frame: &Frame, start: &Start, commands: &[Timed], provoked: Option<u64>) -> Trace {
         let mut sim = World::start(Start { at: Time::ZERO, ..start.clone() }).driver.sim().clone();
         let mut left = &commands[commands.partition_point(|timed| timed.at == Time::ZERO)..];
-        let mut trace = Trace::default();
+        let mut trace = Trace { provoked, ..Trace::default() };
         while sim.event_count() < frame.event_count {
             let event = sim.play(&mut left, frame.at).expect("both simulations have the same events");
             if matches!(event.cause, Cause::Command(_)) {
@@ -111,7 +113,9 @@ impl Trace {
                 self.saved.retain(|&(holder, index)| holder != server || index < from.index.0);
                 (self.saved.len() < before).then_some(Happening::OverwrittenOrder)
             }
-            Note::AnswersFromCache { .. } | Note::KnowsRequest { .. } => Some(Happening::RecognizedDuplicate),
+            Note::AnswersFromCache { number, .. } | Note::KnowsRequest { number, .. } => {
+                (self.provoked == Some(number.0)).then_some(Happening::RecognizedDuplicate)
+            }
             _ => None,
         }
     }
@@ -156,6 +160,15 @@ fn claims(episode: &EpisodeView, trace: &Trace, follows_repetition: bool) -> Vec
     if let Some(happening) = trace.since_press.first() {
         let is_told = episode.visible_lines().any(|line| happening.is_told_by(&line.text()));
         claims.push((format!("{happening:?} has a line"), is_told));
+    }
+
+    let deciding = episode.deciding_line().map(LineView::text).unwrap_or_default();
+    if episode.takeaway.starts_with("New leader.") {
+        claims.push(("a new leader follows from the votes".into(), deciding.contains("votes and leads")));
+    }
+    let has_lost_reply = episode.lines.iter().any(|line| line.text().ends_with("is lost."));
+    if episode.takeaway == "He gets his sword." && !has_lost_reply {
+        claims.push(("a sword follows from the commit".into(), deciding.contains("commit")));
     }
 
     let asks = episode.question.as_deref() == Some("Will Cheolsu pay twice?");
@@ -205,8 +218,11 @@ fn a_settled_episode_shows_what_mattered_and_agrees_with_the_debits() {
             if episode.takeaway.is_empty() {
                 continue;
             }
-            let trace =
-                Trace { repeated: last_repeated, ..Trace::up_to(&frame, &start, world.driver.commands()) };
+            let provoked = if matches!(command, Command::RetryAsNew { .. }) { None } else { repeated };
+            let trace = Trace {
+                repeated: last_repeated,
+                ..Trace::up_to(&frame, &start, world.driver.commands(), provoked)
+            };
             for (claim, holds) in claims(&episode, &trace, repeated.is_some()) {
                 checked.lock().unwrap().insert(claim.clone());
                 if !holds {
@@ -220,5 +236,5 @@ fn a_settled_episode_shows_what_mattered_and_agrees_with_the_debits() {
     });
     let broken = broken.into_inner().unwrap();
     assert!(broken.is_empty(), "{broken:#?}");
-    assert_eq!(checked.into_inner().unwrap().len(), 7, "each claim has applied");
+    assert_eq!(checked.into_inner().unwrap().len(), 9, "each claim has applied");
 }

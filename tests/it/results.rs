@@ -158,3 +158,16 @@ fn stepping_back_from_a_result_shows_a_step_whenever_the_heartbeats_fall() {
         assert!(rule_line(&screen.frame, &WORDS).is_some(), "a retry at {ms} ms");
     }
 }
+
+#[test]
+fn no_refused_vote_is_listed_while_too_few_servers_run() {
+    let mut screen = home();
+    screen.frame_ms = 100.0;
+    for _ in 0..3 {
+        screen.press(Action::Crash);
+        screen.result();
+    }
+    screen.watch_for(&WORDS, 120);
+    let result = screen.result();
+    assert!(result.len() == 3 && result[1].starts_with('*') && result[1].contains("crashes"), "{result:?}");
+}

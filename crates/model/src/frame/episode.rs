@@ -4,7 +4,7 @@
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
-use super::{EventKind, Fact, Role, Stuck};
+use super::{EventKind, Fact, Reach, Role, Stuck};
 use crate::ids::{ClientId, ServerId};
 use crate::time::Time;
 
@@ -32,13 +32,51 @@ impl Episode {
         self.lines.last().map(|line| &line.fact)
     }
 
-    /// The newest line of the highest rank. `None` until the question is settled.
+    /// The newest line of the highest rank among those from which the answer follows or, without one, among those
+    /// since the question. `None` until the question is settled.
     pub fn deciding_line(&self) -> Option<&EpisodeLine> {
-        self.takeaway?;
-        // An ordinary commit or election from before the question does not answer it.
-        let may_decide =
-            |line: &&EpisodeLine| line.event_number >= self.asked_by || line.rank > Rank::OrderDecided;
-        self.lines.iter().filter(may_decide).max_by_key(|line| line.rank)
+        let answer = self.takeaway?;
+        let reasons = self.lines.iter().filter(|line| self.is_reason_for(answer, line));
+        let since_question = self.lines.iter().filter(|line| line.event_number >= self.asked_by);
+        reasons.max_by_key(|line| line.rank).or_else(|| since_question.max_by_key(|line| line.rank))
+    }
+
+    fn is_reason_for(&self, answer: Takeaway, line: &EpisodeLine) -> bool {
+        use EventKind::*;
+        use Takeaway::*;
+        let is_press = line.origin != Origin::Cluster;
+        let is_sale =
+            matches!(line.fact, Fact::Commits { .. } | Fact::Tells { .. } | Fact::FindsInCache { .. });
+        let is_reason = match answer {
+            // These are about a purchase, which may be older than the question.
+            PaidAgain { .. } | SaleLost => return line.rank == Rank::Harm,
+            Bought { .. } | Done => return is_sale,
+            SavedReceipt | PaidOnce { .. } => return is_sale || self.has_prevented_second_entry(line),
+
+            Refused => matches!(line.kind, Learns | RefusesExpired | QueueFull),
+            Unsure | Unanswered => matches!(line.fact, Fact::LosesReply { .. }),
+            Served { .. } => matches!(line.fact, Fact::Served { .. }),
+            Current(_) | Outdated(_) => line.rank == Rank::ValueRead,
+            SaleSurvived | OrderMissed | NewLeader => line.kind == Leads,
+            // In Figure 8, the winner is chosen for the entry that it overwrites.
+            Won { .. } => line.kind == Leads || line.rank == Rank::OrderOverwritten,
+            OtherLeads { .. } | Stays { .. } => {
+                is_press || matches!(line.kind, Leads | RefusesVote | AbortsTransfer)
+            }
+            SideCarriesOn { .. } | StaysOpen { .. } => is_press || line.kind == Leads,
+            CaughtUp | Agree => matches!(line.kind, CatchesUp | InstallsSnapshot | Truncates),
+            Members => line.kind == ChangesMembers,
+            Stuck(_) => is_press || matches!(line.fact, Fact::Copies { reach: Reach::TooFew, .. }),
+            SomeAgree { .. } | NotYet => is_press,
+        };
+        is_reason && line.event_number >= self.asked_by
+    }
+
+    /// Whether a leader has recognized a duplicate in this line, and no other leader has committed the order.
+    fn has_prevented_second_entry(&self, line: &EpisodeLine) -> bool {
+        let Fact::KnowsOrder { server, client, number } = line.fact else { return false };
+        let mut about_order = self.lines.iter().filter(|other| other.is_about(client, number));
+        !about_order.any(|other| matches!(other.fact, Fact::Commits { leader, .. } if leader != server))
     }
 
     /// The deciding line, if it is a cache hit that the picture can still mark. A crash empties the cache, and a later
@@ -157,11 +195,13 @@ pub enum Origin {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Rank {
     Other,
-    RetryReachesLeader,
+    /// An order is stuck at a leader without a majority, or its retry reaches one that can commit it.
+    Detour,
     /// A leader wins or steps down, the members change, or a server catches up.
     ClusterChanges,
     /// An order is committed or answered, or its reply is lost.
     OrderDecided,
+    /// Only if the user has repeated the order, or its reply was lost.
     DuplicateRecognized,
     OrderOverwritten,
     ValueRead,

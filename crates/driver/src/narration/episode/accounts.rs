@@ -52,7 +52,7 @@ impl Episodes {
             matches!(own, Some(Fact::ChargesAgain { .. } | Fact::ChargesAsNew { .. } | Fact::Commits { .. }));
         let confirmed = confirmed_trade(event, client);
         let is_told = confirmed.is_some_and(|(number, _)| self.tells_outcome(client, number.0));
-        if self.subject.is_none() && (is_charge || is_told) {
+        if self.is_free_play() && (is_charge || is_told) {
             return None;
         }
 
@@ -65,7 +65,7 @@ impl Episodes {
             Some((_, count)) if items.abs() > count => AccountChange::TwoOrders,
             Some(_) if matches!(own, Some(Fact::Tells { is_cached: true, .. })) => {
                 // A lesson that lists no replies ends on its cache hit, and the picture shows the reply in his hand.
-                if self.subject.is_some()
+                if !self.is_free_play()
                     && matches!(self.episode.newest_fact(), Some(Fact::FindsInCache { .. }))
                 {
                     return own.filter(|_| self.lists(EventKind::Learns)).cloned();

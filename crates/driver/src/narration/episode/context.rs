@@ -22,9 +22,9 @@ impl Episodes {
             Fact::RequestLost { .. } | Fact::Redirects { .. } | Fact::Retries { .. } => {
                 self.as_detour(sim, fact)
             }
-            Fact::Commits { .. } if self.subject.is_some() => self.as_commit(sim, fact),
+            Fact::Commits { .. } if !self.is_free_play() => self.as_commit(sim, fact),
             Fact::Tells { client, number, .. } if self.tells_outcome(client, number) => None,
-            Fact::Event(_) if self.subject.is_none() => reads::stale_read(sim, event).or(Some(fact)),
+            Fact::Event(_) if self.is_free_play() => reads::stale_read(sim, event).or(Some(fact)),
             Fact::PreVote { .. }
                 if self.lines_since_question().any(|line| {
                     is_election(&line.fact) || matches!(line.fact, Fact::TimeOutTogether { .. })
@@ -49,7 +49,7 @@ impl Episodes {
             Fact::RequestLost { client, server }
                 if client == CHEOLSU
                     && !sim.is_up(server)
-                    && (self.subject.is_none() || self.lists(EventKind::Redirects)) =>
+                    && (self.is_free_play() || self.lists(EventKind::Redirects)) =>
             {
                 self.missed.get_or_insert(server);
                 Some(fact)
@@ -61,7 +61,7 @@ impl Episodes {
             }
             Fact::Redirects { leader: None, .. } => None,
             Fact::Redirects { client, leader: Some(server), .. }
-                if self.subject.is_none()
+                if self.is_free_play()
                     && sim.leader() == Some(server)
                     && let Some(number) = self.retried_order(sim, client) =>
             {
@@ -156,7 +156,7 @@ impl Episodes {
             return None;
         }
         // A lesson leaves out the pre-vote that the timer has started.
-        let by_timer = by_timer || self.by_timer || self.subject.is_some();
+        let by_timer = by_timer || self.by_timer || !self.is_free_play();
         let previous = self.lines_since_question().map(|line| &line.fact).rfind(|fact| is_election(fact));
         let has_failed = match previous {
             Some(&Fact::Campaigns { term: before, is_again, .. }) => before < term || is_again,

@@ -66,7 +66,7 @@ impl Episodes {
     fn count_repetition(&mut self, line: &EpisodeLine) -> bool {
         let is_counted = matches!(line.rank, Rank::DuplicateRecognized)
             || matches!(line.fact, Fact::Resends { .. } | Fact::Duplicates { .. });
-        if !is_counted || self.subject.is_some() {
+        if !is_counted || !self.is_free_play() {
             return false;
         }
         let mut since_press = self.episode.lines.iter_mut().filter(|old| old.at >= self.pressed_at);

@@ -3,6 +3,19 @@
 //! In free play, the press chooses the `question`, and what happens chooses the `lines`, by one `ranking`. A lesson's
 //! run is a single episode that lists its own `kinds` of fact, and so is a counterexample.
 //!
+//! These decide, in this order, whether an event's fact appears as a line:
+//!
+//! 1. `presses.rs`: a press gets a line, and goes straight to stage 7. A lesson's commands are treated like other events.
+//! 2. `as_late_arrival`, and then `follow_orders` or, outside free play, `followers_apply`, replace or drop the fact.
+//! 3. `tell` drops whatever happens during a lesson's opening.
+//! 4. `accounts.rs`: a change of an account that no line explains gets a line instead of the fact. Of the stages 5 to 7,
+//!    only `own_story.rs` and the limit apply to it.
+//! 5. `context.rs` drops what adds nothing to the earlier lines, and `own_story.rs` what is only a lesson's background.
+//! 6. `is_listed` asks `ranking.rs` in free play, and otherwise `kinds.rs`.
+//! 7. `lines.rs` counts or drops a repetition, folds equal lines, and limits a long list.
+//! 8. In `scene`, `text/episode/trimming.rs` gives each line its `Prominence`, by rank and by [`Episode::deciding_line`].
+//! 9. The style sheets hide the prominences for which the window has no room.
+//!
 //! An episode depends only on the events so far, so seeking, undo and a shared link show the same one as
 //! playing did.
 
@@ -115,6 +128,11 @@ impl Episodes {
         self.episode.takeaway.is_some()
     }
 
+    /// Otherwise the run is a lesson or a counterexample.
+    fn is_free_play(&self) -> bool {
+        self.subject.is_none()
+    }
+
     /// Whether the current episode has a line for this event.
     pub fn tells(&self, event_number: u64) -> bool {
         self.episode.lines.iter().any(|line| line.event_number == event_number)
@@ -149,7 +167,7 @@ impl Episodes {
             _ => {}
         }
 
-        if self.subject.is_none() {
+        if self.is_free_play() {
             self.extensions.see(sim, event);
             self.is_stale |= line.is_some() || !event.details.is_empty();
             self.update_takeaway(sim, ledger, event);
@@ -255,7 +273,7 @@ impl Episodes {
     fn line_of(&self, sim: &Sim, event: &TraceEvent, fact: Fact, listed: &Line) -> EpisodeLine {
         let kind = kinds::of_fact(&fact, listed.kind);
         let line = EpisodeLine::new(event.number, event.at, kind, fact);
-        if self.subject.is_some() {
+        if !self.is_free_play() {
             let is_command = matches!(event.cause, Cause::Command(_));
             return EpisodeLine { origin: if is_command { Origin::Press } else { Origin::Cluster }, ..line };
         }
@@ -265,7 +283,7 @@ impl Episodes {
 
     fn is_listed(&self, sim: &Sim, event: &TraceEvent, fact: &Fact, line: &Line) -> bool {
         let kind = kinds::of_fact(fact, line.kind);
-        if self.subject.is_none() {
+        if self.is_free_play() {
             return ranking::rank(sim, event, fact, kind, &self.episode.lines).is_some();
         }
         match *fact {

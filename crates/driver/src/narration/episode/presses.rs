@@ -96,7 +96,7 @@ impl Episodes {
 
     /// A press of several commands gets one fact, which replaces the lines of its earlier commands.
     pub(super) fn as_press(&mut self, sim: &Sim, event: &TraceEvent, fact: Fact, kind: EventKind) -> Fact {
-        if self.subject.is_some() {
+        if !self.is_free_play() {
             return fact;
         }
         let whole_press = match (&event.cause, &fact) {

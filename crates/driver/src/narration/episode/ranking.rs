@@ -1,9 +1,9 @@
 //! Decides which facts of free play get a line, and how much each matters. The question has no say in that.
 
-use model::frame::{EpisodeLine, EventKind, Fact, Rank};
+use model::frame::{EpisodeLine, EventKind, Fact, Rank, Reach, Stuck};
 use model::ids::ServerId;
-use raft::{Note, Role};
-use simulation::sim::{Sim, TraceEvent};
+use raft::{Node, Note, Role};
+use simulation::sim::{Sim, TraceEvent, stuck};
 
 use crate::narration::event_list::has_note;
 use crate::narration::steps::state;
@@ -21,22 +21,29 @@ pub fn rank(
         (Fact::ChargesAgain { .. } | Fact::ChargesAsNew { .. } | Fact::SaleLost { .. }, _) => Rank::Harm,
         (_, Sees | SeesNothing) => Rank::ValueRead,
         (Fact::Deletes { trades, .. }, _) if !trades.is_empty() => Rank::OrderOverwritten,
-        (_, AnswersFromCache | KnowsRequest) => Rank::DuplicateRecognized,
+        (_, AnswersFromCache | KnowsRequest) => return of_duplicate(fact, earlier),
         (Fact::Commits { .. } | Fact::LosesReply { .. } | Fact::Tells { .. } | Fact::Served { .. }, _) => {
             Rank::OrderDecided
         }
         (_, Leads | StepsDown | MakesWay | ChangesMembers | CatchesUp | InstallsSnapshot | Truncates) => {
             Rank::ClusterChanges
         }
-        (Fact::Detour { .. }, _) => Rank::RetryReachesLeader,
-        (&Fact::Retries { server, client, number }, _) if sim.leader() == Some(server) => {
+        (Fact::Copies { reach: Reach::TooFew, .. }, _) => Rank::Detour,
+        (&Fact::Detour { leader, .. }, _) if can_commit(sim, leader) => Rank::Detour,
+        (&Fact::Retries { server, client, number }, _) if can_commit(sim, server) => {
             // Without its retry, an order would seem to be overwritten and yet committed.
             let is_overwritten = earlier
                 .iter()
                 .any(|line| line.rank == Rank::OrderOverwritten && line.is_about(client, number));
-            if is_overwritten { Rank::OrderDecided } else { Rank::RetryReachesLeader }
+            if is_overwritten { Rank::OrderDecided } else { Rank::Detour }
         }
 
+        // No vote could have made a leader.
+        (Fact::Refuses { .. }, _)
+            if matches!(stuck(sim), Some(Stuck::FewRunning { .. } | Stuck::NoMajority { .. })) =>
+        {
+            return None;
+        }
         (&Fact::Refuses { ref servers, candidate, .. }, _)
             if !is_still_asking(sim, candidate, servers[0]) =>
         {
@@ -50,6 +57,39 @@ pub fn rank(
         _ => return None,
     };
     Some(rank)
+}
+
+/// A customer also retries by himself after a crash or a split. That duplicate is a side effect, and not the experiment.
+fn of_duplicate(fact: &Fact, earlier: &[EpisodeLine]) -> Option<Rank> {
+    let (Fact::FindsInCache { client, number, .. }
+    | Fact::AnswersRetry { client, number, .. }
+    | Fact::KnowsOrder { client, number, .. }) = *fact
+    else {
+        return Some(Rank::Other);
+    };
+
+    let provokes = [
+        Fact::Resends { client, number },
+        Fact::Duplicates { client, number },
+        Fact::LosesReply { client, number },
+    ];
+    if earlier.iter().any(|line| provokes.contains(&line.fact)) {
+        return Some(Rank::DuplicateRecognized);
+    }
+    if matches!(fact, Fact::KnowsOrder { .. }) {
+        return None;
+    }
+
+    // Without its commit, the saved reply is all that tells of the sale.
+    let has_commit =
+        earlier.iter().any(|line| line.kind == EventKind::Commits && line.is_about(client, number));
+    Some(if has_commit { Rank::Other } else { Rank::OrderDecided })
+}
+
+/// Whether this is the newest leader, and it reaches enough servers.
+fn can_commit(sim: &Sim, server: ServerId) -> bool {
+    let reaches_enough = |node: &Node| state::reached(sim, node).count() >= node.copies_needed().into();
+    sim.leader() == Some(server) && sim.node(server).is_some_and(reaches_enough)
 }
 
 /// A refusal would mislead once the candidate has won, or has moved on to a later term.
