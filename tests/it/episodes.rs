@@ -93,7 +93,7 @@ fn the_arrival_leads_to_a_crash_a_retry_and_the_rule() {
             "Will Cheolsu pay twice?",
             "Cheolsu sends order #1 again.",
             "A is down, so the order goes to C.",
-            "C finds #1 in its reply cache: no charge.",
+            "C finds #1 in its reply cache: no extra charge.",
             "No. He gets the saved reply.",
             "rule",
         ]
@@ -128,7 +128,7 @@ fn the_three_ordinary_episodes_keep_their_pace_and_their_steps() {
 #[test]
 fn a_retry_can_come_first() {
     let mut screen = Screen::open(Start { at: Time::from_ms(6_000), ..Start::lost_receipt() }, View::Episode);
-    let cached = ["A finds #1 in its reply cache: no charge.", "No. He gets the saved reply.", "crash"];
+    let cached = ["A finds #1 in its reply cache: no extra charge.", "No. He gets the saved reply.", "crash"];
     assert_eq!(after(&mut screen, RETRY)[2..], cached);
     assert_eq!(after(&mut screen, Command::CrashLeader)[4..], [TAKEOVER[4], "rule"]);
 }
@@ -349,7 +349,7 @@ const LINES: &[(&str, Claim)] = &[
         let arrival = frame.step.as_ref().and_then(|step| step.arrival);
         arrival.is_some_and(|it| it.is_lost && it.to == Endpoint::Client(CHEOLSU))
     }),
-    ("_ finds #_ in its reply cache: no charge.", claims::has_cached_reply),
+    ("_ finds #_ in its reply cache: no extra charge.", claims::has_cached_reply),
     ("The shop charges Cheolsu again", |frame, _| is_broken(frame, PromiseId::AtMostOnce)),
     ("_ crashes.", claims::is_down),
     ("_ and _ are cut off.", |frame, is| {
@@ -653,6 +653,8 @@ fn however_the_network_stays_split_no_line_piles_up() {
 const REASONS: &[&str] = &[
     "tells",
     " confirms ",
+    " answers #",
+    "committed earlier",
     "gets his sword",
     "saved reply",
     "only once",

@@ -77,7 +77,7 @@ fn the_question_of_a_retry_survives_a_crash() {
             "A crashes. Its heartbeats stop.",
             "C gets 3 of 5 votes and leads term 2.",
             "A is down, so the order goes to C.",
-            "* C finds #1 in its reply cache: no charge.",
+            "* C finds #1 in its reply cache: no extra charge.",
             "No. He gets the saved reply.",
         ]
     );
@@ -134,7 +134,7 @@ fn repeated_retries_are_counted_and_do_not_postpone_the_answer() {
         screen.result()[1..],
         [
             "Cheolsu sends order #1 again. ×8",
-            "* A finds #1 in its reply cache: no charge. ×8",
+            "* A finds #1 in its reply cache: no extra charge. ×8",
             "No. He gets the saved reply.",
         ]
     );
@@ -170,4 +170,23 @@ fn no_refused_vote_is_listed_while_too_few_servers_run() {
     screen.watch_for(&WORDS, 120);
     let result = screen.result();
     assert!(result.len() == 3 && result[1].starts_with('*') && result[1].contains("crashes"), "{result:?}");
+}
+
+#[test]
+fn an_order_whose_reply_was_lost_is_named_once_when_a_later_reply_brings_it() {
+    let mut screen = home();
+    screen.press(BUY);
+    assert_eq!(
+        screen.result()[3..],
+        [
+            "* 3 of 5 servers have #2: committed.",
+            "Cheolsu also gets #1, committed earlier.",
+            "He gets his sword."
+        ]
+    );
+    screen.push(BUY).and_then(|()| screen.push(BUY)).unwrap();
+    assert_eq!(
+        screen.result()[3..],
+        ["* 3 of 5 servers have #3–4: committed.", "Cheolsu gets 2 more swords."]
+    );
 }

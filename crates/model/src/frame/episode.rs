@@ -155,7 +155,7 @@ pub struct EpisodeLine {
     pub chips: Vec<Chip>,
     pub origin: Origin,
     pub rank: Rank,
-    /// The orders that it is about. A lesson's lines have none.
+    /// The orders that it is about. A lesson's line has them only where the item would be ambiguous.
     pub orders: Option<Orders>,
     /// How often it has happened.
     pub times: u16,

@@ -1,59 +1,106 @@
 //! Makes sure that a sentence says why a customer's items or balance have changed, whatever the episode is about.
 
-use model::frame::{AccountChange, ClientAccount, EventKind, Fact};
+use model::frame::{AccountChange, ClientAccount, EventKind, Fact, Orders};
 use model::ids::{ClientId, RequestNumber};
 use model::sorted::SortedMap;
 use raft::shop::{Outcome, Trade};
 use simulation::sim::{Answer, Detail, Sim, TraceEvent};
 
 use super::Episodes;
+use super::payments::sale;
+use super::takeaway::requests;
 use crate::narration::initial_account;
 use crate::narration::ledger::{Ledger, has_asked_to_sell};
 
-/// The balance and the number of items that each customer saw after the previous event.
+/// What each customer saw after the previous event.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Accounts(SortedMap<ClientId, (i64, i64)>);
+pub(super) struct Accounts(SortedMap<ClientId, Totals>);
 
-/// What one event has added to an account.
-#[derive(Clone, Copy)]
-pub(super) struct Difference {
+/// An account, or what one event has added to it.
+#[derive(Clone, Debug)]
+pub(super) struct Totals {
     client: ClientId,
     money: i64,
     items: i64,
+    /// The numbers of the orders that were sold, in rising order.
+    sales: Vec<u64>,
+}
+
+impl Totals {
+    fn without_sales(client: ClientId, account: &ClientAccount) -> Totals {
+        Totals { client, money: account.money, items: account.items.values().sum(), sales: Vec::new() }
+    }
 }
 
 impl Accounts {
     /// Returns the change of the first customer whose account differs. An event has one line, so the change of another
     /// customer waits for the next event.
-    pub fn update(&mut self, sim: &Sim, ledger: &Ledger) -> Option<Difference> {
-        let totals = |account: &ClientAccount| (account.money, account.items.values().sum::<i64>());
+    pub fn update(&mut self, sim: &Sim, ledger: &Ledger) -> Option<Totals> {
         for (&client, account) in ledger.client_accounts().iter() {
-            let now = totals(account);
-            let before = self.0.get_or_insert_with(client, || totals(&initial_account(sim, client)));
-            if *before != now {
-                let (money, items) = std::mem::replace(before, now);
-                return Some(Difference { client, money: now.0 - money, items: now.1 - items });
+            let mut now = Totals::without_sales(client, account);
+            let shown = self
+                .0
+                .get_or_insert_with(client, || Totals::without_sales(client, &initial_account(sim, client)));
+            if (shown.money, shown.items) == (now.money, now.items) {
+                continue;
             }
+
+            now.sales = applied_sales(sim, ledger, client);
+            let before = std::mem::replace(shown, now.clone());
+            now.sales.retain(|number| before.sales.binary_search(number).is_err());
+            return Some(Totals { money: now.money - before.money, items: now.items - before.items, ..now });
         }
         None
     }
 }
 
 impl Episodes {
-    /// The line that explains a difference, which may be the event's `own` fact. `None` if another sentence does.
+    /// The orders of a difference that the line of its `reason` names.
+    pub(super) fn orders_of_reason(
+        &self,
+        difference: &Totals,
+        event: &TraceEvent,
+        reason: &Fact,
+    ) -> Option<Orders> {
+        let numbers = match reason {
+            Fact::AccountChanges { why: AccountChange::EarlierOrder, .. } => difference.sales.clone(),
+            Fact::AccountChanges { why: AccountChange::TwoOrders, .. }
+                if self.tells_reply(event, difference.client) =>
+            {
+                self.untold_sales(difference)
+            }
+            _ => return None,
+        };
+        (self.is_free_play() && !numbers.is_empty()).then_some(Orders { client: difference.client, numbers })
+    }
+
+    fn untold_sales(&self, difference: &Totals) -> Vec<u64> {
+        let sales = difference.sales.iter().copied();
+        sales.filter(|number| !self.tells_outcome(difference.client, *number)).collect()
+    }
+
+    /// Whether the event confirms an order whose outcome has a line already.
+    fn tells_reply(&self, event: &TraceEvent, client: ClientId) -> bool {
+        confirmed_trade(event, client).is_some_and(|(number, _)| self.tells_outcome(client, number.0))
+    }
+
+    /// The line that explains a difference, which may be the event's `own` fact. `None` if other sentences do.
     pub(super) fn reason_for(
         &self,
-        Difference { client, money, items }: Difference,
+        difference: &Totals,
         sim: &Sim,
         event: &TraceEvent,
         own: Option<&Fact>,
     ) -> Option<Fact> {
+        let &Totals { client, money, items, .. } = difference;
         let is_charge =
             matches!(own, Some(Fact::ChargesAgain { .. } | Fact::ChargesAsNew { .. } | Fact::Commits { .. }));
-        let confirmed = confirmed_trade(event, client);
-        let is_told = confirmed.is_some_and(|(number, _)| self.tells_outcome(client, number.0));
-        if self.is_free_play() && (is_charge || is_told) {
+        if self.is_free_play() && is_charge {
             return None;
+        }
+        if self.is_free_play() && self.tells_reply(event, client) {
+            let brings_more = !self.untold_sales(difference).is_empty();
+            return brings_more.then_some(Fact::AccountChanges { client, why: AccountChange::TwoOrders });
         }
 
         let says_why = own.is_some_and(Fact::is_violation)
@@ -61,7 +108,7 @@ impl Episodes {
         if says_why {
             return own.cloned();
         }
-        let why = match confirmed {
+        let why = match confirmed_trade(event, client) {
             Some((_, count)) if items.abs() > count => AccountChange::TwoOrders,
             Some(_) if matches!(own, Some(Fact::Tells { is_cached: true, .. })) => {
                 // A lesson that lists no replies ends on its cache hit, and the picture shows the reply in his hand.
@@ -96,4 +143,12 @@ fn confirmed_trade(event: &TraceEvent, customer: ClientId) -> Option<(RequestNum
         } if client == customer => Some((number, goods.count.into())),
         _ => None,
     })
+}
+
+/// The account comes from a running server. After a crash, that may not have applied the newest sale yet.
+fn applied_sales(sim: &Sim, ledger: &Ledger, client: ClientId) -> Vec<u64> {
+    let applied = sim.nodes().map(|(_, node)| node.last_applied()).max();
+    let is_applied =
+        |number| sale(ledger, (client, number)).is_some_and(|entry| Some(entry.index) <= applied);
+    requests(sim, client).iter().filter(|it| is_applied(it.number)).map(|it| it.number.0).collect()
 }

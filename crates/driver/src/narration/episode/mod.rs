@@ -249,13 +249,15 @@ impl Episodes {
             return;
         }
 
-        let reason = difference.and_then(|difference| self.reason_for(difference, sim, event, fact.as_ref()));
+        let reason = difference.as_ref().and_then(|it| self.reason_for(it, sim, event, fact.as_ref()));
         let fact = fact.and_then(|fact| self.in_context(sim, event, fact));
         let reason = reason.and_then(|reason| self.in_own_story(sim, reason));
         let fact = fact.and_then(|fact| self.in_own_story(sim, fact));
         if let Some(reason) = reason {
+            let orders = difference.and_then(|it| self.orders_of_reason(&it, event, &reason));
+            let line = self.line_of(sim, event, reason, line);
             self.since = event.number;
-            self.push(sim, self.line_of(sim, event, reason, line));
+            self.push(sim, EpisodeLine { orders: orders.or(line.orders), ..line });
         } else if let Some(fact) = fact
             && self.is_listed(sim, event, &fact, line)
         {
@@ -275,7 +277,12 @@ impl Episodes {
         let line = EpisodeLine::new(event.number, event.at, kind, fact);
         if !self.is_free_play() {
             let is_command = matches!(event.cause, Cause::Command(_));
-            return EpisodeLine { origin: if is_command { Origin::Press } else { Origin::Cluster }, ..line };
+            let origin = if is_command { Origin::Press } else { Origin::Cluster };
+            return EpisodeLine {
+                origin,
+                orders: own_story::numbered(&line.fact, &self.episode.lines),
+                ..line
+            };
         }
         let rank = ranking::rank(sim, event, &line.fact, kind, &self.episode.lines).unwrap_or(Rank::Other);
         EpisodeLine { rank, orders: orders::of_fact(sim, event, &line.fact), ..line }

@@ -1,6 +1,6 @@
 //! Keeps a lesson's lines to its own story, and says which purchase a line means.
 
-use model::frame::Fact;
+use model::frame::{EpisodeLine, Fact, Orders};
 use model::ids::ClientId;
 use model::lesson::LessonId;
 use model::shop::Item;
@@ -25,6 +25,16 @@ pub(super) fn fit(lesson: LessonId, sim: &Sim, mut fact: Fact) -> Option<Fact> {
         _ => {}
     }
     Some(fact)
+}
+
+/// A reply names its order by number if the `earlier` lines have two orders of that item.
+pub(super) fn numbered(fact: &Fact, earlier: &[EpisodeLine]) -> Option<Orders> {
+    let Fact::Tells { client, number, named: Some((answered, _)), .. } = *fact else { return None };
+    let alike = earlier.iter().filter(|line| {
+        line.fact.client() == Some(client)
+            && matches!(line.fact, Fact::Orders { item, .. } if item == answered)
+    });
+    (alike.count() > 1).then(|| Orders { client, numbers: vec![number] })
 }
 
 fn is_background(lesson: LessonId, sim: &Sim, fact: &Fact) -> bool {

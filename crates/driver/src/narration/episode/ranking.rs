@@ -25,6 +25,7 @@ pub fn rank(
         (Fact::Commits { .. } | Fact::LosesReply { .. } | Fact::Tells { .. } | Fact::Served { .. }, _) => {
             Rank::OrderDecided
         }
+        (Fact::AccountChanges { .. }, _) => Rank::OrderDecided,
         (_, Leads | StepsDown | MakesWay | ChangesMembers | CatchesUp | InstallsSnapshot | Truncates) => {
             Rank::ClusterChanges
         }

@@ -3,6 +3,7 @@
 
 use model::frame::{EpisodeLine, Fact, Orders};
 use model::ids::ClientId;
+use model::shop::Item;
 use model::words::{Words, plain};
 
 use super::marked;
@@ -31,7 +32,8 @@ fn with_orders(line: &EpisodeLine, detail: Detail, words: &Words) -> Option<Stri
     ]));
 
     let name = match line.fact {
-        Fact::Orders { .. } if is_single => return None,
+        Fact::Orders { is_directed: false, item: Item::LegendarySword, .. } if is_single => return None,
+        Fact::Orders { .. } if is_single => "asks-for",
         Fact::Orders { .. } | Fact::Tells { .. } => line.fact.name(),
         Fact::Deletes { ref trades, is_sold: false, majority: Some(copies), .. } if trades.len() == 1 => {
             values.extend(args([("index", plain(trades[0].index)), ("copies", plain(copies))]));
