@@ -11,10 +11,11 @@ use model::words::Words;
 use player::Action;
 use scene::cluster::focus_target;
 use scene::lesson_prompt::prompt;
-use search::parallel_for_each;
+use search::{Rng, parallel_for_each};
 use tests::{World, sample_size, words};
 
-use crate::support::lessons::main_press;
+use crate::support::hands::id;
+use crate::support::lessons::{main_press, other_presses};
 use crate::support::screen::Screen;
 
 /// No chapter has more stops.
@@ -150,4 +151,47 @@ fn a_lessons_own_moves_stay_on_course() {
             }
         }
     });
+}
+
+/// Each try leaves the main path at some stop. It presses at stops, after single steps, and while the run plays.
+#[test]
+fn any_sequence_of_a_lessons_buttons_stays_on_course() {
+    // Lessons 1 and 2 simulate up to a million customers, and their transcripts have every branch.
+    let lessons = &LessonId::ALL[2..];
+    parallel_for_each(0..sample_size(10, 300) * lessons.len() as u32, |seed| {
+        let lesson = lessons[seed as usize % lessons.len()];
+        let mut rng = Rng::new(seed, 155);
+        let mut screen =
+            Screen::at_stop(lesson, rng.below(16) as usize).unwrap_or_else(|| Screen::at(lesson.name()));
+        screen.frame_ms = 100.0;
+        for _ in 0..12 {
+            let mut presses = other_presses(&screen.frame);
+            presses.push(main_press(&screen.frame).unwrap_or(Action::PlayAgain));
+            screen.press(presses.swap_remove(rng.below(presses.len() as u64) as usize));
+            match rng.below(4) {
+                0 => (0..rng.below(40)).for_each(|_| _ = screen.tick()),
+                1 if screen.player.is_playing() => _ = screen.press(Action::Step),
+                _ => _ = screen.press(Action::SkipToStop),
+            }
+            let game = screen.frame.game.as_ref().expect("a game");
+            assert!(!game.is_off_course, "{lesson}, seed {seed}: {:?}", screen.driver.commands());
+        }
+    });
+}
+
+#[test]
+fn a_lesson_says_that_it_waits_for_a_majority_until_a_restart() {
+    let words = words("en");
+    let servers = ['C', 'D', 'E'].map(id);
+    for lesson in [LessonId::Heartbeat, LessonId::UpdateQueue, LessonId::IdempotentReceiver] {
+        let mut screen = Screen::at(lesson.name());
+        screen.press(Action::Commands(servers.map(|server| Command::Crash { server }).into()));
+        while let Some(press @ Action::MakeMove(_)) = main_press(&screen.frame) {
+            screen.press(press);
+        }
+        assert!(told(&screen.frame, &words).starts_with("Too few servers are running."), "{lesson}");
+
+        screen.press(Action::Commands(servers.map(|server| Command::Restart { server }).into()));
+        assert!(!told(&screen.frame, &words).starts_with("Too few"), "{lesson}");
+    }
 }

@@ -28,9 +28,15 @@ pub fn prompt(frame: &Frame, words: &Words) -> Option<Wording> {
             explanation: text(format!("ending-{ending}-more")),
         });
     }
-    // Otherwise, the game offers another try only when all servers are down.
+    // Otherwise, the game offers another try only while too few servers run.
     if game.main_button == Some(MainButton::Again) {
-        return headline(frame, words);
+        if frame.server_ids().all(|id| frame.is_down(id)) {
+            return headline(frame, words);
+        }
+        return Some(Wording {
+            sentence: words.text("game.no-majority").to_string(),
+            explanation: words.text("game.no-majority-more").to_string(),
+        });
     }
     let optional_text = |part: &str| {
         let key = game.text_key(part);

@@ -99,8 +99,12 @@ fn deciders(ending: &str, lines: &[EpisodeLine]) -> Option<Names> {
 
 /// The servers that had the purchase, if all of them are down.
 fn lost_copies(now: &Situation) -> Option<Names> {
-    let holders = holders(now);
-    let is_true = !holders.is_empty() && holders.iter().all(|server| !now.is_up(*server));
+    let mut holders = holders(now);
+    // Before any disk has the purchase, it is in the leader's memory.
+    if holders.is_empty() {
+        holders.push(A);
+    }
+    let is_true = holders.iter().all(|server| !now.is_up(*server));
     is_true.then(|| vec![("holders", holders)])
 }
 

@@ -4,7 +4,7 @@
 
 use crate::narration::ledger::{Ledger, newest_shop};
 use model::command::{Command, Timed};
-use model::frame::Hint;
+use model::frame::{Hint, Stuck};
 use model::ids::{ClientId, ServerId};
 use model::promise::PromiseId;
 use model::rules::Rule;
@@ -12,7 +12,7 @@ use model::time::Span;
 use raft::decisions::is_majority;
 use raft::shop::{Account, Outcome};
 use simulation::promise::Promises;
-use simulation::sim::{Answer, Request, Sim};
+use simulation::sim::{Answer, Request, Sim, stuck};
 
 use super::{Chapter, LessonStep, Setup};
 
@@ -226,6 +226,14 @@ impl Situation<'_> {
         let members = self.sim.members();
         let running = members.iter().filter(|server| self.is_up(*server)).count();
         is_majority(running as i64, members.count().into())
+    }
+
+    /// Whether the running servers lack a majority that they need, and that restarts can bring back.
+    pub fn needs_restart(&self) -> bool {
+        let has_lost_disk = self.sim.servers().any(|(_, server)| server.disk.stored().identity.is_none());
+        !self.has_majority()
+            && !has_lost_disk
+            && matches!(stuck(self.sim), Some(Stuck::FewRunning { running: 1.., .. }))
     }
 
     pub fn is_up(&self, server: ServerId) -> bool {

@@ -31,13 +31,30 @@ impl Driver {
     }
 
     pub(super) fn main_button(&self) -> Option<MainButton> {
-        if self.is_off_course() { Some(MainButton::Again) } else { self.planned_button() }
+        if self.is_off_course() || self.waits_for_majority() {
+            Some(MainButton::Again)
+        } else {
+            self.planned_button()
+        }
     }
 
     pub(super) fn is_off_course(&self) -> bool {
         if self.ending().is_some() {
             return self.names_of_ending().is_none();
         }
+        self.lacks_its_servers() && !self.waits_for_majority()
+    }
+
+    /// Whether nothing can happen until the user restarts a server. A move that is due may well do that.
+    fn waits_for_majority(&self) -> bool {
+        if self.ending().is_some() || !self.situation().needs_restart() {
+            return false;
+        }
+        self.lacks_its_servers() || matches!(self.planned_button(), None | Some(MainButton::Resume(_)))
+    }
+
+    /// Whether the cue or the move that is due relies on a server that cannot play its part.
+    fn lacks_its_servers(&self) -> bool {
         if self.cue().is_some_and(|cue| !(cue.has_its_servers)(&self.situation())) {
             return true;
         }

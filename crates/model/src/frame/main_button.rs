@@ -12,7 +12,7 @@ pub enum MainButton {
     /// Resumes playback. The name selects the label and the prompt, as a move's name does.
     Resume(String),
     /// Restarts the chapter, which has reached a different ending than the one that it is about, is off
-    /// course, or has no running server left.
+    /// course, or has too few running servers.
     Again,
     /// Loads a chapter in which the game's rule is switched the other way.
     Switch(Box<Start>),
