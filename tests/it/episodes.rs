@@ -387,6 +387,7 @@ const LINES: &[(&str, Claim)] = &[
     ("_ adds _.", |frame, is| {
         server(frame, is[0]).log.last().is_some_and(|it| it.kind == EntryKind::Members)
     }),
+    ("_ restarts with the log", |frame, is| claims::is_up(frame, is) && server(frame, is[0]).last_index > 0),
     ("_ restarts", claims::is_up),
     ("_’s timer runs out. Could", claims::is_pre_candidate),
     ("_’s timer runs out. It asks", |frame, is| {
@@ -437,7 +438,8 @@ const TAKEAWAYS: &[(&str, Claim)] = &[
             && (2 * number(is[0]) > number(is[1]) || !frame.rules.are_correct())
     }),
     ("Yes. The running servers agree.", |frame, _| {
-        newest_leader(frame).is_some_and(|leader| running(frame).all(|one| one.log == leader.log))
+        newest_leader(frame)
+            .is_some_and(|leader| running(frame).all(|one| one.log == leader.log && one.term == leader.term))
     }),
     ("So far, _ leads and reaches _ of _.", |frame, is| {
         is_newest_leader(frame, is[0]) && heard_by(frame) == Some(number(is[1]))
@@ -485,9 +487,9 @@ const ANSWERS: &[(&str, &[&str])] = &[
     ("How many", &["Nobody is waiting now."]),
     ("Who takes over?", &["New leader.", "No leader"]),
     ("Does the shop stay open?", &["Yes. _ of _ keep"]),
-    ("Can _ catch up?", &["Yes. _ has", "No. Only"]),
+    ("Can _ catch up?", &["Yes. _ has", "No. Only", "The logs agree"]),
     ("Which side", &["The side"]),
-    ("Do the _ ", &["Yes. The running", "Yes. Each log", "No. Only"]),
+    ("Do the _ ", &["Yes. The running", "Yes. Each log", "No. Only", "The logs agree"]),
     ("_ _ take over?", &["Yes. _ leads", "No. _ leads"]),
     ("Does _ stay leader?", &["So far, _ leads", "No. _ leads"]),
     ("Who is in", &["The members are", "The only member"]),

@@ -67,7 +67,7 @@ impl Episode {
             CaughtUp | Agree => matches!(line.kind, CatchesUp | InstallsSnapshot | Truncates),
             Members => line.kind == ChangesMembers,
             Stuck(_) => is_press || matches!(line.fact, Fact::Copies { reach: Reach::TooFew, .. }),
-            SomeAgree { .. } | NotYet => is_press,
+            SomeAgree { .. } | TermsDiffer | NotYet => is_press,
         };
         is_reason && line.event_number >= self.asked_by
     }
@@ -256,6 +256,8 @@ pub enum Takeaway {
         of: u8,
     },
     Agree,
+    /// All logs agree, but a server that the leader cannot reach is in another term.
+    TermsDiffer,
     /// Only this many members have the leader's log, and it reaches no others.
     SomeAgree {
         count: u8,

@@ -59,7 +59,7 @@ pub enum Fact {
     SaleLost { client: ClientId, goods: (Item, u32), winner: Option<ServerId>, newer_leader: Option<ServerId> },
 
     Crashes { servers: Vec<ServerId>, has_led: bool },
-    Restarts { server: ServerId },
+    Restarts { server: ServerId, log: RecoveredLog },
     /// The smaller of two groups.
     CutOff { servers: Vec<ServerId> },
     /// Followers get entries that are committed already.
@@ -109,6 +109,15 @@ pub enum Fact {
     /// The only server has nothing to do.
     Alone { leader: ServerId },
     Stuck(Stuck),
+}
+
+/// How much of its log a server has after a restart.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum RecoveredLog {
+    Whole,
+    /// It has dropped a torn or damaged record.
+    Cut,
+    Empty,
 }
 
 /// Why a customer's account looks different.

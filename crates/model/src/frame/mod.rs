@@ -47,7 +47,7 @@ pub use episode::{
 pub use evaluation::{Evaluation, ExprValue};
 pub use event_kind::EventKind;
 pub use explanation::{Document, Explanation, Ground, Pin, ProgressMarks, Section};
-pub use fact::{AccountChange, Fact, Objection, Obstacle, Reach};
+pub use fact::{AccountChange, Fact, Objection, Obstacle, Reach, RecoveredLog};
 pub use machines::{Crash, Host, HostKind, Load, Point, Service};
 pub use main_button::MainButton;
 pub use marks::{Branch, MARKS_MAX, Mark, MarkKind, SliderTrack};

@@ -1,7 +1,7 @@
 //! Puts a fact into words, for a headline or for a line of an episode.
 
 use model::frame::{
-    AccountChange, Answer, Entry, EntryKind, Fact, Objection, Obstacle, Reach, Reading, Stuck,
+    AccountChange, Answer, Entry, EntryKind, Fact, Objection, Obstacle, Reach, Reading, RecoveredLog, Stuck,
 };
 use model::ids::{ClientId, ServerId};
 use model::shop::Item;
@@ -64,6 +64,8 @@ pub(super) fn text_name(fact: &Fact) -> &'static str {
         Fact::SaleLost { winner: Some(_), .. } => "wins-without-sale",
         Fact::SaleLost { newer_leader: Some(_), .. } => "leader-lacks-sale",
         Fact::Crashes { ref servers, has_led: true } if servers.len() == 1 => "leader-crashes",
+        Fact::Restarts { log: RecoveredLog::Cut, .. } => "restarts-cut",
+        Fact::Restarts { log: RecoveredLog::Empty, .. } => "restarts-empty",
         Fact::FollowersApply { saves_reply: false, .. } => "followers-save-nothing",
         Fact::AccountChanges { why: AccountChange::SavedReply, .. } => "gets-saved-reply",
         Fact::AccountChanges { why: AccountChange::LastReply, .. } => "gets-last-reply",
@@ -193,7 +195,7 @@ pub(super) fn values(fact: &Fact, letter: fn(ServerId) -> String, words: &Words)
         | Fact::Silence { leader }
         | Fact::Heartbeats { leader }
         | Fact::Alone { leader } => args([at(leader)]),
-        Fact::Restarts { server }
+        Fact::Restarts { server, .. }
         | Fact::ArrivesLate { server }
         | Fact::PreVote { server }
         | Fact::CannotCampaign { server, .. }

@@ -242,14 +242,23 @@ fn progress(node: &Node) -> impl PartialEq {
     (node.log().last(), node.commit_index())
 }
 
-/// `None` while a server that the leader reaches is still behind.
+/// `None` while a server that the leader reaches is behind, or in another term.
 fn agreement(sim: &Sim, leader: &Node) -> Option<Takeaway> {
-    let agrees = |node: &Node| progress(node) == progress(leader);
-    let count = sim.nodes().filter(|(_, node)| agrees(node)).count();
-    state::reached(sim, leader).all(agrees).then(|| match sim.nodes().count() {
-        of if of == count => Takeaway::Agree,
-        of => Takeaway::SomeAgree { count: count as u8, of: of as u8 },
-    })
+    let has_log = |node: &Node| progress(node) == progress(leader);
+    let has_term = |node: &Node| node.term() == leader.term();
+    if !state::reached(sim, leader).all(|node| has_log(node) && has_term(node)) {
+        return None;
+    }
+
+    let count = sim.nodes().filter(|(_, node)| has_log(node)).count() as u8;
+    let of = sim.nodes().count() as u8;
+    if count < of {
+        Some(Takeaway::SomeAgree { count, of })
+    } else if sim.nodes().all(|(_, node)| has_term(node)) {
+        Some(Takeaway::Agree)
+    } else {
+        Some(Takeaway::TermsDiffer)
+    }
 }
 
 /// Whether a leader has yet to commit its no-op, and with it the entries that it has inherited.

@@ -4,13 +4,14 @@
 //! The [`Ledger`] remembers them. Each function named `record…` updates it, and so must run even if its fact is not told.
 
 use model::command::Command;
-use model::frame::{Fact, MessageKind};
+use model::frame::{Fact, MessageKind, RecoveredLog};
 use model::ids::{ClientId, Endpoint, Index, RequestNumber, ServerId, Term};
 use raft::shop::{Goods, Outcome, Trade};
-use raft::{Entry, Note};
+use raft::{Entry, Node, Note};
 use simulation::order_tracker::OrderId;
 use simulation::sim::{Answer, Cause, Detail, Sim, TraceEvent};
 
+use crate::narration::event_list::has_note;
 use crate::narration::frame;
 use crate::narration::ledger::{Charge, Ledger, purchase_of};
 use crate::narration::steps::{routine, state};
@@ -23,7 +24,7 @@ pub fn record(sim: &Sim, event: &TraceEvent, ledger: &mut Ledger) -> Option<Fact
     }
 
     let mut facts = Vec::new();
-    facts.extend(record_cause(sim, &event.cause, ledger));
+    facts.extend(record_cause(sim, event, ledger));
     for detail in &event.details {
         facts.extend(record_detail(sim, &event.cause, detail, ledger));
     }
@@ -39,16 +40,26 @@ pub fn record(sim: &Sim, event: &TraceEvent, ledger: &mut Ledger) -> Option<Fact
     }
 }
 
-fn record_cause(sim: &Sim, cause: &Cause, ledger: &mut Ledger) -> Option<Fact> {
-    match *cause {
+fn record_cause(sim: &Sim, event: &TraceEvent, ledger: &mut Ledger) -> Option<Fact> {
+    match event.cause {
         Cause::Lost { message, .. } => lost_message(message.kind, message.from, message.to, ledger),
         Cause::Command(Command::Restart { server }) => {
-            let is_running = sim.node(server).is_some();
-            (is_running && sim.options().servers > 1).then_some(Fact::Restarts { server })
+            let log = recovered_log(sim.node(server)?, event);
+            (sim.options().servers > 1).then_some(Fact::Restarts { server, log })
         }
         Cause::Command(Command::CrashLeader) => Some(record_crash(sim, ledger.leader?, ledger)),
         Cause::Command(Command::Crash { server }) => Some(record_crash(sim, server, ledger)),
         _ => None,
+    }
+}
+
+fn recovered_log(node: &Node, restart: &TraceEvent) -> RecoveredLog {
+    if has_note(&restart.details, |note| matches!(note, Note::CutsTornRecord { .. })) {
+        RecoveredLog::Cut
+    } else if node.log().last().index == Index(0) {
+        RecoveredLog::Empty
+    } else {
+        RecoveredLog::Whole
     }
 }
 
