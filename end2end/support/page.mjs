@@ -20,7 +20,7 @@ export class Playground {
     await page.goto(`${path}?${new URLSearchParams(params)}`);
     const playground = new Playground(page, path.slice(0, 2));
     await playground.ready();
-    // A lesson or the sandbox is ready before its simulation has loaded, and until then a repeated press counts once.
+    // A lesson is ready before its simulation has loaded, and until then a repeated press counts once.
     await expect(page.locator('html[data-loading]')).toHaveCount(0);
     return playground;
   }
