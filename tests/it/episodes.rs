@@ -656,7 +656,7 @@ const REASONS: &[&str] = &[
     "tells",
     " confirms ",
     " answers #",
-    "committed earlier",
+    "account now shows",
     "gets his sword",
     "saved reply",
     "only once",

@@ -50,12 +50,13 @@ pub fn prompt(frame: &Frame, words: &Words) -> Option<Wording> {
     if has_resumed || is_measuring {
         return None;
     }
-    // A decision may have its own prompt: for the main button in this chapter, for this number of web servers, or for
-    // the move in general.
+    // A decision may have its own prompt: for the main button in this chapter, for this number of web servers, for
+    // this speed of the first server's clock, or for the move in general.
+    let of_clock = frame.servers.first().map(|server| format!("ask-{first}-{}", server.clock_rate.percent()));
     let of_machines = frame.load.as_ref().map(|load| format!("ask-{first}-{}", load.web_servers));
     let of_chapter =
         game.chapter.iter().filter(|_| main.is_some()).map(|chapter| format!("ask-{first}-{chapter}"));
-    for key in of_chapter.chain(of_machines).chain([format!("ask-{first}")]) {
+    for key in of_chapter.chain(of_machines).chain(of_clock).chain([format!("ask-{first}")]) {
         if let Some(question) = optional_text(&key) {
             return Some(Wording {
                 sentence: question,

@@ -1,7 +1,7 @@
 //! Fits a fact to the lines before it, so that the list reads as one story.
 
 use model::command::Command;
-use model::frame::{DETAILED_CLIENTS_MAX, EventKind, Fact, MessageKind, Obstacle};
+use model::frame::{DETAILED_CLIENTS_MAX, EventKind, Fact, MessageKind, Obstacle, Question};
 use model::ids::{ClientId, Endpoint, Index};
 use model::rules::Dedupe;
 use raft::shop::Trade;
@@ -128,6 +128,20 @@ impl Episodes {
             }
         }
         fact
+    }
+
+    /// An append that is not committed yet is routine, unless the open question is whether the logs become equal.
+    pub(super) fn catches_up(&self, sim: &Sim, event: &TraceEvent) -> Option<Fact> {
+        let server = event.details.iter().find_map(|detail| match *detail {
+            Detail::Noted { server, note: Note::Appends { .. } } => Some(server),
+            _ => None,
+        })?;
+        let is_asked = [Question::Return(server), Question::Heal].contains(&self.episode.question);
+        let leader = sim.leader().filter(|leader| *leader != server)?;
+        let is_level = sim.node(server)?.log().last() == sim.node(leader)?.log().last();
+        let is_new_order = matches!(self.episode.newest_fact(), Some(Fact::Copies { .. }));
+        (is_asked && is_level && !is_new_order && !self.is_settled())
+            .then(|| Fact::CatchesUp { servers: vec![server] })
     }
 
     /// What the followers do after a lost reply decides how a new leader will answer the retry.

@@ -6,7 +6,8 @@
 //! These decide, in this order, whether an event's fact appears as a line:
 //!
 //! 1. `presses.rs`: a press gets a line, and goes straight to stage 7. A lesson's commands are treated like other events.
-//! 2. `as_late_arrival`, and then `follow_orders` or, outside free play, `followers_apply`, replace or drop the fact.
+//! 2. `as_late_arrival`, and then `follow_orders` and `catches_up` or, outside free play, `followers_apply`, supply,
+//!    replace or drop the fact.
 //! 3. `tell` drops whatever happens during a lesson's opening.
 //! 4. `accounts.rs`: a change of an account that no line explains gets a line instead of the fact. Of the stages 5 to 7,
 //!    only `own_story.rs` and the limit apply to it.
@@ -156,7 +157,7 @@ impl Episodes {
         let fact = self.as_late_arrival(sim, event, fact);
         let fact = match self.subject {
             Some(_) => self.followers_apply(sim, event).or(fact),
-            None => self.follow_orders(sim, ledger, event, fact),
+            None => self.follow_orders(sim, ledger, event, fact).or_else(|| self.catches_up(sim, event)),
         };
         match (line, press, fact) {
             (Some(line), Some(origin), Some(fact)) => {
