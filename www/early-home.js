@@ -160,7 +160,7 @@ const earlyHome = (() => {
     const [title, shown] = document.querySelectorAll('#heading, #stage .episode');
     const [fresh] = Object.assign(document.createElement('template'), { innerHTML: episode }).content.children;
     shown.replaceChildren(...fresh.childNodes);
-    shown.setAttribute('data-suggests', fresh.getAttribute('data-suggests') ?? '');
+    for (const { name, value } of fresh.attributes) shown.setAttribute(name, value);
     const [list] = shown.querySelectorAll('ol');
     list.scrollTo(0, list.scrollHeight);
     if (heading && !told?.heading) {

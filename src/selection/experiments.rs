@@ -7,6 +7,7 @@ use super::{PANEL_ID, toggle};
 use crate::store::Store;
 use crate::widgets::Icon;
 use crate::widgets::focus::{elements, focus_on, focus_stage_if_lost, move_among};
+use crate::widgets::screen_state::state_on_screen;
 use player::{Action, ExperimentPage};
 use scene::sandbox::experiments::Experiment;
 use scene::selection::Selection;
@@ -74,6 +75,8 @@ fn Card(store: Store, experiment: Experiment) -> impl IntoView {
     let count = steps.len();
     let step = Memo::new(move |_| store.experiment.get().map_or(0, |page| page.step));
     let is_answer = move || step.get() >= count;
+
+    state_on_screen("data-task", move || Some(if is_answer() { "answer" } else { "step" }));
 
     let turn_to = move |step| store.dispatch(Action::ShowExperiment(Some(ExperimentPage { number, step })));
     let go_on = move |_| match is_answer() {

@@ -130,6 +130,21 @@ impl EpisodeView {
         })
     }
 
+    /// How far the episode has come, for the style sheets. `www/css/style.css` explains the names.
+    pub fn phase(&self) -> &'static str {
+        match (self.question.is_some(), self.takeaway.is_empty()) {
+            (true, true) => "asked",
+            (true, false) => "answered",
+            (false, true) if self.lines.is_empty() => "empty",
+            (false, true) => "opening",
+            (false, false) => "opened",
+        }
+    }
+
+    pub fn has_reasons(&self) -> bool {
+        !self.reasons.is_empty() || self.source.is_some()
+    }
+
     /// How the page shows the line of this event.
     pub fn prominence(&self, event_number: u64) -> Prominence {
         self.trimming.prominence(event_number)
