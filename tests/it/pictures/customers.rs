@@ -234,3 +234,26 @@ fn a_duplicated_message_is_seen_twice_all_the_way() {
         }
     }
 }
+
+#[test]
+fn a_reply_to_the_second_customer_ends_nearer_to_her_than_to_the_top_server() {
+    let yeonghui = ClientId::of_customer(2);
+    for servers in [3, 5] {
+        let mut world = World::start(Start { servers: Some(servers), ..Start::default() });
+        world.act(Command::TimeOut { server: ServerId::new(1) });
+        world.until_led();
+        world.act(Command::buy(yeonghui, Item::MagicShield));
+        world.until(|frame| frame.clients[1].requests[0].answer.is_some());
+        world.ask(ToWorker::Press(vec![Command::Retry { client: yeonghui }]));
+        let mut steps = (0..50).map(|_| world.ask(ToWorker::Step(Stride::Line)).frame);
+        let hit =
+            steps.find(|frame| frame.packets.iter().any(|packet| packet.is_saved)).expect("a cache hit");
+
+        let layout = slide_layout(&hit, WIDE, "ring-logs-caches");
+        let [_, reply] = both_arrows(&ring_and_logs::draw(&hit, &layout, Focus::default(), &LANGUAGES[0]));
+        let end = along(&reply, 1.0);
+        let seat = ring_and_logs::seated(&hit, &layout).last().expect("her seat").1.area;
+        let top_server = layout.stage.at(Endpoint::Server(ServerId::new(0))).expect("A");
+        assert!(end.distance(seat.center()) < end.distance(top_server), "{servers} servers");
+    }
+}

@@ -35,6 +35,8 @@ const PASSING_MARGIN: f64 = 6.0;
 const NAME_ROOM: f64 = 1.5 * LINE;
 /// How far a server's second aim lies below its centre, before scaling.
 const LOW_AIM_DROP: f64 = 0.75 * paint::SERVER_HALF_SIZE;
+/// On a fuller ring, a way that ends below a customer's name can cross a text.
+const ROOMY_RING_SERVERS_MAX: usize = 5;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Lanes {
@@ -44,7 +46,14 @@ pub struct Lanes {
 
 impl Lanes {
     pub fn to_ring(seats: &[Seat], ring: &Ring, count_corner: Rect, ring_area: Rect) -> Lanes {
-        let customers: Vec<Terminal> = seats.iter().map(customer).collect();
+        let mut customers: Vec<Terminal> = seats.iter().map(customer).collect();
+        // The second seat touches the top server. A way that aimed at its face would end below that server, so
+        // its ways end below its name.
+        if let Some(text) = seats.get(1).and_then(Seat::text_area)
+            && ring.seats().count() <= ROOMY_RING_SERVERS_MAX
+        {
+            customers[1].aims = vec![Point::new(text.center().x, text.bottom() + TEXT_MARGIN)];
+        }
         let servers: Vec<Terminal> = ring.seats().map(|center| server(center, ring.scale)).collect();
 
         let mut scenery = vec![Zone { area: count_corner, margin: TEXT_MARGIN }];
