@@ -1,8 +1,10 @@
-// In random runs of the lessons and the sandbox, no text lies on another text, a bubble or a control.
+// In random runs of the lessons and the sandbox, and behind each kind of link to a stage, no text lies on another text,
+// a bubble or a control.
 import { LESSONS } from '../support/lessons.mjs';
 import { Playground } from '../support/page.mjs';
 import { randomIntegers } from '../support/random.mjs';
 import { sample } from '../support/sample.mjs';
+import { slideUrl } from '../support/slides.mjs';
 import { test, expect } from '../support/test.mjs';
 
 const SIZES = [[1280, 680], [960, 700], [390, 664]];
@@ -37,9 +39,14 @@ function findOverlaps() {
   // The button over a drawn customer paints nothing.
   const solids = [...screen.querySelectorAll('button:not(.over-customer), select, input, rect.bubble, .notice.shown')]
     .flatMap(solid => visiblePart(solid.matches('.bubble') ? solid.parentElement : solid, solid.getBoundingClientRect()));
-  return texts.flatMap((text, nth) => [...texts.slice(nth + 1), ...solids]
+  const overflowing = texts.filter(({ element, box }) => {
+    const button = element.closest('.dock button, .playback button')?.getBoundingClientRect();
+    return button && (box.left < button.left - 1 || box.right > Math.min(button.right, innerWidth) + 1);
+  });
+  const overlaps = texts.flatMap((text, nth) => [...texts.slice(nth + 1), ...solids]
     .filter(other => !other.element.contains(text.element) && hasArea(common(text.box, other.box)))
     .map(other => `“${text.element.textContent}” / “${other.element.ariaLabel ?? other.element.textContent}”`));
+  return [...overlaps, ...overflowing.map(({ element }) => `“${element.textContent}” overflows its button`)];
 }
 
 const nextPicture = page => page.evaluate(() => new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done))));
@@ -69,5 +76,63 @@ for (const [seed, { path, params }] of sample([...RUNS.entries()], ([seed]) => s
       }
     }
     expect([...found]).toEqual([]);
+  });
+}
+
+/** The page that has a kind of link, and how to find one. */
+const LINKS = {
+  'a figure of the article': ['how-raft-works', 'a.live-run'],
+  'a wrong rule in the article': ['how-raft-works', 'a[href*="find=1"]'],
+  'a term of the glossary': ['glossary', 'main a[href*="sandbox/"]'],
+  'the history of an exercise': ['exercises', '#play[href*="presses"]'],
+  'an ending in the Raft view': ['heartbeat', 'a[href*="heartbeat/?view=raft"]'],
+  'a task of the lab sheet': ['sandbox', 'a[href*="try=2"]'],
+  'a symptom': ['two-leaders-in-one-term', 'main a[href*="rulebook/?"]'],
+  'an incident': ['happened', 'main a[href*="github-2018"]'],
+};
+
+async function expectUsableAtEachSize(page) {
+  for (const [width, height] of SIZES) {
+    await page.setViewportSize({ width, height });
+    await nextPicture(page);
+    await nextPicture(page);
+    expect.soft(await page.evaluate(findOverlaps), `at ${width}x${height}`).toEqual([]);
+    const slider = await page.locator('.playback .time').boundingBox();
+    if (slider) expect.soft(slider.width, `the slider at ${width}x${height}`).toBeGreaterThanOrEqual(100);
+  }
+}
+
+for (const lang of sample(['en', 'ko'], it => it === 'en')) {
+  for (const [kind, [source, link]] of Object.entries(LINKS)) {
+    test(`the link to ${kind} (${lang})`, async ({ page }) => {
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      await page.goto(`${lang}/${source}/`);
+      await page.goto(await page.locator(link).first().evaluate(anchor => anchor.href));
+      await new Playground(page).ready();
+      await expect(page.locator('.stage .server').first()).toBeVisible();
+      await page.locator('.stage').dispatchEvent('keydown', { key: 'ArrowRight' });
+      await expect(page.locator('html[data-loading], .stage.plays')).toHaveCount(0);
+      await expectUsableAtEachSize(page);
+    });
+  }
+}
+
+const FULL_ROWS = {
+  'home in the Raft view': () => 'en/?view=raft&autoplay=0',
+  '"Free play"': () => 'en/sandbox/?view=raft&paper=1&embed=1&id=one',
+  'a slide as a page': async page => (await slideUrl(page)).replace('embed=1&present=1&', ''),
+};
+
+for (const [name, url] of Object.entries(FULL_ROWS)) {
+  test(`${name} stays usable with a server down and the network split`, async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.goto(await url(page));
+    await new Playground(page).ready();
+    await page.locator('#button-crash-leader').click();
+    await page.locator('#server-D').click();
+    await page.getByRole('menuitem', { name: 'Cut off' }).click();
+    await expect(page.locator('#button-heal')).toBeVisible();
+    await new Playground(page).button('pause').evaluateAll(buttons => buttons[0]?.click());
+    await expectUsableAtEachSize(page);
   });
 }

@@ -64,6 +64,7 @@ pub fn PanelButton(
             type="button"
             id=id
             class="big"
+            title=store.text(key)
             aria-expanded=move || is_open().to_string()
             aria-controls=move || is_open().then_some(PANEL_ID)
             on:click=move |_| toggle(store, target)
