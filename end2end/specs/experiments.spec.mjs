@@ -18,6 +18,9 @@ for (const viewport of [{ width: 1280, height: 680 }, { width: 390, height: 664 
 
     const card = page.getByRole('region', { name: /^3\. Can two/ });
     await expect(button(card, 'Next')).toBeFocused();
+    await expect(page.getByRole('heading', { level: 1, name: /^3\. Can two/ })).toBeInViewport({ ratio: 0.9 });
+    await expect(page.getByRole('status')).toContainText('He gets his sword.');
+    await expect(page.locator('.takeaway')).toHaveCSS('clip-path', 'inset(50%)');
     for (const text of ['“Play”', '“Bring A back”', 'needs 3 of 5 votes']) {
       await page.keyboard.press('Enter');
       await expect(card.getByText(text)).toBeInViewport({ ratio: 1 });

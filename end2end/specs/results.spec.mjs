@@ -25,3 +25,16 @@ for (const [name, { width, height, params, words }] of Object.entries(PLACES)) {
     await expect(page.locator('.experiment-result, .episode.settled')).toHaveCount(0);
   });
 }
+
+test('every window keeps the press and the deciding line of a long list, and cuts no line', async ({ page }) => {
+  await Playground.open(page, 'en/', { motion: 'reduce' });
+  await page.locator('#button-crash-leader').click();
+  await page.locator('#button-buy').click();
+  await expect(page.locator('.takeaway')).toHaveText('He gets his sword.');
+
+  for (const [width, height] of [[820, 1100], [360, 560], [844, 390], [1024, 600]]) {
+    await page.setViewportSize({ width, height });
+    await expect.poll(() => page.locator('.story-lines').evaluate(list => list.scrollHeight - list.clientHeight)).toBeLessThan(2);
+    for (const line of ['li.asking', 'li.deciding']) await expect(page.locator(line)).toHaveCSS('clip-path', 'none');
+  }
+});

@@ -71,7 +71,8 @@ pub fn Questions(store: Store) -> impl IntoView {
 
 #[component]
 fn Card(store: Store, experiment: Experiment) -> impl IntoView {
-    let Experiment { number, question, steps, answer, reason } = experiment;
+    let heading = experiment.heading();
+    let Experiment { number, steps, answer, reason, .. } = experiment;
     let count = steps.len();
     let step = Memo::new(move |_| store.experiment.get().map_or(0, |page| page.step));
     let is_answer = move || step.get() >= count;
@@ -90,7 +91,7 @@ fn Card(store: Store, experiment: Experiment) -> impl IntoView {
     };
     view! {
         <section class="experiment" class:answered=is_answer aria-labelledby="experiment-question">
-            <p id="experiment-question">{format!("{number}. {question}")}</p>
+            <p id="experiment-question">{heading}</p>
             <p id="experiment-step" aria-live="polite" aria-atomic="true">
                 <b prop:textContent=move || steps.get(step.get()).unwrap_or(&answer).clone()></b>
                 <span prop:textContent=move || is_answer().then(|| format!(" {reason}"))></span>

@@ -11,7 +11,7 @@ use crate::widgets::frame_memo;
 use model::frame::{Question, Stride};
 use player::host::url_params::Page;
 use scene::text::announcement::Sentence;
-use scene::text::episode::EpisodeView;
+use scene::text::episode::{EpisodeView, Prominence};
 
 /// Whether the words give the result, in a list or in the headline's place. A slide or a host has words of its own,
 /// and somebody who steps by hand wants to read the step.
@@ -41,10 +41,13 @@ pub fn ExperimentResult(store: Store) -> impl IntoView {
     speak(store, Speaker::Episode, move || {
         vec![Sentence::plain(question.get()), Sentence::plain(answer.get())]
     });
+    let line = |(prominence, text): (Prominence, String)| {
+        view! { <span class={<&str>::from(prominence)} prop:textContent=text></span>" " }
+    };
     view! {
         <div class="experiment-result">
             <p><span prop:textContent=question></span>" "<b prop:textContent=answer></b></p>
-            <p prop:textContent=summary></p>
+            <p>{move || summary.get().into_iter().map(line).collect_view()}</p>
         </div>
     }
 }

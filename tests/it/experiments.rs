@@ -120,3 +120,13 @@ fn only_a_touched_run_is_kept_for_the_next_visit() {
     embedded.push(Action::Crash).unwrap();
     assert_eq!(embedded.kept_run, None);
 }
+
+#[test]
+fn a_task_offers_the_previous_run_only_if_the_user_has_acted_in_it() {
+    let mut screen = chosen();
+    assert!(screen.notice.is_none());
+    assert!(screen.press(Action::StartExperiment(2)));
+    screen.push(Action::Crash).unwrap();
+    screen.press(Action::StartExperiment(3));
+    assert!(screen.notice.is_some());
+}

@@ -96,9 +96,13 @@ impl Player {
         self.visit.data.page == Page::Sandbox && !self.visit.settings.is_embedded && self.mode == Mode::Free
     }
 
+    pub(crate) fn is_touched(&self, run: &SavedRun) -> bool {
+        run.start.commands != self.opening.commands
+    }
+
     /// A run that the user has only watched must not replace the one that they have worked on.
     pub(crate) fn keep_if_touched(&mut self, run: SavedRun) {
-        if run.start.commands != self.opening.commands {
+        if self.is_touched(&run) {
             self.emit(Effect::KeepRun(Box::new(self.bookmark(run))));
         }
     }

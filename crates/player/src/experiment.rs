@@ -4,8 +4,9 @@ use model::wire::{SavedRun, Start, ToWorker};
 use serde::{Deserialize, Serialize};
 
 use crate::host::url_params::StageView;
+use crate::task::Task;
 use crate::worker::Purpose;
-use crate::{Action, Player};
+use crate::{Action, Effect, Player, Source};
 
 /// Every experiment begins paused with this seed, so that the same presses give everybody the same split vote.
 pub(crate) const SEED: u32 = 1;
@@ -34,7 +35,15 @@ impl Player {
     }
 
     pub(crate) fn open_experiment(&mut self, number: u8, before: SavedRun) {
-        self.replace_with_undo(Start::paper(SEED), before);
+        let is_set_up = self.replaced.is_some() && self.experiment.is_none();
+        if is_set_up || self.is_touched(&before) {
+            self.replace_with_undo(Start::paper(SEED), before);
+        } else {
+            let before = Box::new(self.bookmark(before));
+            self.emit(Effect::Notice(None));
+            self.then(Task::Open(Source::Prepared(Start::paper(SEED))));
+            self.then(Task::KeepForUndo(before));
+        }
         self.then_do(Action::ShowView(StageView::Raft));
         self.then_do(Action::ShowExperiment(Some(ExperimentPage::first(number))));
     }

@@ -9,7 +9,7 @@ use scene::cluster::partition::suggested_groups;
 use scene::selection::Selection;
 use tests::CHEOLSU;
 
-use super::hands::{BUY, id, in_flight, leaders, server, terms};
+use super::hands::{BUY, WORDS, id, in_flight, leaders, server, terms};
 use super::screen::Screen;
 
 /// Returns `None` as soon as a step is impossible or has another result.
@@ -34,7 +34,6 @@ pub const HEAL: Action = Action::Command(Command::HealAll);
 pub fn chosen() -> Screen {
     let mut screen = Screen::visited("", 7);
     screen.press(Action::StartExperiment(1));
-    assert!(screen.notice.is_some(), "it offers the previous run");
     screen
 }
 
@@ -81,10 +80,14 @@ fn a_follower_catches_up(screen: &mut Screen) -> Option<()> {
 }
 
 fn two_copies_are_not_enough_to_commit(screen: &mut Screen) -> Option<()> {
-    buy_until_sent(screen)?;
-    drop_three_appends(screen)?;
+    ['A', 'B', 'D'].into_iter().try_for_each(|follower| screen.on(follower, "Crash"))?;
+    screen.push(BUY)?;
+    screen.play_until(|frame| copies_of_entry_4(frame) == 2)?;
+    screen.watch_for(&WORDS, 20);
+    expect(copies_of_entry_4(&screen.frame) == 2 && server(&screen.frame, 'C').commit_index == 3)?;
+    screen.push(Action::BringBack)?;
     screen.play_until(|frame| server(frame, 'C').commit_index == 4)?;
-    expect(copies_of_entry_4(&screen.frame) >= 3)
+    expect(copies_of_entry_4(&screen.frame) == 3)
 }
 
 fn the_entry_of_a_leader_in_the_minority_is_replaced(screen: &mut Screen) -> Option<()> {
@@ -180,15 +183,6 @@ fn buy_until_sent(screen: &mut Screen) -> Option<()> {
     screen.push(BUY)?;
     screen.step_until(|frame| terms(frame, 'C').len() == 4)?;
     expect(in_flight(&screen.frame, Append).len() == 4)
-}
-
-fn drop_three_appends(screen: &mut Screen) -> Option<()> {
-    for left in [3, 2, 1] {
-        screen.drop_first(Append)?;
-        expect(in_flight(&screen.frame, Append).len() == left)?;
-    }
-    screen.step_until(|frame| copies_of_entry_4(frame) > 1)?;
-    expect(copies_of_entry_4(&screen.frame) == 2 && server(&screen.frame, 'C').commit_index == 3)
 }
 
 pub fn cut_one_link(screen: &mut Screen) -> Option<()> {

@@ -1,4 +1,4 @@
-//! The texts of "Things to try", for the card beside the picture and for the lab sheet. `tests/it/experiments.rs`
+//! The texts of "Things to try", for the card beside the picture and for the lab sheet. `tests/it/support/tasks.rs`
 //! follows the same steps, and checks the answers.
 
 use std::ops::RangeInclusive;
@@ -28,6 +28,10 @@ impl Experiment {
             answer: text("answer")?,
             reason: text("reason")?,
         })
+    }
+
+    pub fn heading(&self) -> String {
+        format!("{}. {}", self.number, self.question)
     }
 
     pub fn all(words: &Words) -> Vec<Experiment> {

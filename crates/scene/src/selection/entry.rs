@@ -6,6 +6,7 @@ use model::words::{Words, plain};
 use super::{Button, Inspection, Row, Selection};
 use crate::rulebook::note::is_commit_manual;
 use crate::text::labels::{self, args};
+use crate::text::log_marks;
 
 pub(super) fn inspect(frame: &Frame, index: u64, words: &Words) -> Option<Inspection> {
     let exists = |index: &u64| frame.servers.iter().any(|server| (1..=server.last_index).contains(index));
@@ -22,11 +23,24 @@ pub(super) fn inspect(frame: &Frame, index: u64, words: &Words) -> Option<Inspec
     exists(&index).then(|| Inspection {
         title: title(index),
         state: words.fill(rule, &args([("needed", plain(needed))])),
-        sentences: Vec::from_iter(entries.is_empty().then(|| words.text("inspect.entry-old").to_string())),
+        sentences: sentences(frame, &entries, words),
         rows: entries.into_iter().map(|entry| describe(frame, entry, words)).collect(),
         minor: neighbours.map(|other| Button::to(Selection::Entry(other), title(other))).collect(),
         ..Inspection::default()
     })
+}
+
+/// Says why the entries are there, and why a crashed server shows no tick on them.
+fn sentences(frame: &Frame, entries: &[&Entry], words: &Words) -> Vec<String> {
+    let Some(first) = entries.first() else { return vec![words.text("inspect.entry-old").to_string()] };
+    let mut sentences: Vec<String> =
+        entries.iter().filter_map(|entry| log_marks::purpose(entry, words)).collect();
+    sentences.dedup();
+
+    let holders = frame.servers.iter().filter(|server| server.entry(first.index).is_some());
+    let crashed: Vec<_> = holders.map(|server| server.id).filter(|id| frame.is_down(*id)).collect();
+    sentences.extend(log_marks::lost_ticks(&crashed, words));
+    sentences
 }
 
 /// An entry, the servers that have it, and those that know that it is committed.

@@ -1,11 +1,12 @@
 //! The rule line of the Raft view: the current step, its reasons and where the rule is described.
 
-use model::frame::{Document, Explanation, Frame, Ground, Pin, Section, Stride};
+use model::frame::{Document, Explanation, Fact, Frame, Ground, Pin, Section, Stride};
 use model::words::{Args, Words, plain};
 use serde::{Deserialize, Serialize};
 
 use super::episode::LineView;
 use super::headline::{headline, of_line};
+use super::log_marks;
 use crate::graphics::label::{bold_width, regular_width};
 use crate::rulebook::note::is_commit_manual;
 
@@ -24,7 +25,7 @@ impl RuleLine {
     /// A sentence that is no server's decision, with an explanation that may be empty.
     pub fn plain(sentence: String, detail: String) -> RuleLine {
         let detail = Some(detail).filter(|detail| !detail.is_empty());
-        let reason = detail.map(|text| Reason { parts: vec![(text, false)], is_skipped: false });
+        let reason = detail.map(Reason::plain);
         RuleLine { decision: sentence, source: None, reasons: Vec::from_iter(reason) }
     }
 
@@ -65,6 +66,18 @@ pub struct Reason {
     pub is_skipped: bool,
 }
 
+impl Reason {
+    fn plain(text: String) -> Reason {
+        Reason { parts: vec![(text, false)], is_skipped: false }
+    }
+}
+
+pub(super) fn reasons_of_fact(fact: &Fact, frame: &Frame, words: &Words) -> Vec<Reason> {
+    let detail = super::fact::wording(fact, |id| id.to_string(), words).explanation;
+    let texts = std::iter::once(detail).chain(log_marks::explain(fact, frame, words));
+    texts.filter(|text| !text.is_empty()).map(Reason::plain).collect()
+}
+
 /// Explains the current step. One that is no server's decision gets the words of the Story view. `None`
 /// between steps.
 pub fn rule_line(frame: &Frame, words: &Words) -> Option<RuleLine> {
@@ -84,7 +97,13 @@ fn of_current_step(frame: &Frame, words: &Words) -> Option<RuleLine> {
     let Some(Explanation { decision, grounds, args, section, .. }) = frame.explanation() else {
         let told = headline(frame, words).filter(|_| line.stride <= Stride::Story);
         let wording = told.unwrap_or_else(|| of_line(line, words));
-        return Some(RuleLine::plain(wording.sentence, wording.explanation));
+        let mut plain = RuleLine::plain(wording.sentence, wording.explanation);
+        if let Some((crash @ Fact::Crashes { .. }, _)) = &frame.headline
+            && line.stride <= Stride::Story
+        {
+            plain.reasons.extend(log_marks::explain(crash, frame, words).map(Reason::plain));
+        }
+        return Some(plain);
     };
     let grounds = grounds.iter().filter(|ground| !(is_commit_manual(frame) && names_copies_needed(ground)));
     Some(RuleLine {

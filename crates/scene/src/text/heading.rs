@@ -10,6 +10,7 @@ use super::Wording;
 use super::episode::{EpisodeView, LineView};
 use super::explanation::rule_line;
 use super::headline::headline;
+use super::log_marks;
 use crate::lesson_prompt;
 use crate::story_view::lesson_pictures::bet::bet_headline;
 
@@ -24,6 +25,8 @@ pub struct Context {
     /// The queue length that the user has bet on in lesson 1.
     pub bet: Option<u32>,
     pub shows_raft: bool,
+    /// The Raft view has room for a sentence about the marks in its logs.
+    pub explains_logs: bool,
     /// The lines of the episode stand below the heading.
     pub shows_episode: bool,
     /// The user steps by hand, or has paused.
@@ -118,9 +121,17 @@ fn of_step(frame: &Frame, context: &Context, words: &Words) -> Option<Wording> {
     }
     let has_begun = frame.headline.as_ref().is_some_and(|(_, at)| Some(*at) >= context.opened_at);
     let decision = context.shows_raft.then(|| rule_line(frame, words)).flatten();
-    decision
+    let mut wording = decision
         .map(|line| Wording::alone(line.decision))
-        .or_else(|| headline(frame, words).filter(|_| has_begun))
+        .or_else(|| headline(frame, words).filter(|_| has_begun))?;
+
+    if context.explains_logs
+        && let Some((fact, _)) = &frame.headline
+        && let Some(marks) = log_marks::explain(fact, frame, words)
+    {
+        wording.explanation = format!("{} {marks}", wording.explanation).trim_start().to_string();
+    }
+    Some(wording)
 }
 
 fn opening(frame: &Frame, context: &Context, words: &Words) -> Wording {

@@ -10,6 +10,7 @@ pub mod fact;
 pub mod heading;
 pub mod headline;
 pub mod labels;
+pub(crate) mod log_marks;
 pub mod machines;
 pub mod promises;
 pub mod slide;

@@ -15,7 +15,7 @@
 //! 6. `is_listed` asks `ranking.rs` in free play, and otherwise `kinds.rs`.
 //! 7. `lines.rs` counts or drops a repetition, folds equal lines, and limits a long list.
 //! 8. In `scene`, `text/episode/trimming.rs` gives each line its `Prominence`, by rank and by [`Episode::deciding_line`].
-//! 9. The style sheets hide the prominences for which the window has no room.
+//! 9. A small layout hides some prominences, and `src/stage/fit_lines.rs` the least important lines that still do not fit.
 //!
 //! An episode depends only on the events so far, so seeking, undo and a shared link show the same one as
 //! playing did.

@@ -11,7 +11,7 @@ use model::time::Time;
 use model::words::{Words, plain};
 
 use super::description::Detail;
-use super::explanation::{Reason, Source, reason, source};
+use super::explanation::{Reason, Source, reason, reasons_of_fact, source};
 use super::fact::{with_letters, wording};
 use super::labels::args;
 use crate::graphics::shape::term_class;
@@ -159,12 +159,25 @@ impl EpisodeView {
         self.lines.iter().find(|line| self.prominence(line.event_number) == Prominence::Deciding)
     }
 
-    /// The press that has asked the question and the deciding line, as one text.
-    pub fn summary(&self) -> String {
-        let is_needed = |line: &&LineView| {
-            matches!(self.prominence(line.event_number), Prominence::Asking | Prominence::Deciding)
-        };
-        self.lines.iter().filter(is_needed).map(LineView::text).collect::<Vec<_>>().join(" ")
+    /// The positions of the lines that may give way in a small window, the least important first. A lesson has none.
+    pub fn dispensable_lines(&self) -> Vec<usize> {
+        let position = |number: &u64| self.lines.iter().position(|line| line.event_number == *number);
+        self.trimming.dispensable.iter().filter_map(position).collect()
+    }
+
+    /// Whether a further line would trim another. A step that only passes does not count.
+    pub fn is_full(&self) -> bool {
+        self.lines
+            .iter()
+            .any(|line| matches!(self.prominence(line.event_number), Prominence::Spare | Prominence::Trimmed))
+    }
+
+    /// The lines of a short result: the press that has asked the question, a detour, and the deciding line.
+    pub fn summary(&self) -> Vec<(Prominence, String)> {
+        let lines = self.lines.iter().map(|line| (self.prominence(line.event_number), line.text()));
+        lines
+            .filter(|(it, _)| matches!(it, Prominence::Asking | Prominence::Detour | Prominence::Deciding))
+            .collect()
     }
 
     /// Adds the step that the Raft view is playing, until there is an answer. It passes too quickly for its reasons
@@ -221,6 +234,17 @@ impl EpisodeView {
 
     /// Takes the reasons of the frame's step.
     pub fn with_reasons(self, frame: &Frame, words: &Words) -> EpisodeView {
+        // A line that is no server's decision has the explanation of its fact.
+        if frame.explanation().is_none() {
+            let mut lines = frame.episode.iter().flat_map(|episode| &episode.lines);
+            let current = frame
+                .step
+                .as_ref()
+                .and_then(|step| lines.rfind(|it| it.event_number == step.line.event_number));
+            let reasons = current.map(|line| reasons_of_fact(&line.fact, frame, words)).unwrap_or_default();
+            return EpisodeView { reasons, source: None, ..self };
+        }
+
         let explained = frame.step.as_ref().zip(frame.explanation());
         let reasons = explained.into_iter().flat_map(|(step, it)| {
             it.grounds.iter().chain(&step.past_grounds).map(|ground| reason(ground, &it.args, words))

@@ -1,7 +1,7 @@
 //! Chooses the lines of free play that stay in sight. The others remain in the list, for screen readers, the keyboard
 //! and the Timeline.
 
-use model::frame::{Episode, Origin};
+use model::frame::{Episode, EpisodeLine, Fact, Origin, Question, Reach, Takeaway};
 use strum::IntoStaticStr;
 
 /// The current line or step comes on top of these.
@@ -15,8 +15,10 @@ pub enum Prominence {
     Deciding,
     /// The press that has asked the question. It stands before the deciding line wherever there is room.
     Asking,
+    /// Says why the user's attempt was refused or redirected, or that a vote split. A short result has it if a row is free.
+    Detour,
     Kept,
-    /// The least important of the kept lines, for which the home page has no row on a phone.
+    /// The least important of five kept lines, and so the first to go where they do not fit.
     Spare,
     Trimmed,
 }
@@ -26,8 +28,11 @@ pub enum Prominence {
 pub(super) struct Trimming {
     deciding: Option<u64>,
     asking: Option<u64>,
+    detour: Option<u64>,
     spare: Option<u64>,
     trimmed: Vec<u64>,
+    /// The lines that are not trimmed, except the deciding one. The least important comes first.
+    pub dispensable: Vec<u64>,
 }
 
 impl Trimming {
@@ -35,26 +40,25 @@ impl Trimming {
         let asking_press = episode.lines.iter().rfind(|line| line.origin == Origin::AskingPress);
         let newest_press = episode.lines.iter().rfind(|line| line.origin != Origin::Cluster);
         let deciding = episode.deciding_line();
-        let mut others: Vec<_> = episode
-            .lines
-            .iter()
-            .filter(|line| ![asking_press, newest_press, deciding].contains(&Some(line)))
-            .collect();
+        let detour = detour(episode);
+        let foremost = [detour, newest_press, asking_press];
+        let is_other = |line: &&EpisodeLine| !foremost.contains(&Some(line)) && Some(*line) != deciding;
+        let mut others: Vec<_> = episode.lines.iter().filter(is_other).collect();
 
         // The lowest rank goes first, and within a rank the oldest line.
-        let mut take_least_important = || {
-            let nth = (0..others.len()).min_by_key(|nth| others[*nth].rank)?;
-            Some(others.remove(nth).event_number)
-        };
-        let surplus = episode.lines.len().saturating_sub(KEPT_LINES);
-        let trimmed = (0..surplus).filter_map(|_| take_least_important()).collect();
-        let spare = if episode.lines.len() >= KEPT_LINES { take_least_important() } else { None };
+        others.sort_by_key(|line| line.rank);
+        let (trimmed, kept) = others.split_at(episode.lines.len().saturating_sub(KEPT_LINES));
+        let spare = if episode.lines.len() >= KEPT_LINES { kept.first() } else { None };
+        let dispensable =
+            kept.iter().chain(foremost.iter().flatten()).filter(|line| Some(**line) != deciding);
 
         let mut trimming = Trimming {
             deciding: deciding.map(|line| line.event_number),
             asking: asking_press.map(|line| line.event_number),
-            spare,
-            trimmed,
+            detour: detour.map(|line| line.event_number),
+            spare: spare.map(|line| line.event_number),
+            trimmed: trimmed.iter().map(|line| line.event_number).collect(),
+            dispensable: dispensable.map(|line| line.event_number).collect(),
         };
         if episode.takeaway.is_none()
             && let Some(current) = episode.lines.last()
@@ -74,6 +78,8 @@ impl Trimming {
             Prominence::Deciding
         } else if self.asking == Some(line) {
             Prominence::Asking
+        } else if self.detour == Some(line) {
+            Prominence::Detour
         } else if self.trimmed.contains(&line) {
             Prominence::Trimmed
         } else if self.spare == Some(line) {
@@ -82,4 +88,30 @@ impl Trimming {
             Prominence::Kept
         }
     }
+}
+
+/// The first obstacle between the question and the line that decides it.
+fn detour(episode: &Episode) -> Option<&EpisodeLine> {
+    let deciding = episode.deciding_line()?;
+    let on_the_way = episode.asked_by..deciding.event_number;
+    let lines = || episode.lines.iter().filter(|line| on_the_way.contains(&line.event_number));
+
+    if matches!(
+        episode.question,
+        Question::Order | Question::Retry(_) | Question::Request(_) | Question::Read(_)
+    ) {
+        // After a failure, a redirection is only its consequence.
+        let failure = lines().find(|line| {
+            matches!(line.fact, Fact::Copies { reach: Reach::TooFew, .. } | Fact::Detour { .. })
+        });
+        return failure.or_else(|| lines().find(|line| matches!(line.fact, Fact::Redirects { .. })));
+    }
+
+    let has_lost = |server| {
+        episode.question == Question::Campaign(server)
+            && !matches!(episode.takeaway, Some(Takeaway::Won { .. }))
+    };
+    let refusal =
+        lines().find(|line| matches!(line.fact, Fact::Refuses { candidate, .. } if has_lost(candidate)));
+    lines().find(|line| line.fact == Fact::SplitVote).or(refusal)
 }
