@@ -30,7 +30,7 @@ pub fn read(line: &str) -> Option<ParsedLine<'_>> {
         "Starting Consul agent",
         "Starting Nomad agent",
     ];
-    if !KEYWORDS.iter().any(|keyword| line.contains(keyword)) {
+    if !KEYWORDS.iter().any(|keyword| line.contains(keyword)) && !is_library_message(line) {
         return None;
     }
     let words = words(line);
@@ -40,6 +40,32 @@ pub fn read(line: &str) -> Option<ParsedLine<'_>> {
     let mut statements = (0..words.len()).filter(|nth| begins_statement(line, words[*nth]));
     let parsed = statements.find_map(|nth| parse_message(line, &words[nth..]))?;
     Some(ParsedLine { server: server.or(parsed.server.clone()), program: program(line, &words), ..parsed })
+}
+
+/// An application can give the library's logger any name, so the line need not say "raft". Other programs have
+/// elections and heartbeats too, so each message must come with one of the library's fields.
+fn is_library_message(line: &str) -> bool {
+    const MESSAGES: [(&str, &str); 18] = [
+        ("entering ", "Node at "),
+        ("election won", "tally"),
+        ("ote granted", "tally"),
+        ("voting for self", "term"),
+        ("pre-vote campaign failed", "tally"),
+        ("vote request", "since we have a leader"),
+        ("lection timeout reached", "restarting election"),
+        ("not part of stable configuration", "aborting election"),
+        ("no known peers", "aborting election"),
+        ("nitial configuration", "Suffrage:"),
+        ("initial configuration", "index=0 servers="),
+        ("pdating configuration", "Suffrage:"),
+        ("restored from snapshot", "last-term"),
+        ("heartbeat timeout reached", "last-leader"),
+        ("heartbeat timeout reached", "not part of a stable configuration"),
+        ("ailed to contact", "quorum of nodes"),
+        ("failed to contact", "server-id"),
+        ("starting leadership transfer", "address"),
+    ];
+    MESSAGES.iter().any(|(message, field)| line.contains(message) && line.contains(field))
 }
 
 /// Recognizes the program by its logger or its banner, or else by the name that the journal gives it. The
@@ -189,6 +215,26 @@ fn members<'a>(words: &[&'a str]) -> ParsedLine<'a> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_message_is_read_whatever_its_logger_is_called() {
+        for message in [
+            r#"entering candidate state: node="Node at shop1:7000 [Candidate]" term=2"#,
+            "heartbeat timeout reached, starting election: last-leader-addr= last-leader-id=",
+            "election won: term=2 tally=2",
+            "vote granted: from=shop2 term=2 tally=2",
+            "failed to contact quorum of nodes, stepping down",
+            "initial configuration: index=0 servers=[]",
+        ] {
+            let [usual, renamed] = ["raft", "shop1"].map(|logger| format!("[INFO]  {logger}: {message}"));
+            assert!(read(&usual).is_some() && read(&renamed) == read(&usual), "{message}");
+        }
+        for unrelated in
+            ["game: entering leader state", "poll: election won: term=2", "db: restored from snapshot"]
+        {
+            assert_eq!(read(unrelated), None);
+        }
+    }
 
     #[test]
     fn old_and_new_messages_parse_alike() {
