@@ -8,7 +8,7 @@ const table = readFileSync(new URL('../../crates/dsl/tests/decisions.toml', impo
 /** The headlines whose harm shows on a customer, and the customer in the picture who fits each. */
 const SEEN = {
   'A confirmed purchase is lost.': '.client.harmed',
-  'The shop doesn’t reopen.': '.client.shocked',
+  'The servers cannot commit anything.': '.client.shocked',
   'The shop is slower.': '.client.waiting',
   'One request was applied twice.': '.client.harmed',
 };

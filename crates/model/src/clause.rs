@@ -60,8 +60,6 @@ pub enum Clause {
     WrongRead,
     /// A read comes from an outdated state, but its own value need not have changed since.
     OutdatedCopy,
-    /// A reply does not fit the log, but the servers disagree about what the log is.
-    DivergedCopy,
 
     NothingCommitted,
     /// The shop refuses orders without cause. It may still commit entries.
@@ -88,7 +86,7 @@ impl Clause {
             AppliedTwice | AppliedAfterRefusal | IndexReapplied => PromiseId::AtMostOnce,
             TotalsChanged | Overdrawn | Oversold => PromiseId::MoneyAndGoods,
             WronglyConfirmed | WronglyRefused | WrongReason | ExpiredButApplied | OutOfOrder | StaleRead
-            | WrongRead | OutdatedCopy | DivergedCopy => PromiseId::LatestIsLatest,
+            | WrongRead | OutdatedCopy => PromiseId::LatestIsLatest,
             NothingCommitted | OrdersRefused => PromiseId::ServesAgain,
             OrderDropped | OrderTurnedAway | LateReply | OldBalance => PromiseId::WaitsLonger,
         }

@@ -64,6 +64,7 @@ pub enum NotChecked {
     OutdatedMembers,
     NoFailover,
     NoLog,
+    SeveralLogs,
 }
 
 /// The three kinds of promises, from the mildest violation to the worst.

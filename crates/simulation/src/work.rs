@@ -1,5 +1,6 @@
 //! Counts the work of simulating, so that a *flood* can be stopped: under a few wrong rules, events cause each other
-//! without end, or multiply. Simulated time is no limit then, because it hardly advances.
+//! without end, or multiply. Simulated time is no limit then, because it hardly advances. Under the correct rules,
+//! stale acknowledgements can cause a burst of appends that does end (`follower_matches` in `raft/src/leader.rs`).
 //!
 //! The count is deterministic, and no part of [`Sim`] or its hash. Its unit is one routine event, such as a heartbeat.
 
@@ -58,7 +59,7 @@ impl Budget {
         Budget::new(200_000)
     }
 
-    /// For one run of a search under the correct rules. If the network duplicates and reorders appends, even these have
+    /// For one run of a search under the correct rules. If the network reorders acknowledgements, even these have
     /// bursts that cost a few million. Such a run ends, and must be checked to its end.
     pub const fn for_correct_search() -> Budget {
         Budget::new(100_000_000)

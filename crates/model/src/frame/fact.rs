@@ -86,7 +86,7 @@ pub enum Fact {
     VotesForNewer { server: ServerId, candidate: ServerId },
     /// All votes of a term are counted, and none of its candidates has won.
     SplitVote,
-    Wins { leader: ServerId, votes: u8, of: u8, term: u64 },
+    Wins { leader: ServerId, votes: u8, of: u8, term: u64, counts_duplicates: bool },
     /// A server still acts as leader although a newer leader was elected.
     OldLeader { server: ServerId },
     /// They refuse a message from a leader of this older term.

@@ -64,6 +64,7 @@ pub(super) fn text_name(fact: &Fact) -> &'static str {
         Fact::SaleLost { winner: Some(_), .. } => "wins-without-sale",
         Fact::SaleLost { newer_leader: Some(_), .. } => "leader-lacks-sale",
         Fact::Crashes { ref servers, has_led: true } if servers.len() == 1 => "leader-crashes",
+        Fact::Wins { counts_duplicates: true, .. } => "wins-by-own-count",
         Fact::Restarts { log: RecoveredLog::Cut, .. } => "restarts-cut",
         Fact::Restarts { log: RecoveredLog::Empty, .. } => "restarts-empty",
         Fact::FollowersApply { saves_reply: false, .. } => "followers-save-nothing",
@@ -153,7 +154,7 @@ pub(super) fn values(fact: &Fact, letter: fn(ServerId) -> String, words: &Words)
             let named = named.map(|(client, goods)| purchase(client, goods, words)).unwrap_or_default();
             args([at(leader), ("have", plain(have)), ("of", plain(of)), ("purchase", plain(named))])
         }
-        Fact::Wins { leader, votes, of, term } => {
+        Fact::Wins { leader, votes, of, term, .. } => {
             args([at(leader), ("have", plain(votes)), ("of", plain(of)), ("term", plain(term))])
         }
         Fact::ShowsOld { server, client, value: Reading::Balance(value) | Reading::SwordsInStock(value) } => {

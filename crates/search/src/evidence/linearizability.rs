@@ -171,9 +171,14 @@ fn apply(operation: &Operation, shop: &Shop) -> Option<Shop> {
 /// Whether the client history of this seed's random run is linearizable. `None` if the search gives up.
 pub fn is_linearizable(seed: u32, rules: Rules) -> Option<bool> {
     let run = crate::run(seed, 400, rules);
-    let history = history(&run.plan, run.end);
+    has_linearizable_history(&run.plan, run.end)
+}
+
+/// The same for any run, up to `end`.
+pub fn has_linearizable_history(plan: &Plan, end: Time) -> Option<bool> {
+    let history = history(plan, end);
     Search { history: &history, visited: BTreeSet::new(), trials: 0 }
-        .can_linearize(&mut BTreeSet::new(), &run.plan.options.shop())
+        .can_linearize(&mut BTreeSet::new(), &plan.options.shop())
 }
 
 #[cfg(test)]

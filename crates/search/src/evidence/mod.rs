@@ -11,7 +11,7 @@ use model::rules::{
     Rules, TermRule, Votes,
 };
 
-pub use linearizability::is_linearizable;
+pub use linearizability::{has_linearizable_history, is_linearizable};
 pub use model_check::{Exploration, Limits, explore};
 
 /// The baseline configuration: one election, one purchase, and immediate responses between servers.

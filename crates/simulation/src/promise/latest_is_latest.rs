@@ -6,6 +6,9 @@
 //! answered before any server had applied it. Second, every reply must match the result of applying the
 //! log to the checker's own reference shop. "Expired" is true only if the request is never applied.
 //!
+//! The second check needs one log. Once servers have applied different entries at an index, the reference shop may
+//! have followed the faulty one, and a correct reply would differ from it. Only the first check then remains.
+//!
 //! If the only server has no log (`log=in-place`), only its accounts survive a restart, so the check
 //! restarts from those accounts.
 //!
@@ -16,6 +19,7 @@ use super::{Check, ensure, trade_outcome};
 use crate::sim::{Answer, Detail, Sim};
 use model::clause::Clause;
 use model::ids::{Ask, ClientId, Index, RequestNumber};
+use model::promise::NotChecked;
 use model::shop::Owner;
 use raft::shop::{Account, Outcome, Shop};
 use raft::{Entry, Note, Payload, ReadResult};
@@ -32,6 +36,8 @@ pub struct LatestIsLatest {
     /// The requests whose clients were told that they have expired.
     expired: BTreeSet<(ClientId, RequestNumber)>,
     reference: ReferenceShop,
+    /// Whether `same-order` is broken.
+    pub(super) has_several_logs: bool,
 }
 
 /// The effects that clients have observed: the log up to `upto`, plus the requests in `early`, which
@@ -85,6 +91,10 @@ impl Check for LatestIsLatest {
         }
         Ok(())
     }
+
+    fn excuse(&self, _: &Sim) -> Option<NotChecked> {
+        self.has_several_logs.then_some(NotChecked::SeveralLogs)
+    }
 }
 
 impl LatestIsLatest {
@@ -119,7 +129,7 @@ impl LatestIsLatest {
             (_, Outcome::Done) => Clause::WronglyRefused,
             _ => Clause::WrongReason,
         };
-        ensure(outcome == reported, mistake)?;
+        ensure(self.has_several_logs || outcome == reported, mistake)?;
         ensure(self.reflects_floor(client, Ask::Request(number), index.before()), Clause::OutOfOrder)
     }
 
@@ -127,7 +137,7 @@ impl LatestIsLatest {
         self.observed.upto = self.observed.upto.max(view.as_of);
         let owner = view.target.owner(client.owner());
         let is_value_at = |index| self.reference.account(owner, index).is_none_or(|it| *it == view.account);
-        ensure(is_value_at(view.as_of), Clause::WrongRead)?;
+        ensure(self.has_several_logs || is_value_at(view.as_of), Clause::WrongRead)?;
         if self.reflects_floor(client, ask, view.as_of) {
             return Ok(());
         }

@@ -134,6 +134,7 @@ macro_rules! promises {
             /// that the event has led to.
             pub fn see(&mut self, sim: &Sim, event: &TraceEvent) {
                 $(self.$field.see(sim, event);)*
+                self.latest_is_latest.check.has_several_logs = self.same_order.violation.is_some();
             }
 
             pub fn is_any_broken(&self) -> bool {
@@ -191,12 +192,7 @@ impl Promises {
 
     /// How the promise first broke, if it did.
     pub fn failed_clause(&self, promise: PromiseId) -> Option<Clause> {
-        use Clause::{WrongRead, WrongReason, WronglyConfirmed, WronglyRefused};
-        let (clause, at) = self.violation(promise)?;
-        // These clauses compare a reply with the one log of the cluster. Once there are several, no reply is the right one.
-        let needs_one_log = matches!(clause, WronglyConfirmed | WronglyRefused | WrongReason | WrongRead);
-        let has_diverged = self.broken_at(PromiseId::SameOrder).is_some_and(|diverged| diverged <= at);
-        Some(if needs_one_log && has_diverged { Clause::DivergedCopy } else { clause })
+        self.violation(promise).map(|(clause, _)| clause)
     }
 
     /// The broken promises, each with the time at which it first broke.

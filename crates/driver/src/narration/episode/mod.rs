@@ -281,7 +281,7 @@ impl Episodes {
             let origin = if is_command { Origin::Press } else { Origin::Cluster };
             return EpisodeLine {
                 origin,
-                orders: own_story::numbered(&line.fact, &self.episode.lines),
+                orders: own_story::numbered(sim, &line.fact, &self.episode.lines),
                 ..line
             };
         }

@@ -28,8 +28,9 @@ pub(super) fn fit(lesson: LessonId, sim: &Sim, mut fact: Fact) -> Option<Fact> {
 }
 
 /// A reply names its order by number if the `earlier` lines have two orders of that item.
-pub(super) fn numbered(fact: &Fact, earlier: &[EpisodeLine]) -> Option<Orders> {
-    let Fact::Tells { client, number, named: Some((answered, _)), .. } = *fact else { return None };
+pub(super) fn numbered(sim: &Sim, fact: &Fact, earlier: &[EpisodeLine]) -> Option<Orders> {
+    let Fact::Tells { client, number, is_cached: false, .. } = *fact else { return None };
+    let (answered, _) = goods_of(sim, client, number)?;
     let alike = earlier.iter().filter(|line| {
         line.fact.client() == Some(client)
             && matches!(line.fact, Fact::Orders { item, .. } if item == answered)

@@ -23,6 +23,12 @@ impl Context<'_> {
                 let accepted = span(["accepts-entry", "accepts-entries"], first, last);
                 self.acceptance(accepted).unwrap_or_else(|| self.leaders_append(first, last))
             }
+            // A comparison may single out this note, although the same event has appended entries.
+            Note::AcceptsAppend { .. }
+                if let Some(append) = self.notes().find(|it| matches!(it, Note::Appends { .. })) =>
+            {
+                self.replication(append)?
+            }
             Note::AcceptsAppend { .. } => self.acceptance(Draft::paper("appends-nothing", "§5.3"))?,
             Note::Truncates { from, to, .. } => self.truncation(from, to)?,
             Note::RefusesAppend { leader, prev, found } => self.append_refusal(leader, prev, found),

@@ -4,7 +4,7 @@
 
 use model::frame::{Fact, MessageKind, Obstacle, Reach, Stuck};
 use model::ids::{ClientId, Endpoint, Index, ServerId, Term};
-use model::rules::PreVote;
+use model::rules::{Bug, PreVote, Rule};
 use raft::{Entry, Node, Reply, Role};
 use simulation::sim::{self, Content, Sim};
 
@@ -170,7 +170,13 @@ pub fn campaign(sim: &Sim, server: ServerId, by_timer: bool) -> Option<Fact> {
 
 /// The fact that a server has won an election.
 pub fn win(sim: &Sim, leader: ServerId, term: Term, votes: u8) -> Option<Fact> {
-    Some(Fact::Wins { leader, votes, of: sim.node(leader)?.members().count(), term: term.0 })
+    Some(Fact::Wins {
+        leader,
+        votes,
+        of: sim.node(leader)?.members().count(),
+        term: term.0,
+        counts_duplicates: sim.rules().has(Rule::Bug(Bug::DuplicateVotesCount)),
+    })
 }
 
 /// `None` if the server is down.
