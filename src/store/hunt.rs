@@ -69,6 +69,11 @@ pub struct HuntClient {
 }
 
 impl HuntClient {
+    /// The number of runs after which the current hunt pauses.
+    pub fn goal(&self) -> u32 {
+        self.max_runs.get()
+    }
+
     pub fn new() -> Rc<HuntClient> {
         let client = Rc::new(HuntClient {
             worker: RefCell::default(),

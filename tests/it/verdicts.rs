@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use driver::counterexample;
 use model::ids::{EntryId, Index, ServerId, Term};
+use model::promise::PromiseId;
 use model::rules::Rule;
 use model::shop::Item;
 use model::time::Time;
@@ -12,11 +13,14 @@ use model::wire::Start;
 use raft::shop::{Account, Outcome, Shop, Trade};
 use raft::{Entry, Node, Note, Payload, ReadResult, Role};
 use scene::text::promises::violation;
+use search::evidence::has_linearizable_history;
 use search::{DELAY_THRESHOLD, Plan, Shrunk, parallel_for_each};
 use simulation::order_tracker::OrderId;
 use simulation::promise::trade_outcome;
 use simulation::sim::{Answer, Detail, Sim};
 use tests::{rule, sample_size, words};
+
+use crate::support::wrong_answers::{GRADED, wrong_answers};
 
 struct Reply {
     order: OrderId,
@@ -264,10 +268,6 @@ fn is_true(headline: &str, found: &Shrunk) -> bool {
         "A read showed a wrong value." => run.reads.last().is_some_and(|read| {
             run.correct_shop(read.as_of).0.accounts().values().all(|it| *it != read.account)
         }),
-        "A reply came from a diverged copy of the shop." => any_pair(&run.applied, |a, b| {
-            a.entry.id.index == b.entry.id.index
-                && (a.entry, a.outcome, a.is_duplicate) != (b.entry, b.outcome, b.is_duplicate)
-        }),
         "An order was applied out of turn." => any_pair(&run.replies, |earlier, later| {
             let index = |reply: &Reply| run.applications(reply.order).next().map(|it| it.entry.id.index);
             earlier.order != later.order && index(earlier).is_none_or(|first| index(later) <= Some(first))
@@ -278,7 +278,7 @@ fn is_true(headline: &str, found: &Shrunk) -> bool {
                 || run.replies.iter().any(|it| run.applications(it.order).next().is_none())
         }
 
-        "The shop doesn’t reopen." => {
+        "The servers cannot commit anything." => {
             run.sim.next_due().is_none()
                 || found.at.since(run.last_commit).ms() > 10 * run.sim.options().election.ms()
         }
@@ -317,10 +317,6 @@ fn one_promise_gets_different_verdicts_for_different_harm() {
     for (rule, expected) in [
         (rule("queue:many-writers"), "An account is overdrawn."),
         (may_buy("customer.money >= price"), "An item was sold that wasn’t there."),
-        (
-            Rule::written("fn follower_commit(leader_commit, me) { leader_commit }"),
-            "A reply came from a diverged copy of the shop.",
-        ),
         (rule("mark:never-told"), "A server shows an old balance."),
         (rule("bug:repeats-always-succeed"), "An order was wrongly confirmed."),
         (may_buy("customer.money > price && shop.stock > 0"), "An order was wrongly refused."),
@@ -331,16 +327,25 @@ fn one_promise_gets_different_verdicts_for_different_harm() {
 
 #[test]
 fn the_verdict_on_each_wrong_rule_and_wrong_answer_is_true_of_its_run() {
-    let table = include_str!("../../crates/dsl/tests/decisions.toml");
-    let answers = table
-        .split("[[function.wrong]]")
-        .skip(1)
-        .filter_map(|it| it.split("code = '").nth(1)?.split('\'').next());
     let rules: Vec<Rule> =
-        Rule::all_wrong().chain(answers.map(Rule::written)).step_by(sample_size(24, 1)).collect();
+        Rule::all_wrong().chain(wrong_answers().map(Rule::written)).step_by(sample_size(24, 1)).collect();
     parallel_for_each(0..rules.len() as u32, |nth| {
         for seed in 1..=sample_size(1, 3) {
             checked_headline(rules[nth as usize], seed);
         }
     });
+}
+
+#[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
+fn the_grader_denies_linearizability_only_where_the_independent_checker_does() {
+    let mut denied = 0;
+    for (code, found) in GRADED.iter() {
+        let Some(found) = found.as_ref().filter(|found| found.promise == PromiseId::LatestIsLatest) else {
+            continue;
+        };
+        denied += 1;
+        assert_eq!(has_linearizable_history(&found.plan, found.at), Some(false), "{code}");
+    }
+    assert!(denied > 0);
 }

@@ -1,12 +1,18 @@
 //! The two worlds of a comparison, as the page tells them.
 
 use driver::counterexample;
+use driver::counterexample::decisions_until;
 use model::frame::Frame;
-use model::wire::ToWorker;
+use model::wire::{Start, ToWorker};
+use player::Action;
 use scene::playback::counterexample::{is_violation_shown, with_customer};
 use scene::rulebook::home_rule::WRONG_CHOICES;
+use scene::text::turning_point::{Side, decision};
 use scene::text::worlds;
 use tests::{World, words};
+
+use crate::support::screen::Screen;
+use crate::support::wrong_words::{COMPARISONS, Comparison, opened};
 
 /// The frames under Raft's rule and under "1 of 5", every 100 ms until playback pauses.
 fn one_of_five() -> Vec<[Frame; 2]> {
@@ -50,4 +56,50 @@ fn each_world_tells_its_own_run() {
     let [correct, changed] =
         frames.iter().find(|[_, changed]| worlds::broken(changed, None).is_some()).unwrap();
     assert_eq!(worlds::kept(correct, changed, broken, &words), None);
+}
+
+#[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
+fn each_side_of_a_comparison_has_made_the_decision_that_it_shows() {
+    let words = words("en");
+    let mut shown = 0;
+    for Comparison { rule, found, last } in COMPARISONS.iter() {
+        for (side, rules) in [(Side::Correct, Vec::new()), (Side::Changed, found.start.rules.clone())] {
+            // A badge alone claims nothing.
+            let Some(text) = decision(last, side, &words).map(|it| it.line.text()).filter(|it| it.len() > 1)
+            else {
+                continue;
+            };
+            shown += 1;
+            let until = last.turning_point.as_ref().expect("a decision").at;
+            let made = decisions_until(&Start { rules, ..found.start.clone() }, until);
+            assert!(
+                made.iter().any(|it| words.fill(&it.decision, &it.args) == text),
+                "{rule}, {side:?}: {text}"
+            );
+        }
+    }
+    assert!(shown > COMPARISONS.len());
+}
+
+#[test]
+fn playback_holds_at_the_decision_until_a_rewind_or_an_action_takes_it_away() {
+    let words = words("en");
+    let pinned = |screen: &Screen, side| Some(decision(&screen.frame, side, &words)?.line.text());
+    let mut screen = opened(tests::rule("votes:many"));
+    assert!(screen.player.is_playing() && screen.frame.turning_point.is_none());
+    assert!((0..600).any(|_| screen.tick() && pinned(&screen, Side::Changed).is_some()));
+    assert_eq!(pinned(&screen, Side::Correct).unwrap(), "D refuses to vote for C.");
+    assert_eq!(pinned(&screen, Side::Changed).unwrap(), "D grants its vote to C.");
+
+    let lines = screen.episode(&words).lines;
+    screen.watch_for(&words, 1);
+    assert_eq!(screen.episode(&words).lines, lines);
+
+    let later = screen.frame.at;
+    screen.press(Action::Seek(screen.player.opening().at));
+    assert_eq!(pinned(&screen, Side::Changed), None);
+    screen.press(Action::Crash);
+    screen.press(Action::Seek(later));
+    assert_eq!(pinned(&screen, Side::Changed), None);
 }

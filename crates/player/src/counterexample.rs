@@ -4,11 +4,13 @@
 use std::sync::Arc;
 
 use model::chain::Chain;
+use model::promise::PromiseId;
+use model::time::Time;
 use model::wire::{Counterexample, SavedRun, Start, ToWorker};
 use scene::playback::counterexample::with_customer;
 use scene::rulebook::home_rule::WrongChoice;
 
-use crate::host::url_params::StageView;
+use crate::host::url_params::{Page, StageView};
 use crate::task::Task;
 use crate::worker::Purpose;
 use crate::{Action, Bookmark, ChangedWord, Effect, Hold, Mode, Notice, Player, Source};
@@ -72,8 +74,21 @@ impl Player {
     }
 
     pub(crate) fn ask_for_chain(&mut self, stop: usize) {
-        let violation = self.counterexample().map(|found| (found.clause.promise(), found.at));
-        self.then_send(ToWorker::Chain { violation }, Purpose::Chain(stop));
+        self.then_send(ToWorker::Chain { violation: self.violation() }, Purpose::Chain(stop));
+    }
+
+    /// Asks once for each comparison of the rulebook. The answer takes a moment, so playback starts first.
+    pub(crate) fn ask_for_turning_point(&mut self) {
+        let is_compared = self.page() == Page::Rulebook && self.frame.comparison.is_some();
+        let is_starting = self.is_playing() && self.now() == self.clock.opened_at;
+        if is_compared && !is_starting && !self.worker.has_asked_for_turning_point {
+            self.worker.has_asked_for_turning_point = true;
+            self.send(ToWorker::FindTurningPoint { violation: self.violation() }, Purpose::Look);
+        }
+    }
+
+    fn violation(&self) -> Option<(PromiseId, Time)> {
+        self.counterexample().map(|found| (found.clause.promise(), found.at))
     }
 
     pub(crate) fn show_chain(&mut self, chain: Option<Chain>, stop: usize) {

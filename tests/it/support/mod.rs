@@ -11,6 +11,8 @@ pub mod random_runs;
 pub mod screen;
 pub mod tasks;
 pub mod vendor_logs;
+pub mod wrong_answers;
+pub mod wrong_words;
 
 use percent_encoding::percent_decode_str;
 

@@ -5,6 +5,7 @@ mod free_play;
 mod home;
 mod lessons;
 mod sandbox;
+mod wrong_rules;
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;

@@ -1,7 +1,7 @@
 //! Derives a counterexample's chain from its run: the decision that is to blame, the few steps that lead from
 //! there to the violation, and the outcome. Nothing here knows any particular rule.
 
-use model::chain::{Chain, Input, Stop};
+use model::chain::{Chain, Input, Stop, TurningPoint};
 use model::command::{Command, Timed};
 use model::frame::{EventKind, Explanation, Frame, Ground, Line, Step, Stride};
 use model::ids::{Endpoint, ServerId};
@@ -9,6 +9,7 @@ use model::promise::PromiseKind;
 use model::sort::SortFew;
 use model::sorted::SortedMap;
 use model::time::Time;
+use model::wire::Start;
 use raft::Note;
 
 use super::blame::blamed_event;
@@ -34,15 +35,8 @@ const TELLING: [&[EventKind]; 3] = {
 
 /// `None` if no decision of the run differs from the correct rules.
 pub fn chain(run: &Shrunk) -> Option<Chain> {
-    let (blamed, start) = (blamed_event(run)?, run.plan.start(Time::ZERO));
-    let end = run.plan.playable_until(run.at + run.promise.display_delay());
-    let mut wrong = Replay { run: Run::new(&Setup::of(&start), &start), commands: &run.plan.commands, end };
-    wrong.play_through(blamed - 1);
-    let mut correct = wrong.clone();
-    correct.run.sim.replace_rules(run.plan.corrected_rules());
-
-    let Fork { mut wrong, mut correct, stop, events: [event, expected] } =
-        Fork::after(wrong, correct)?.first_difference();
+    let Fork { mut wrong, mut correct, stop, events: [event, expected] } = wrong_decision(run)?;
+    let end = wrong.end;
     let (server, mut stops) = (server(&event).or(server(&expected))?, vec![stop]);
     for event_number in telling_steps(wrong.clone(), run, server) {
         wrong.play_through(event_number);
@@ -51,6 +45,55 @@ pub fn chain(run: &Shrunk) -> Option<Chain> {
     }
     stops.push(Stop { wrong: wrong.state_at(end), correct: correct.state_at(end) });
     Some(Chain { clause: run.clause()?, server, input: input(&event), stops })
+}
+
+/// The first stop of the chain, beside the run that follows the default rules from its start.
+pub fn turning_point(run: &Shrunk) -> Option<TurningPoint> {
+    let Fork { stop, events: [event, expected], .. } = wrong_decision(run)?;
+    let correct = stop.correct.explanation().cloned();
+    let is_alike = |made: &Explanation| {
+        correct.as_ref().is_some_and(|it| {
+            it.server == made.server
+                && it.decision == made.decision
+                && it.args.get("term") == made.args.get("term")
+        })
+    };
+    let mut of_correct_run =
+        decisions_until(&Start { rules: Vec::new(), ..run.plan.start(Time::ZERO) }, event.at);
+    of_correct_run.retain(is_alike);
+    of_correct_run.dedup();
+
+    Some(TurningPoint {
+        at: event.at,
+        event_number: event.number,
+        server: server(&event).or(server(&expected))?,
+        wrong: stop.wrong.explanation().cloned(),
+        correct,
+        of_correct_run,
+    })
+}
+
+/// Every decision of a run, including those that another one of the same event hides from the Raft view.
+pub fn decisions_until(start: &Start, end: Time) -> Vec<Explanation> {
+    let mut replay = Replay { run: Run::new(&Setup::of(start), start), commands: &start.commands, end };
+    let mut decisions = Vec::new();
+    while let Some((event, before)) = replay.play_one() {
+        for detail in &event.details {
+            let decided = narration::decision_among(&replay.run.sim, &event, &before, |it| it == detail);
+            decisions.extend(decided.map(|decided| decided.explanation()));
+        }
+    }
+    decisions
+}
+
+fn wrong_decision(run: &Shrunk) -> Option<Fork<'_>> {
+    let (blamed, start) = (blamed_event(run)?, run.plan.start(Time::ZERO));
+    let end = run.plan.playable_until(run.at + run.promise.display_delay());
+    let mut wrong = Replay { run: Run::new(&Setup::of(&start), &start), commands: &run.plan.commands, end };
+    wrong.play_through(blamed - 1);
+    let mut correct = wrong.clone();
+    correct.run.sim.replace_rules(run.plan.corrected_rules());
+    Some(Fork::after(wrong, correct)?.first_difference())
 }
 
 #[derive(Clone)]

@@ -13,7 +13,7 @@ use model::wire::Start;
 use search::Hunt;
 
 pub use blame::{Blame, blame};
-pub use chain::chain;
+pub use chain::{chain, decisions_until, turning_point};
 pub use verdict::{Judgment, explain, needs_only_verdict_runs, reasons, verdict};
 
 /// A hunt that falls back on a prepared counterexample, so that nobody waits for thousands of runs.

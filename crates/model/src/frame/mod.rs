@@ -25,6 +25,7 @@ mod step;
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
+use crate::chain::TurningPoint;
 use crate::clause::Clause;
 use crate::clock::ClockRate;
 use crate::command::Refusal;
@@ -149,6 +150,8 @@ pub struct Frame {
     pub challenge_moves: Vec<String>,
     /// While two rules are compared: the frame for the same time and commands under the other rule.
     pub comparison: Option<Box<Frame>>,
+    /// The comparison's wrong decision, once it is known and the run has reached it.
+    pub turning_point: Option<Box<TurningPoint>>,
     /// Present only in a recording.
     pub recorded: Option<Recorded>,
     /// Latency figures and fault conditions for the sandbox; absent in lessons.

@@ -133,6 +133,10 @@ pub enum ToWorker {
     Redo,
     /// Compares the run with the same run under the right rules.
     CompareRight,
+    /// Finds the wrong decision behind this violation, or else behind the run's worst one, for later frames to show.
+    FindTurningPoint {
+        violation: Option<(PromiseId, Time)>,
+    },
     /// Asks for the chain that leads to this violation of the run, or else to its worst one. Simulates the
     /// run that far. Answered by `Chain`.
     Chain {

@@ -181,6 +181,7 @@ pub(crate) fn frame() -> Frame {
         goal: None,
         tasks: Vec::new(),
         comparison: None,
+        turning_point: None,
         recorded: None,
         measurements: None,
         evaluation: None,

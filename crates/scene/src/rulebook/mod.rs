@@ -2,6 +2,7 @@
 //! position is a slot, and each choice for a slot selects a rule or a simulation option. `RulebookState`
 //! holds the user's choices and converts them to text, a URL query or the start of a run.
 
+pub mod changes;
 pub mod home_rule;
 pub mod note;
 pub mod saboteur;
@@ -261,28 +262,6 @@ pub enum Segment {
     },
 }
 
-/// The correct and the current wording for each wrong rule. Rules without a slot, and user code, are
-/// given by name.
-pub fn changed_words(
-    wrong: &[Rule],
-    servers: usize,
-    function_names: &str,
-    words: &Words,
-) -> Vec<[String; 2]> {
-    let book = book_of(wrong, servers);
-    if let Some(variant) = note::variant_name(&book.rules, words) {
-        return vec![[words.text("comparison.default").to_string(), variant]];
-    }
-    let changed = SLOTS.iter().map(|slot| (slot, book.chosen(slot), slot.choices[0]));
-    let changed = changed.filter(|(_, now, right)| matches!(now.change, Change::Rule(..)) && now != right);
-    let changed = changed.map(|(slot, now, right)| [right, now].map(|word| book.word(slot, word, words)));
-    let named_bugs = named_bugs().into_iter().filter(|bug| wrong.contains(bug));
-    let name = |bug: Rule| words.text(&format!("bug.{}.name", bug.value())).to_string();
-    let code = wrong.iter().filter_map(|rule| name_of_code(*rule, function_names));
-    let unslotted = named_bugs.map(name).chain(code);
-    changed.chain(unslotted.map(|name| [words.text("comparison.right").to_string(), name])).collect()
-}
-
 /// User code has no sentence of its own, so the names of its functions stand for it. `None` for other rules.
 fn name_of_code(rule: Rule, function_names: &str) -> Option<String> {
     matches!(rule, Rule::Written(Some(_))).then(|| function_names.to_string())
@@ -413,6 +392,5 @@ mod tests {
         assert!(alone.contains(" 하나뿐인 서버가 "), "{alone}");
         let code = [Rule::written("fn is_majority(count, servers) { true }")];
         assert_eq!(describe(&code), "is_majority, may_buy");
-        assert_eq!(changed_words(&code, 5, "is_majority, may_buy", &words)[0][1], "is_majority, may_buy");
     }
 }

@@ -46,8 +46,7 @@ impl RuleLine {
 
     /// The decision and each reason that the server checked, as plain text.
     pub fn plain_lines(&self) -> Vec<String> {
-        let text = |reason: &Reason| reason.parts.iter().map(|(text, _)| text.as_str()).collect::<String>();
-        let reasons = self.reasons.iter().filter(|reason| !reason.is_skipped).map(text);
+        let reasons = self.reasons.iter().filter(|reason| !reason.is_skipped).map(Reason::text);
         std::iter::once(self.decision.clone()).chain(reasons).collect()
     }
 }
@@ -67,6 +66,10 @@ pub struct Reason {
 }
 
 impl Reason {
+    pub fn text(&self) -> String {
+        self.parts.iter().map(|(text, _)| text.as_str()).collect()
+    }
+
     fn plain(text: String) -> Reason {
         Reason { parts: vec![(text, false)], is_skipped: false }
     }

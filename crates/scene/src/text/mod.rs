@@ -14,6 +14,7 @@ pub(crate) mod log_marks;
 pub mod machines;
 pub mod promises;
 pub mod slide;
+pub mod turning_point;
 mod wording;
 pub mod worlds;
 

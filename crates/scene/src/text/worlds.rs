@@ -26,11 +26,15 @@ pub fn customer(changed: &Frame) -> Vec<ClientId> {
     Vec::from_iter(harmed.or_else(active).or(changed.clients.first()).map(|client| client.id))
 }
 
-/// The lines of one run, oldest first, each with its time.
+/// The lines of one run, oldest first, each with its time. The turning point replaces those before it.
 pub fn lines(own: &Frame, other: &Frame, words: &Words) -> Vec<(Time, LineView)> {
+    let since = own.turning_point.as_ref().or(other.turning_point.as_ref()).map(|point| point.at);
     let all = |frame: &Frame| -> Vec<(Time, LineView)> {
         let times = frame.episode.iter().flat_map(|episode| &episode.lines).map(|line| line.at);
-        times.zip(EpisodeView::of(frame, words).unwrap_or_default().lines).collect()
+        times
+            .zip(EpisodeView::of(frame, words).unwrap_or_default().lines)
+            .filter(|(at, _)| Some(*at) >= since)
+            .collect()
     };
     let mut lines = all(own);
     let theirs = all(other);

@@ -4,7 +4,7 @@ mod answer;
 mod line;
 mod trimming;
 
-use model::frame::{Chip, EpisodeLine, Extension, Fact, Frame, Question, Step, Stride};
+use model::frame::{Chip, EpisodeLine, Explanation, Extension, Fact, Frame, Question, Step, Stride};
 use model::ids::ServerId;
 use model::lesson::LessonId;
 use model::time::Time;
@@ -61,6 +61,22 @@ impl LineView {
             at: frame.at,
             parts: parts(&wording(fact, marked, words).sentence, &chips(frame)),
         }
+    }
+
+    /// A decision or, without one, only its server. The badges are plain, because each run of a comparison has its own roles.
+    pub(super) fn of_decision(
+        server: ServerId,
+        decided: Option<&Explanation>,
+        frame: &Frame,
+        words: &Words,
+    ) -> LineView {
+        let text =
+            decided.map_or(marked(server), |it| words.fill(&it.decision, &with_letters(&it.args, marked)));
+        let mut parts = parts(&text, &chips(frame));
+        for class in parts.iter_mut().filter_map(|(_, class)| class.as_mut()) {
+            *class = "server-chip".to_string();
+        }
+        LineView { parts, ..LineView::default() }
     }
 
     /// `headline` is the one that came with the step.
