@@ -41,7 +41,9 @@ pub fn important_indexes(frame: &Frame, cited: &[u64], marks: ProgressMarks) -> 
     // The indexes that matter for the current step.
     let mut indexes = cited.to_vec();
     for server in servers {
-        indexes.extend(entries::truncated(frame, server).map(|entry| entry.index));
+        let truncated = || entries::truncated(frame, server).map(|entry| entry.index);
+        // The caption names where the stretch ends.
+        indexes.extend(truncated().max().into_iter().chain(truncated()));
     }
 
     // The nextIndex of a follower that is up to date points past the end of its leader's log.

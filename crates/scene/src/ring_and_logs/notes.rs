@@ -9,6 +9,7 @@
 //! ```
 
 use model::frame::{EventKind, Pin, Server};
+use model::ids::Endpoint;
 
 use super::canvas::Canvas;
 use super::logs::BOX_INSET;
@@ -17,6 +18,7 @@ use crate::cluster::majority::is_vote_uncounted;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{Anchor, FONT, LINE, Label, bold_width};
 use crate::graphics::shape::Shape;
+use crate::paint::SERVER_HALF_SIZE;
 
 /// From the end of the log, or of its unused slot, to the variables.
 const GAP_AFTER_LOG: f64 = 6.0;
@@ -215,7 +217,7 @@ fn voted_for(canvas: &Canvas, server: &Server) -> String {
     format!("votedFor {candidate}")
 }
 
-/// The ring alone has no rows, so a cited vote stands in its lower right corner.
+/// The ring alone has no rows, so a cited vote stands in its lower right corner, unless a server is there.
 pub fn beside_ring(canvas: &Canvas) -> Option<Shape> {
     let voter = canvas.acting?;
     if canvas.layout.panels.has_rows() || !canvas.is_cited(Pin::VotedFor(voter.id)) {
@@ -225,5 +227,8 @@ pub fn beside_ring(canvas: &Canvas) -> Option<Shape> {
     let stage = &canvas.layout.stage;
     let right = (stage.middle.x + RING_DISTANCE_MAX).min(stage.width - EDGE_MARGIN);
     let text = format!("{}: {}", voter.id, voted_for(canvas, voter));
-    Some(Label::new(text, right, stage.height - LINE / 2.0).anchor(Anchor::End).bold().shape())
+    let label = Label::new(text, right, stage.height - LINE / 2.0).anchor(Anchor::End).bold();
+    let mut servers = canvas.frame.servers.iter().filter_map(|server| stage.at(Endpoint::Server(server.id)));
+    let is_covered = servers.any(|at| label.rect().distance(at) < SERVER_HALF_SIZE * stage.scale);
+    (!is_covered).then(|| label.shape())
 }
