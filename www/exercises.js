@@ -298,7 +298,7 @@
   function showLinks({ run, terms: count }) {
     byId('slide').hidden = !run || !count;
     const terms = `&panels=ring-logs&stride=term&presses=${count}`;
-    const links = { continue: '', play: `${terms}&at=0&autoplay=1`, slide: `${terms}&step=last&make-slide=1` };
+    const links = { continue: '', play: `${terms}&at=0&controls=steps`, slide: `${terms}&step=last&make-slide=1` };
     for (const [id, parameters] of Object.entries(links)) {
       const isOffered = run && (id === 'continue' || count > 0);
       Object.assign(byId(id), { role: 'link', ariaDisabled: String(!isOffered) });

@@ -36,7 +36,8 @@ pub fn switch_characters(store: Store, is_on: bool) {
 
 /// Runs the shortcut, unless the focused element needs the key itself.
 pub fn on_key(store: Store, event: &KeyboardEvent) {
-    if event.default_prevented() || is_needed_by_target(event) {
+    // The clicker has all the keys of a slide that is only stepped through.
+    if event.default_prevented() || is_needed_by_target(event) || store.is_only_stepped() {
         return;
     }
     let key = normalize_key(event.key(), &event.code());

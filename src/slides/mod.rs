@@ -5,3 +5,4 @@ pub mod deck;
 pub mod export;
 pub mod lecture_bar;
 pub mod question;
+pub mod stepping;

@@ -129,7 +129,7 @@ fn Item(store: Store, queue: Memo<Queue>, row_id: RowId, input: QueueInput) -> i
                 <span prop:textContent=text(|row| &row.content)></span>
                 <small translate="no" hidden=move || status.read().is_empty()>{status}</small>
             </button>
-            <Show when=move || id.get().is_some() && store.abilities().act && store.selected.read().is_none()>
+            <Show when=move || id.get().is_some() && store.abilities().act && !store.settings.read_value().only_steps && store.selected.read().is_none()>
                 {fault("button.drop", "queue.drop-this", |message| Command::Drop { message })}
                 {fault("queue.delay", "queue.delay-this", |message| Command::Delay { message, ms: None })}
             </Show>

@@ -1,0 +1,46 @@
+//! The buttons that do what a clicker does: in a lecture's bar, and below a slide with `controls=steps`.
+
+use leptos::prelude::*;
+
+use super::{clicker, deck};
+use crate::store::Store;
+use crate::widgets::Icon;
+
+/// After the last press of a prepared animation, a link leads to the list of all of them.
+#[component]
+pub fn Stepper(store: Store) -> impl IntoView {
+    let is_finished = move || {
+        let is_last = store.presses().is_some_and(|it| it.topic.is_some() && it.count == store.press.get());
+        is_last && !store.is_embedded()
+    };
+    view! {
+        <div class="stepper" role="group" aria-label=store.text("controls.playback")>
+            <Step store is_forward=false/>
+            <Step store is_forward=true has_label=true/>
+            <Show when=is_finished><a href="../how-raft-works/#step-by-step">{store.text("raft.all-animations")}</a></Show>
+        </div>
+    }
+}
+
+#[component]
+pub fn Step(store: Store, is_forward: bool, #[prop(optional)] has_label: bool) -> impl IntoView {
+    let (key, icon) = if is_forward { ("button.step", "step") } else { ("button.back", "back") };
+    let is_at_end = move || {
+        store.press.track();
+        store.player.read_value().adjacent_press(is_forward).is_none()
+            && deck::adjacent_slide(store, is_forward).is_none()
+    };
+    view! {
+        <button
+            type="button"
+            id=if is_forward { "step-forward" } else { "step-back" }
+            class="press"
+            aria-label=store.text(key)
+            aria-disabled=move || is_at_end().then_some("true")
+            on:click=move |_| _ = clicker::click(store, is_forward)
+        >
+            <Icon name=icon/>
+            {has_label.then(|| store.text(key))}
+        </button>
+    }
+}
