@@ -34,9 +34,9 @@ const INCIDENTS: [(LessonId, i64); LessonId::INCIDENTS.len()] = [
 ];
 
 /// The page's content: a card for each incident, and a link for each bug.
-pub fn cards(words: &Words) -> Result<Markup> {
-    Ok(html! {
-        ul.incidents { @for (id, _) in INCIDENTS { (card(id, words)?) } }
+pub fn cards(words: &Words) -> Markup {
+    html! {
+        ul.incidents { @for (id, _) in INCIDENTS { (card(id, words)) } }
         h2 #bugs { (words.text("happened.bugs")) }
         p { (words.text("happened.bugs-how")) }
         ul.symptoms {
@@ -44,25 +44,27 @@ pub fn cards(words: &Words) -> Result<Markup> {
                 li { a href={ "../" (id) "/" } { (words.text(&format!("{id}.link"))) } }
             }
         }
-    })
+    }
 }
 
-/// The still picture of an incident.
+/// The still picture of an incident, for the card of its question on the lecturers' page.
 pub fn picture(id: LessonId, words: &Words) -> Result<Markup> {
     let time = INCIDENTS.iter().find(|(one, _)| *one == id).map(|(_, time)| Time::from_ms(*time));
     stills::of_incident(id, time.with_context(|| format!("{id} has no telling moment"))?, words)
 }
 
-fn card(id: LessonId, words: &Words) -> Result<Markup> {
+/// The text `where` has the form "Kafka, until 2017 · from a proposal", and its last part is optional.
+fn card(id: LessonId, words: &Words) -> Markup {
     let text = |part: &str| words.text(&format!("{id}.{part}"));
-    Ok(html! {
+    let (system, rest) = text("where").split_once(", ").unwrap_or((text("where"), ""));
+    let (year, source) = rest.split_once(" · ").unwrap_or((rest, ""));
+    html! {
         li {
-            (picture(id, words)?)
-            h2 { a href={ "../" (id) "/" } { (text("link")) } }
-            p { (text("description")) }
-            p class="where" { (text("where")) b { (words.text("happened.play")) } }
+            h2 { (system) " " small { (year) } }
+            a href={ "../" (id) "/" } { (text("link")) }
+            p { (text("description")) @if !source.is_empty() { " (" (source) ")" } }
         }
-    })
+    }
 }
 
 pub fn bug_page(bug: &Bug, words: &Words) -> Markup {
