@@ -61,7 +61,7 @@ test('the keyboard makes a wrong choice without wasm, and opens its run', async 
   await expect(figure.locator('.film-picture .client.harmed')).toHaveCount(1);
   release();
   expect((await new AxeBuilder({ page }).exclude('svg').analyze()).violations.map(({ id }) => id)).toEqual([]);
-  await figure.getByRole('link', { name: 'Run it live' }).click();
+  await figure.getByRole('link', { name: 'Open in the sandbox' }).click();
   await expect(new Playground(page).servers('down').first()).toBeVisible();
 });
 

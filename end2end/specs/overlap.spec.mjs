@@ -97,8 +97,9 @@ async function expectUsableAtEachSize(page) {
     await nextPicture(page);
     await nextPicture(page);
     expect.soft(await page.evaluate(findOverlaps), `at ${width}x${height}`).toEqual([]);
-    const slider = await page.locator('.playback .time').boundingBox();
-    if (slider) expect.soft(slider.width, `the slider at ${width}x${height}`).toBeGreaterThanOrEqual(100);
+    for (const slider of await page.locator('.playback .time:visible').all()) {
+      expect.soft((await slider.boundingBox()).width, `the slider at ${width}x${height}`).toBeGreaterThanOrEqual(100);
+    }
   }
 }
 

@@ -60,7 +60,10 @@ impl Player {
     }
 
     pub(crate) fn enter_counterexample(&mut self, found: Counterexample, then: Action) {
-        self.emit(Effect::AddHistoryEntry);
+        // With `find=1`, the reader has come for the first counterexample, so Back leads to the page with the link.
+        if !std::mem::take(&mut self.visit.settings.find) {
+            self.emit(Effect::AddHistoryEntry);
+        }
         if self.counterexample().is_none() {
             self.then_send(ToWorker::Save, Purpose::KeepOwnRun);
         }

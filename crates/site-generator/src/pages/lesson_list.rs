@@ -20,6 +20,7 @@ pub fn path(words: &Words, home: &str) -> Result<Markup> {
             p { (words.text("path.subtitle")) }
         }
         ol { @for lesson in LessonId::ALL { (item(*lesson, words, home)?) } }
+        a.to-principles href={ (home) (LessonId::IdempotentReceiver) "/#principles" } { (words.text("game.principles")) }
     })
 }
 

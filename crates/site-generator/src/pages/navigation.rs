@@ -8,6 +8,9 @@ use player::host::url_params::FREE_PLAY;
 
 use crate::routes::{PageKind, Route};
 
+/// Without a question, the page of exercises opens with its answers showing.
+pub const FIRST_EXERCISE: &str = "?seed=1&question=winners";
+
 /// A page, and the ID of the part that the link leads to.
 type Link = (PageKind, Option<&'static str>);
 
@@ -19,7 +22,7 @@ const TASKS: [(&str, &[Link]); 5] = [
         &[
             (PageKind::Article, None),
             (PageKind::Home, Some("patterns")),
-            (PageKind::Lecturers, Some("animation")),
+            (PageKind::Article, Some("step-by-step")),
             (PageKind::Glossary, None),
         ],
     ),
@@ -69,7 +72,7 @@ impl Navigation<'_> {
         html! {
             section.below.by-task {
                 @for (task, links) in TASKS {
-                    div { h2 { (self.text(&format!("navigation.{task}"))) } (self.links(links)) }
+                    div { h2 { (self.text(&format!("navigation.{task}"))) } (self.links(task, links)) }
                 }
             }
         }
@@ -96,28 +99,31 @@ impl Navigation<'_> {
             } @else {
                 div.menu-of-task {
                     button type="button" popovertarget={ "to-" (task) } { (name) (icon("M5 9L12 16L19 9")) }
-                    div id={ "to-" (task) } popover { strong { (name) } (self.links(links)) }
+                    div id={ "to-" (task) } popover { strong { (name) } (self.links(task, links)) }
                 }
             }
         }
     }
 
-    fn links(&self, links: &[Link]) -> Markup {
-        html! { @for link in links { (self.link(*link)) } }
+    fn links(&self, task: &str, links: &[Link]) -> Markup {
+        html! { @for link in links { (self.link(task, *link)) } }
     }
 
-    /// A page's name and a few words about it.
-    fn link(&self, link: Link) -> Markup {
+    /// A page's name and a few words about it. A name that the task's heading has just said is only read aloud.
+    fn link(&self, task: &str, link: Link) -> Markup {
         let name = match link {
             (PageKind::Home, _) => "site.lessons".to_string(),
             (_, Some(part)) => format!("navigation.{part}"),
-            (PageKind::Lecturers, None) => "navigation.questions".to_string(),
             (page, None) => format!("{}.link", page.name()),
         };
         let about = self.text(&format!("navigation.about.{}", link.1.unwrap_or(link.0.name())));
         html! {
             a href=(self.target(link)) aria-current=[self.current(link)] {
-                b { (self.text(&name)) } " " span { (about) }
+                @if self.text(&name) == self.text(&format!("navigation.{task}")) {
+                    span.unseen { (self.text(&name)) } " " b { (about) }
+                } @else {
+                    b { (self.text(&name)) } " " span { (about) }
+                }
             }
         }
     }
@@ -137,6 +143,7 @@ impl Navigation<'_> {
         match part {
             Some(part) => format!("{}#{part}", self.url(page)),
             None if page == PageKind::Sandbox => self.url(page) + FREE_PLAY,
+            None if page == PageKind::Exercises => self.url(page) + FIRST_EXERCISE,
             None => self.url(page),
         }
     }

@@ -19,7 +19,7 @@ const PRINCIPLES: [(&str, LessonId); 8] = [
 pub fn section(words: &Words) -> Markup {
     html! {
         section.below {
-            h2 #principles { (words.text("path.principles")) }
+            h2 #principles { (words.text("game.principles")) }
             ul.principles {
                 @for (key, lesson) in PRINCIPLES {
                     li {

@@ -37,7 +37,7 @@ pub struct TextPage<'a> {
 impl TextPage<'_> {
     pub fn main(&self, kind: PageKind) -> Result<Markup> {
         let parts = match kind {
-            PageKind::Incidents => incidents::cards(self.words)?,
+            PageKind::Incidents => incidents::cards(self.words),
             PageKind::Bug(bug) => incidents::bug_page(bug, self.words),
             PageKind::Homework => homework::section(self.words)?,
             PageKind::Glossary => {

@@ -168,7 +168,7 @@ pub(super) fn figure(name: &str, words: &Words) -> Result<Markup> {
     let film = film.with_context(|| format!("article.toml names {name}, which is no film"))?;
     let shared = film.scenario.shared_stops.unwrap_or(0);
     Ok(html! {
-        figure.film data-film=(name) data-starts[film.starts] {
+        figure.film id={ "film-" (name) } data-film=(name) data-starts[film.starts] {
             div.film-picture role="img" aria-label=(film.camera.describe(&film.frames[0][0], words)) { (PreEscaped(key_picture(film.scene_at(0, 0), words))) }
             div.captions {
                 @if shared > 0 { ol { @for stop in 0..shared { (film.caption(0, stop, words)) } } }

@@ -7,8 +7,10 @@ use anyhow::Result;
 use maud::{Markup, html};
 use model::lesson::LessonId::{self, *};
 use model::words::Words;
+use player::host::url_params::FREE_PLAY;
 
-use super::heading;
+use super::navigation::FIRST_EXERCISE;
+use super::{heading, prepared_slides};
 use crate::routes::PageKind;
 
 struct Section {
@@ -57,6 +59,8 @@ pub fn main(lang: &str, words: &Words) -> Result<Markup> {
                 (task(section.task, section.text("try", words), words))
                 @if number == ESSENTIAL { (summary(words)?) }
             }
+            (animations(words)?)
+            (ways_on(words))
         }
     })
 }
@@ -100,6 +104,26 @@ fn paragraph(line: &str) -> Markup {
         @for (nth, part) in line.split('_').enumerate() {
             @if nth % 2 == 1 { a href=(PAPER) { (part) } } @else { (marked(part)) }
         }
+    }
+}
+
+fn animations(words: &Words) -> Result<Markup> {
+    Ok(html! {
+        h2 #step-by-step { (words.text("navigation.step-by-step")) }
+        p { (text("animations", words)) }
+        ol.animations {
+            @for topic in prepared_slides::topics() {
+                li { a href=(prepared_slides::url_to_watch(topic)?) { (words.text(&format!("topic.{topic}.title"))) } }
+            }
+        }
+    })
+}
+
+fn ways_on(words: &Words) -> Markup {
+    html! {
+        h2 #your-turn { (text("your-turn", words)) }
+        p { a href={ "../sandbox/" (FREE_PLAY) "#things-to-try" } { (words.text("experiment.name")) } ": " (text("to-tasks", words)) }
+        p { a href={ "../exercises/" (FIRST_EXERCISE) } { (words.text("exercises.link")) } ": " (text("to-exercises", words)) }
     }
 }
 

@@ -1,12 +1,14 @@
-//! Generates the glossary. Each entry has a definition, its section in the paper, and a link to a moment of a
-//! run that shows it.
+//! Generates the glossary. Each entry has a definition, its section in the paper, and usually a link to
+//! something that teaches it.
 
-mod moments;
+mod targets;
 
 use anyhow::Result;
 use maud::{Markup, html};
 use model::words::Words;
 use scene::text::concepts::Concept;
+
+use targets::Target;
 
 /// The text key and the first concept of each topic. A topic ends where the next one begins in
 /// [`Concept::ALL`].
@@ -36,14 +38,14 @@ pub fn entries(words: &Words) -> Result<Markup> {
 }
 
 fn entry(concept: Concept, words: &Words) -> Result<Markup> {
-    let moment = moments::link(concept)?;
-    let show = words.text(if moment.is_violation { "glossary.show-violation" } else { "glossary.show" });
     Ok(html! {
         div {
             dt id=(concept.id()) { (label(concept, words)) }
             dd {
                 (words.text(&format!("glossary.definition.{}", concept.id()))) " "
-                a.moment href=(moment.url) aria-describedby=(concept.id()) { (show) }
+                @if let Some(target) = Target::of(concept) {
+                    a.taught-in href=(target.url()?) aria-describedby=(concept.id()) { (target.name(words)) }
+                }
             }
         }
     })

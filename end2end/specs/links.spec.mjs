@@ -1,0 +1,42 @@
+// The ways between the pages, as a learner follows them.
+import { Playground } from '../support/page.mjs';
+import { test, expect } from '../support/test.mjs';
+
+test('"Step by step" leads to an animation, which stops at its last press and leads to the list again', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('en/glossary/');
+  await page.getByRole('button', { name: 'Learn' }).click();
+  await page.getByRole('link', { name: /^Step by step/ }).click();
+  await expect(page.locator('.animations a')).toHaveCount(14);
+  await page.getByRole('link', { name: 'An election', exact: true }).click();
+  await new Playground(page).ready();
+  await expect(page.locator('#button-crash-leader')).toBeHidden();
+
+  const forward = page.getByRole('button', { name: 'Step forward' });
+  for (let press = 0; press < 6; press++) await forward.click();
+  await expect(forward).toBeDisabled();
+  await expect(page.locator('.presses .done')).toHaveCount(6);
+  for (const key of ['ArrowRight', 'c', 'ArrowLeft']) await page.keyboard.press(key);
+  await expect(page.locator('.presses .done')).toHaveCount(5);
+
+  await forward.click();
+  await page.getByRole('link', { name: 'All animations' }).click();
+  await expect(page.getByRole('heading', { name: 'Step by step' })).toBeInViewport({ ratio: 1 });
+});
+
+test('Back leaves a comparison for the page that has linked to it', async ({ page }) => {
+  await page.goto('en/how-raft-works/');
+  const link = page.locator('a[href*="votes:many"]');
+  await link.click();
+  await expect(page.locator('.ways-on .onward:visible')).toHaveText('To the rules');
+  await page.goBack();
+  await expect(link).toBeInViewport();
+});
+
+test('a lesson opens with the problem that the previous one has left', async ({ page }) => {
+  await Playground.open(page, 'en/leader-and-followers/', {});
+  const sentence = page.getByText('So the shop gets five servers.');
+  await expect(sentence).toBeInViewport();
+  await page.locator('.moves .main').click();
+  await expect(sentence).toBeHidden();
+});
