@@ -274,7 +274,10 @@
     byId('spoken').replaceChildren(...screen.spoken.map(text => element('li', '', text)));
     // New logs come from a button, and nothing else would tell a screen reader of them.
     const isNew = query.has('seed') && shown && (screen.logs !== shown.logs || screen.task !== shown.task);
-    if (isNew) setText('announced', [screen.heading, screen.task, ...screen.spoken].join(' '));
+    if (isNew) {
+      setText('announced', [screen.heading, screen.task, ...screen.spoken].join(' '));
+      scrollTo(0, 0);
+    }
     if (screen.word !== shown?.word || screen.detail !== shown.detail) {
       const parts = screen.word || screen.detail ? [element('b', screen.is_bad ? 'bad' : '', screen.word), ` ${screen.detail}`] : [];
       byId('verdict').replaceChildren(...parts);
@@ -298,7 +301,8 @@
   function showLinks({ run, terms: count }) {
     byId('slide').hidden = !run || !count;
     const terms = `&panels=ring-logs&stride=term&presses=${count}`;
-    const links = { continue: '', play: `${terms}&at=0&controls=steps`, slide: `${terms}&step=last&make-slide=1` };
+    const title = new URLSearchParams({ title: byId('play').dataset.title ?? '' });
+    const links = { continue: '', play: `${terms}&at=0&controls=steps&${title}`, slide: `${terms}&step=last&make-slide=1` };
     for (const [id, parameters] of Object.entries(links)) {
       const isOffered = run && (id === 'continue' || count > 0);
       Object.assign(byId(id), { role: 'link', ariaDisabled: String(!isOffered) });
@@ -343,13 +347,14 @@
     showMainAction();
   }
 
-  /** Once the answer is checked, "New logs" takes the place of "Check my answer", and its focus. */
+  /** Once the answer is checked, "New logs" takes the place of "Check my answer", and its focus. The history can then be played. */
   function showMainAction() {
     const check = byId('check-answer');
     const next = byId('new-logs');
     const hadFocus = document.activeElement?.matches('#check-answer, #new-logs.main');
     check.hidden = Boolean(given);
     next.className = `btn practising ${given ? 'main large' : 'plain'}`;
+    byId('play').className = given && byId('play').hasAttribute('href') ? 'btn plain' : 'btn main large checking';
     if (hadFocus) (given ? next : check).focus({ preventScroll: true });
   }
 

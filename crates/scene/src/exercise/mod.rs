@@ -71,15 +71,10 @@ pub fn check(
     let solution = Solution::of(picture);
     let answered = question.unwrap_or(Question::Occur);
 
-    // The sandbox can play the history of logs that can occur.
-    let mut run = None;
-    let mut run_notes = Vec::new();
-    if let Some(history) = solution.history() {
-        run = Some(picture.to_string());
-        if answered == Question::Occur {
-            run_notes = text.remarks(history);
-        }
-    }
+    let run_notes = match solution.history() {
+        Some(history) if answered == Question::Occur => text.remarks(history),
+        _ => Vec::new(),
+    };
 
     Screen {
         heading: heading(&text, answered),
@@ -87,7 +82,6 @@ pub fn check(
         answer: Answer::to(answered, &text, &solution),
         short_answers: answer::in_short(&text, &solution),
         is_bad: matches!(solution.verdict, Verdict::Impossible(_) | Verdict::NotElected(_)),
-        run,
         run_notes,
         ..solution.illustrate(&text, question, round, room)
     }
@@ -139,6 +133,8 @@ impl Solution {
         {
             screen.spoken.extend(lines);
         }
+        // The sandbox can play the history of logs that can occur.
+        screen.run = self.history().map(|_| text.picture.to_string());
         Screen { terms: self.history().unwrap_or_default().len(), ..screen }
     }
 }

@@ -95,11 +95,11 @@ fn actions(words: &Words) -> Markup {
     let text = |key: &str| words.text(&format!("exercises.{key}"));
     html! {
         div.actions.live {
-            a #play .btn.main.large.checking { (icon("play")) (text("play")) }
-            a id="continue" .btn.plain.checking { (text("continue")) }
-            button #hide-answer .btn.plain.checking type="button" { (text("hide-answer")) }
             button #check-answer .btn.main.large.practising type="button" { (text("check-answer")) }
             button #new-logs .btn.plain.practising type="button" { (icon("retry")) (text("new-logs")) }
+            a #play .btn.main.large.checking data-title=(text("play-title")) { (icon("play")) (text("play")) }
+            a id="continue" .btn.plain.checking { (text("continue")) }
+            button #hide-answer .btn.plain.checking type="button" { (text("hide-answer")) }
             button #hand-out .btn.plain type="button" aria-haspopup="dialog" { (icon("share")) (text("share")) }
         }
     }
