@@ -9,7 +9,7 @@ use leptos::prelude::*;
 use leptos::web_sys::{HtmlElement, PointerEvent};
 use wasm_bindgen::JsCast;
 
-use crate::browser::page_config::attribute;
+use crate::browser::page_config::{attribute, set_attribute};
 
 /// The ring is hidden after the pointer has been still for this long.
 const IDLE_TIMEOUT: Duration = Duration::from_millis(2_500);
@@ -18,19 +18,18 @@ const IDLE_TIMEOUT: Duration = Duration::from_millis(2_500);
 pub fn install() {
     let Ok(ring) = document().create_element("div") else { return };
     ring.set_class_name("pointer-ring");
-    let hidden = ring.set_attribute("aria-hidden", "true").and_then(|()| ring.set_attribute("hidden", ""));
+    let hidden = ring.set_attribute("aria-hidden", "true");
     let body = document().body().map(|body| body.append_child(&ring));
     if hidden.is_err() || !matches!(body, Some(Ok(_))) {
         return;
     }
     let ring: HtmlElement = ring.unchecked_into();
-    let moved = ring.clone();
+    set_idle();
     let idle_timer = Cell::new(None::<TimeoutHandle>);
     window_event_listener_untyped("pointermove", move |event| {
         if attribute("data-present").is_some() {
-            move_ring(&moved, event.unchecked_ref());
-            let idle_ring = moved.clone();
-            let next = set_timeout_with_handle(move || idle_ring.set_hidden(true), IDLE_TIMEOUT).ok();
+            move_ring(&ring, event.unchecked_ref());
+            let next = set_timeout_with_handle(set_idle, IDLE_TIMEOUT).ok();
             if let Some(last) = idle_timer.replace(next) {
                 last.clear();
             }
@@ -39,7 +38,7 @@ pub fn install() {
     window_event_listener_untyped("pointerout", move |event| {
         let event: &PointerEvent = event.unchecked_ref();
         if event.related_target().is_none() {
-            ring.set_hidden(true);
+            set_idle();
         }
     });
 }
@@ -49,7 +48,9 @@ fn move_ring(ring: &HtmlElement, event: &PointerEvent) {
     let to = format!("translate({}px, {}px)", event.client_x(), event.client_y());
     // The property name is valid, so this cannot fail.
     let _ = style.set_property("transform", &to);
-    if ring.hidden() {
-        ring.set_hidden(false);
-    }
+    set_attribute("data-pointer", None);
+}
+
+fn set_idle() {
+    set_attribute("data-pointer", Some("idle"));
 }
