@@ -118,10 +118,19 @@ for (const lang of sample(['en', 'ko'], it => it === 'en')) {
   }
 }
 
+/** From `replay hunt --rule log:ack-before-sync`. */
+const LOST_PURCHASE = 'v4EQAABQEDAQNsb2cPYWNrLWJlZm9yZS1zeW5jAgdzeW5jLW1z9AMJY3VzdG9tZXJzAQcABQAAEHsAAAAACgICAQIBAAAABQKVJQoCAgABAQIAAAABAAEBmqvPCY45';
+
+test('the link to a failure in the table of grades', async ({ page }) => {
+  await page.goto(`en/sandbox/?cause=1&s=${LOST_PURCHASE}`);
+  await expect(page.locator('.chain')).toBeVisible();
+  await expectUsableAtEachSize(page);
+});
+
 const FULL_ROWS = {
   'home in the Raft view': () => 'en/?view=raft&autoplay=0',
   '"Free play"': () => 'en/sandbox/?view=raft&paper=1&embed=1&id=one',
-  'a slide as a page': async page => (await slideUrl(page)).replace('embed=1&present=1&', ''),
+  'a slide as a page': async page => String(await slideUrl(page)).replace('embed=1&present=1&', ''),
 };
 
 for (const [name, url] of Object.entries(FULL_ROWS)) {
