@@ -29,7 +29,8 @@ pub fn PinnedDecision(store: Store, is_changed: bool) -> impl IntoView {
     let part =
         |(text, class): (String, Option<String>)| view! { <span class=class prop:textContent=text></span> };
     let sentences = move |Decision { line, check }| {
-        view! { <p class="decided">{line.parts.into_iter().map(part).collect_view()}</p>{check.map(|it| reason(store, it))} }
+        let is_only_badge = line.text().chars().count() == 1;
+        view! { <p class="decided" class:only-badge=is_only_badge>{line.parts.into_iter().map(part).collect_view()}</p>{check.map(|it| reason(store, it))} }
     };
     view! { <div class="pinned-decision" data-foremost=is_foremost>{move || decided.get().map(sentences)}</div> }
 }

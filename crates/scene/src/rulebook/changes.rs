@@ -1,7 +1,7 @@
 //! The sentences in which a run's rules differ from Raft's. A changed word means nothing without its sentence.
 
 use model::frame::Frame;
-use model::rules::Rules;
+use model::rules::{Rule, Rules, WebState};
 use model::words::{Words, particle_after};
 
 use super::note::mistakes;
@@ -45,7 +45,9 @@ impl Changes {
             }
         }
 
-        for bug in named_bugs().into_iter().filter(|bug| rules.has(*bug)) {
+        // The rulebook has no web servers, but a URL can have their rule.
+        let bugs = named_bugs().into_iter().chain([Rule::WebState(WebState::InWebServers)]);
+        for bug in bugs.filter(|bug| rules.has(*bug)) {
             let text = |part: &str| words.text(&format!("bug.{}.{part}", bug.value())).to_string();
             pieces.push(Piece::Text(" ".into()));
             pieces.push(Piece::Changed { old: None, new: text("name") });
@@ -100,7 +102,6 @@ fn pieces_of_rule(
 mod tests {
     use super::*;
     use crate::cluster::tests::words;
-    use model::rules::Rule;
 
     #[test]
     fn every_wrong_rule_has_a_whole_sentence() {
