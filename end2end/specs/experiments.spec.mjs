@@ -9,7 +9,7 @@ const button = (page, name) => page.getByRole('button', { name, exact: true });
 const keptRun = page => page.evaluate(() => sessionStorage.getItem('playground.sandbox'));
 
 for (const viewport of [{ width: 1280, height: 680 }, { width: 390, height: 664 }]) {
-  test(`the keyboard leads from the offer to an answer without scrolling, at ${viewport.width} px`, async ({ page }) => {
+  test(`the keyboard leads from the offer to an answer without scrolling, at ${viewport.width} px`, { tag: viewport.width === 390 ? '@core' : [] }, async ({ page }) => {
     await page.setViewportSize(viewport);
     await Playground.open(page, 'en/sandbox/', FREE_PLAY);
     await page.getByRole('button', { name: /^Things to try/ }).press('Enter');

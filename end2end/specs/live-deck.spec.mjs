@@ -47,7 +47,7 @@ async function clickCentre(page, control) {
   await page.mouse.click(x + width / 2, y + height / 2);
 }
 
-test('each card preloads, plays when shown, stays clear of the deck, and prints', async ({ page, browserName }) => {
+test('each card preloads, plays when shown, stays clear of the deck, and prints', { tag: '@core' }, async ({ page, browserName }) => {
   const deck = await deckOf(page, CARDS);
   await page.goto(deck);
   for (const [nth, card] of CARDS.entries()) {

@@ -2,6 +2,7 @@
 //! simulation's trace alone.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 use std::sync::Mutex;
 
 use model::command::{Command, Timed};
@@ -189,11 +190,21 @@ fn claims(episode: &EpisodeView, trace: &Trace, follows_repetition: bool) -> Vec
 }
 
 #[test]
-#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn a_settled_episode_shows_what_mattered_and_agrees_with_the_debits() {
+    check_episodes(0..20);
+}
+
+#[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
+fn each_claim_applies_and_holds_in_many_runs() {
+    assert_eq!(check_episodes(0..sample_size(200, 5_000)), 9);
+}
+
+/// Returns how many of the claims have applied.
+fn check_episodes(seeds: Range<u32>) -> usize {
     let checked = Mutex::new(BTreeSet::new());
     let broken = Mutex::new(BTreeMap::new());
-    parallel_for_each(0..sample_size(200, 5_000), |seed| {
+    parallel_for_each(seeds, |seed| {
         let mut start = if seed % 3 == 0 { Start::home(seed) } else { Start::paper(seed) };
         start.rules.extend((seed % 7 == 0).then(|| rule("dedupe:off")));
         let mut last_repeated = 0;
@@ -236,5 +247,5 @@ fn a_settled_episode_shows_what_mattered_and_agrees_with_the_debits() {
     });
     let broken = broken.into_inner().unwrap();
     assert!(broken.is_empty(), "{broken:#?}");
-    assert_eq!(checked.into_inner().unwrap().len(), 9, "each claim has applied");
+    checked.into_inner().unwrap().len()
 }

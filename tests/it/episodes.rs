@@ -783,10 +783,21 @@ fn random_world(seed: u32) -> World {
 }
 
 #[test]
-#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn every_line_is_true_of_its_moment_and_every_takeaway_of_the_present() {
-    let (languages, lessons, runs) =
-        (["en", "ko"].map(words), lessons_and_incidents(), sample_size(400, 5_000));
+    check_lines(20, &[]);
+}
+
+#[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
+fn every_line_occurs_and_is_true_in_many_runs_and_all_lessons() {
+    let seen = check_lines(sample_size(400, 5_000), &lessons_and_incidents());
+    let patterns = LINES.iter().chain(TAKEAWAYS).map(|(pattern, _)| *pattern);
+    assert_eq!(patterns.filter(|it| !seen.contains(it)).collect::<Vec<_>>(), [""; 0], "these never occurred");
+}
+
+/// Plays random runs and lessons, and returns the patterns that have occurred.
+fn check_lines(runs: u32, lessons: &[LessonId]) -> BTreeSet<&'static str> {
+    let languages = ["en", "ko"].map(words);
     let (seen, false_ones) = (Mutex::new(BTreeSet::new()), Mutex::new(BTreeMap::new()));
     let indexed = Mutex::new(BTreeSet::new());
     parallel_for_each(0..runs + lessons.len() as u32, |seed| {
@@ -835,8 +846,7 @@ fn every_line_is_true_of_its_moment_and_every_takeaway_of_the_present() {
     let (seen, false_ones) = (seen.into_inner().unwrap(), false_ones.into_inner().unwrap());
     assert!(false_ones.is_empty(), "{false_ones:#?}");
     assert_eq!(indexed.into_inner().unwrap(), BTreeSet::new(), "these name an index");
-    let patterns = LINES.iter().chain(TAKEAWAYS).map(|(pattern, _)| *pattern);
-    assert_eq!(patterns.filter(|it| !seen.contains(it)).collect::<Vec<_>>(), [""; 0], "these never occurred");
+    seen
 }
 
 #[test]

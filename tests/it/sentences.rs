@@ -2,6 +2,7 @@
 //! shown with. The checks read the English words and the servers' state, and nothing that chose those words.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 use std::sync::Mutex;
 
 use model::frame::{Answer, Role, Server};
@@ -82,12 +83,24 @@ fn start(seed: u32, view: View) -> Start {
 }
 
 #[test]
-#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn no_sentence_is_false_after_random_clicks() {
+    check_sentences(0..20);
+}
+
+#[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
+fn every_sentence_occurs_and_is_true_in_many_runs() {
+    let seen = check_sentences(0..sample_size(1_000, 5_000));
+    let unseen: Vec<_> = CLAIMS.iter().map(|(pattern, _)| pattern).filter(|it| !seen.contains(*it)).collect();
+    assert!(unseen.is_empty(), "these sentences never occurred: {unseen:?}");
+}
+
+/// Returns the patterns that have occurred.
+fn check_sentences(seeds: Range<u32>) -> Vec<&'static str> {
     let words = words("en");
     // For each pattern, how often it was checked and the first frame that contradicts it.
     let checked = Mutex::new(BTreeMap::<&str, (u32, Option<String>)>::new());
-    parallel_for_each(0..sample_size(1_000, 5_000), |seed| {
+    parallel_for_each(seeds, |seed| {
         let view = [View::Story, View::Story, View::Raft][seed as usize % 3];
         let (mut screen, mut rng) = (Screen::open(start(seed, view), view), Rng::new(seed, 77));
         screen.frame_ms = 100.0;
@@ -122,8 +135,6 @@ fn no_sentence_is_false_after_random_clicks() {
     let checked = checked.into_inner().unwrap();
     let failures: Vec<&String> = checked.values().filter_map(|(_, failure)| failure.as_ref()).collect();
     assert!(failures.is_empty(), "{failures:#?}");
-    let unseen: Vec<_> =
-        CLAIMS.iter().map(|(pattern, _)| pattern).filter(|it| !checked.contains_key(*it)).collect();
-    assert!(unseen.is_empty(), "these sentences never occurred: {unseen:?}");
     println!("{} claims checked", checked.values().map(|(count, _)| count).sum::<u32>());
+    checked.into_keys().collect()
 }

@@ -315,7 +315,6 @@ fn playing_a_hostile_run_does_not_panic() {
 }
 
 #[test]
-#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn a_shared_run_opens_in_the_same_state() {
     for seed in 0..20 {
         let mut driver = Driver::new();
