@@ -1,7 +1,7 @@
 //! Writes the files of a release into `dist-release/`: the site, and `replay` for this computer's platform.
 
 use std::io::{Cursor, Write};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};
 
@@ -16,6 +16,7 @@ pub const FOLDER: &str = "dist-release";
 pub const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 const LICENSES: [&str; 3] = ["LICENSE-MIT", "LICENSE-APACHE", "LICENSE-CC-BY-4.0"];
+const NPM_FILES: [&str; 3] = ["package.json", "README.md", "xtask/open.mjs"];
 const TEXTS: &str = "locales";
 const SAMPLE_RUN: &str = "tests/released/run.txt";
 
@@ -36,7 +37,7 @@ and open http://localhost:8000/
 를 실행하고 http://localhost:8000/ 을 여세요.
 ";
 
-/// Writes the single file, a zip of the site, and the checksums. Fails if a text is missing in Korean.
+/// Writes the single file, a zip of the site, the npm package, and the checksums. Fails if a text is missing in Korean.
 pub fn site(url: Option<&str>) -> Result<()> {
     dist::write_site(true, url.map(|url| ("SITE_URL", url)).into_iter().chain([("COMPLETE", "1")]))?;
     dist::print_sizes()?;
@@ -47,10 +48,27 @@ pub fn site(url: Option<&str>) -> Result<()> {
         contents.push((file.strip_prefix("dist")?.to_string_lossy().replace('\\', "/"), fs::read(file)?));
     }
     write_zip(&name, &contents)?;
+    write_npm_package(&name)?;
     fs::copy("dist/playground.html", format!("{FOLDER}/{name}.html"))?;
     let sums = checksums(Path::new(FOLDER))?;
     print!("\n{sums}");
     Ok(fs::write(format!("{FOLDER}/SHA256SUMS"), sums)?)
+}
+
+/// Does not call `npm pack`, whose `prepare` script would build the site again, without its address.
+fn write_npm_package(name: &str) -> Result<()> {
+    let staging = Path::new("target/package");
+    files::remove(staging)?;
+    let mut contents = files::below(Path::new("dist"))?;
+    contents.extend(LICENSES.iter().chain(&NPM_FILES).map(PathBuf::from));
+    for file in contents {
+        let copy = staging.join(&file);
+        fs::create_dir_all(copy.parent().unwrap_or(staging))?;
+        fs::copy(file, copy)?;
+    }
+    // npm would warn about that script at each install.
+    tools::run(Command::new(tools::NPM).args(["pkg", "delete", "scripts"]).current_dir(staging))?;
+    tools::run(Command::new("tar").args(["-czf", &format!("{FOLDER}/{name}.tgz"), "-C", "target", "package"]))
 }
 
 pub fn host_target() -> Result<String> {
@@ -162,7 +180,7 @@ mod tests {
 
     #[test]
     fn the_files_that_a_release_needs_exist() {
-        for name in LICENSES.iter().chain(&[TEXTS, SAMPLE_RUN]) {
+        for name in LICENSES.iter().chain(&NPM_FILES).chain(&[TEXTS, SAMPLE_RUN]) {
             assert!(Path::new("..").join(name).exists(), "{name}");
         }
     }
