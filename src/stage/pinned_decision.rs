@@ -1,4 +1,4 @@
-//! What one side of a comparison has decided at the turning point. Its place is reserved from the start.
+//! Shows the decision of one side of a comparison at the turning point. Its place is reserved from the start.
 
 use leptos::prelude::*;
 

@@ -47,7 +47,7 @@ pub struct TurningPoint {
     /// In the run under the changed rules.
     pub event_number: u64,
     pub server: ServerId,
-    /// What the server does, and what it would do under the correct rules. `None` for nothing.
+    /// The server's decision, and its decision under the correct rules. `None` for nothing.
     pub wrong: Option<Explanation>,
     pub correct: Option<Explanation>,
     /// The chain forks here, but the comparison's other run is correct throughout, and may have gone another way. These

@@ -12,7 +12,7 @@ use super::takeaway::requests;
 use crate::narration::initial_account;
 use crate::narration::ledger::{Ledger, has_asked_to_sell};
 
-/// What each customer saw after the previous event.
+/// The accounts as the customers saw them after the previous event.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Accounts(SortedMap<ClientId, Totals>);
 
