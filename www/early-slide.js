@@ -45,7 +45,7 @@ const earlySlide = (() => {
       });
       // `slide-element.js` then repeats its press, which may have come before anybody listened.
       if (window.name === 'consensus-slide') window.parent.postMessage('consensus-slide:found', '*');
-      loading = mayDownload.then(loadRecording);
+      loading = mayDownload.then(loadFilm);
     }
     const words = await loader.ownWords();
     if (!early.offer({ answer, stop })) return;
@@ -91,7 +91,7 @@ const earlySlide = (() => {
   }
 
   /** Loads the picture of each press, if the URL is that of a prepared slide. */
-  async function loadRecording() {
+  async function loadFilm() {
     const topic = query.get('topic') ?? '';
     if (!BUILD.topics.includes(topic) || 'single' in html.dataset || playground.hasSharedRun(location.hash)) return;
     try {
@@ -123,7 +123,7 @@ const earlySlide = (() => {
   function go(wanted) {
     if (isStopped || wanted === (press ?? opening)) return;
     press = wanted;
-    loading ??= loadRecording();
+    loading ??= loadFilm();
     retryApp?.();
     show();
   }
@@ -153,7 +153,7 @@ const earlySlide = (() => {
    */
   async function carryOn(retry) {
     if (!early.hasPresses()) return false;
-    await (loading ??= loadRecording());
+    await (loading ??= loadFilm());
     if (!recorded.length) return false;
     if (!retryApp) counter.textContent = (await loader.ownWords())['card.recorded'];
     bar.classList.add('without-app');

@@ -1,4 +1,4 @@
-// Owns the input until the app takes over. Presses, shortcuts and clicker keys go into one queue. A recording
+// Owns the input until the app takes over. Presses, shortcuts and clicker keys go into one queue. A film
 // (`early-home.js`, `early-slide.js`) answers them from the front for as long as it can, and the app gets the rest in
 // the same order (`src/browser/handover.rs`).
 /* global playground */
@@ -12,7 +12,7 @@
  * @property {boolean} [isOnStage] Whether the key goes to the stage's shortcuts.
  * @property {number} [direction] On a slide, 1 for forward and -1 for back.
  *
- * @typedef {object} Recording
+ * @typedef {object} EarlyFilm
  * @property {(input: EarlyInput) => boolean} answer Returns false if the input needs the app.
  * @property {() => object} stop Returns its position, as `Early` in `crates/player/src/page.rs`.
  */
@@ -39,8 +39,8 @@ const early = (() => {
   let queue = [];
   /** @type {'script' | 'handing-over' | 'app' | 'next-page'} */
   let owner = 'script';
-  /** @type {Recording | undefined} */
-  let recording;
+  /** @type {EarlyFilm | undefined} */
+  let film;
   let isReplaying = false;
 
   const isQuestion = () => html.matches('.ask');
@@ -164,7 +164,7 @@ const early = (() => {
   }
 
   function answerQueue() {
-    while (owner === 'script' && queue.length && recording?.answer(queue[0])) queue.shift();
+    while (owner === 'script' && queue.length && film?.answer(queue[0])) queue.shift();
     html.toggleAttribute('data-waits', queue.length > 0);
   }
 
@@ -174,12 +174,12 @@ const early = (() => {
   }
 
   /**
-   * Lets a recording answer, unless the app was quicker. Returns whether it may.
-   * @param {Recording} loaded
+   * Lets a film answer, unless the app was quicker. Returns whether it may.
+   * @param {EarlyFilm} loaded
    */
   function offer(loaded) {
     if (owner !== 'script') return false;
-    recording = loaded;
+    film = loaded;
     document.querySelector('main')?.append(announcer);
     return true;
   }
@@ -190,12 +190,12 @@ const early = (() => {
   }
 
   /**
-   * Stops the recording, and returns its position and the queue. New input joins the queue until the app has emptied
+   * Stops the film, and returns its position and the queue. New input joins the queue until the app has emptied
    * it, so nothing is lost while the run opens, and nothing overtakes.
    */
   function takeOver() {
     if (owner === 'script') owner = 'handing-over';
-    return { position: recording?.stop() ?? {}, replayNext };
+    return { position: film?.stop() ?? {}, replayNext };
   }
 
   /** Sends the oldest input to the app's own listeners. Returns false if there is none. */

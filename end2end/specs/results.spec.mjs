@@ -1,4 +1,4 @@
-// The result of an experiment stays in sight where there is no room for the episode's list.
+// The result of an episode stays in sight where there is no room for the episode's list.
 import { Playground } from '../support/page.mjs';
 import { test, expect } from '../support/test.mjs';
 

@@ -1,4 +1,4 @@
-//! The result of an experiment on a page that has a single headline instead of the episode's list. The question, its
+//! The result of an episode on a page that has a single headline instead of the list. The question, its
 //! answer, the press and the deciding line take the headline's place until the next action.
 
 use leptos::prelude::*;
@@ -21,16 +21,16 @@ pub fn is_shown(store: Store) -> Memo<bool> {
     frame_memo(store, move |frame| {
         let Some(episode) = &frame.episode else { return false };
         let is_answered = episode.takeaway.is_some() && episode.question != Question::Arrival;
-        let is_experiment = matches!(store.page(), Page::Home | Page::Sandbox) && !has_own_words;
+        let is_free_play = matches!(store.page(), Page::Home | Page::Sandbox) && !has_own_words;
         let stride = if store.shows_raft() { Stride::Raft } else { Stride::Story };
         let mut steps = frame.step.iter().chain(frame.passed_steps.iter().map(|passed| &passed.step));
         let is_at_step = !store.playing.get() && steps.any(|step| step.line.stride <= stride);
-        is_answered && is_experiment && !is_at_step
+        is_answered && is_free_play && !is_at_step
     })
 }
 
 #[component]
-pub fn ExperimentResult(store: Store) -> impl IntoView {
+pub fn EpisodeResult(store: Store) -> impl IntoView {
     let episode = frame_memo(store, move |frame| {
         EpisodeView::in_detail(frame, detail(store), &store.words()).unwrap_or_default()
     });

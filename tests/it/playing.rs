@@ -205,7 +205,7 @@ fn only_a_host_command_that_moves_the_run_ends_a_wait() {
 }
 
 #[test]
-fn starting_over_clears_a_rehearsal_but_keeps_the_shared_experiment() {
+fn starting_over_clears_a_rehearsal_but_keeps_the_shared_run() {
     let prepared = after("sandbox?paper=1", [Action::Crash, Action::Seek(Time::from_ms(4_000))]);
     let url = format!("sandbox?embed=1&id=a&s={}", World::of(prepared.driver).share());
     let mut resumed = reloaded(&url, &after(&url, [Action::Crash]));

@@ -1,4 +1,4 @@
-//! What stays on the screen after an experiment. A star marks the deciding line.
+//! What stays on the screen after a press. A star marks the deciding line.
 
 use model::command::Command;
 use model::frame::{Fact, Frame, MessageKind};

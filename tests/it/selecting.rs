@@ -1,4 +1,4 @@
-//! The sandbox's picture, list and selection during random experiments, and the wait while the user chooses.
+//! The sandbox's picture, list and selection during random play, and the wait while the user chooses.
 
 use model::command::Command;
 use model::frame::{Frame, MessageKind, PACKETS_MAX, Role};
@@ -32,8 +32,8 @@ const LAPTOP: Viewport = Viewport {
 };
 const PHONE: Viewport = Viewport { width: 378.0, height: 354.0, list: Point::new(0.0, 0.0), ..LAPTOP };
 
-/// Checks the screen after each action of random experiments.
-fn experiment(mut check: impl FnMut(&Screen, &mut Rng)) {
+/// Checks the screen after each action of random play.
+fn play_at_random(mut check: impl FnMut(&Screen, &mut Rng)) {
     for seed in 0..sample_size(12, 200) {
         let mut rng = Rng::new(seed, 131);
         let mut screen = Screen::free_play(seed);
@@ -77,7 +77,7 @@ fn read_mark(mark: &Shape, headings: &[Shape]) -> Option<u64> {
 #[ignore = "slow; `cargo xtask test --full` runs it"]
 fn the_marks_equal_the_values_of_the_selected_or_else_the_newest_leader() {
     let (mut read, mut folded, mut of_old_leader) = (0, 0, 0);
-    experiment(|Screen { frame, .. }, rng| {
+    play_at_random(|Screen { frame, .. }, rng| {
         let selected = pick(rng, &frame.servers);
         let owner = Some(&selected).filter(|it| it.role == Role::Leader).or(frame.leader());
         of_old_leader += usize::from(owner != frame.leader());
@@ -109,7 +109,7 @@ fn standing(frame: &Frame, previous: &Queue) -> Queue {
 
 #[test]
 fn the_list_equals_the_network() {
-    experiment(|Screen { frame, driver, .. }, _| {
+    play_at_random(|Screen { frame, driver, .. }, _| {
         let flights: Vec<u64> = driver.sim().network().flights().map(|(id, _)| id.0).collect();
         let queue = standing(frame, &Queue::default());
         let mut listed: Vec<u64> = queue.rows.iter().filter_map(Row::message).collect();
@@ -126,7 +126,7 @@ fn the_list_equals_the_network() {
 #[test]
 #[ignore = "slow; `cargo xtask test --full` runs it"]
 fn no_selection_moves_a_server_a_heading_or_a_tile() {
-    experiment(|Screen { frame, .. }, rng| {
+    play_at_random(|Screen { frame, .. }, rng| {
         let layout = RaftLayout::new(frame, pick(rng, &[LAPTOP, PHONE]));
         let is_story = rng.below(2) == 0;
         let places = |selected| {

@@ -113,7 +113,7 @@ pub fn app_files(wasm_files: Files, languages: &[Language]) -> Result<Files> {
     for language in languages {
         app.extend(words::language_files(language)?);
         app.extend([words::solver_file(language)?]);
-        app.extend(recordings(language)?);
+        app.extend(film_files(language)?);
     }
     if has_compressed_copies(&app) {
         let json = app.iter().filter(|(name, _)| name.ends_with(".json"));
@@ -125,7 +125,7 @@ pub fn app_files(wasm_files: Files, languages: &[Language]) -> Result<Files> {
 
 /// The films and the slides' pictures. They get only the texts of the app, so a resident generator can keep them until
 /// one of those changes.
-fn recordings(language: &Language) -> Result<Files> {
+fn film_files(language: &Language) -> Result<Files> {
     type Texts = BTreeMap<String, String>;
     static KEPT: Mutex<BTreeMap<&str, (Texts, Files)>> = Mutex::new(BTreeMap::new());
     let mut kept = KEPT.lock().expect("a panic ends the generator");

@@ -51,7 +51,7 @@ pub enum Part {
 
 /// A message flies for many milliseconds, so that commands fit in between. The jitter lets two candidates split the
 /// vote. With an instant disk, a server keeps every entry that it is drawn with, as in the paper.
-const EXPERIMENT_OPTIONS: [(&str, u32); 5] =
+const PAPER_OPTIONS: [(&str, u32); 5] =
     [("latency-ms", 10), ("jitter-ms", 5), ("sync-ms", 0), ("money", 1_000_000), ("stock", 1_000)];
 
 impl Start {
@@ -153,14 +153,14 @@ impl Start {
     /// The sandbox's run with `paper=1`. It opens between two rounds of heartbeats, whatever the seed.
     pub fn paper(seed: u32) -> Start {
         let mut start = Start { rules: PAPER.into(), at: Time::from_ms(800), ..Start::sandbox(seed) };
-        start.options.retain(|(name, _)| EXPERIMENT_OPTIONS.iter().all(|(own, _)| own != name));
-        start.options.extend(EXPERIMENT_OPTIONS.map(|(name, value)| (name.to_string(), value)));
+        start.options.retain(|(name, _)| PAPER_OPTIONS.iter().all(|(own, _)| own != name));
+        start.options.extend(PAPER_OPTIONS.map(|(name, value)| (name.to_string(), value)));
         start
     }
 
     /// Whether this run comes from [`Start::paper`], also through a link or with other rules.
-    pub fn is_for_experiments(&self) -> bool {
-        EXPERIMENT_OPTIONS
+    pub fn is_from_paper(&self) -> bool {
+        PAPER_OPTIONS
             .iter()
             .all(|(name, value)| self.options.iter().any(|it| it.0 == *name && it.1 == *value))
     }

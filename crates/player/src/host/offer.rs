@@ -99,7 +99,7 @@ pub struct Offer {
     /// Whether the run does not fit into a link.
     #[serde(skip)]
     pub is_too_long: bool,
-    /// Whether its code gets an `id`, so that an experiment resumes after a deck has unloaded the iframe.
+    /// Whether its code gets an `id`, so that its run resumes after a deck has unloaded the iframe.
     pub resumes: bool,
 }
 

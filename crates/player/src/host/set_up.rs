@@ -23,7 +23,7 @@ impl Player {
         let mut parameters = Vec::new();
         let mut rules = run.rules.clone();
         let mut options = run.options.clone();
-        if run.is_for_experiments() {
+        if run.is_from_paper() {
             let paper = Start::paper(run.seed);
             let is_on = |extension: &Rule| run.rules.iter().all(|rule| rule.pattern() != extension.pattern());
             parameters.push("paper=1".to_string());

@@ -22,7 +22,7 @@ pub struct Focus {
     pub is_explained: bool,
     /// The sandbox's Story view has faces and purchases instead of terms, indexes and marks.
     pub is_story: bool,
-    /// The words give the result of an experiment, so a cache hit that has decided it stays marked.
+    /// The words give the result of an episode, so a cache hit that has decided it stays marked.
     pub shows_result: bool,
     /// Whether the links have scissors.
     pub can_act: bool,

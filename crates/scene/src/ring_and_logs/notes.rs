@@ -97,7 +97,7 @@ fn step_is_cache_hit(canvas: &Canvas, server: &Server) -> bool {
     step.line.kind == EventKind::AnswersFromCache && canvas.cache_hit(server.id).is_some()
 }
 
-/// Whether a cache hit of this server has decided the experiment whose result is shown. "No new entry" stays true
+/// Whether a cache hit of this server has decided the episode whose result is shown. "No new entry" stays true
 /// only until a later line tells of an append, a membership change or a new leader.
 fn result_is_cache_hit(canvas: &Canvas, server: &Server) -> bool {
     use EventKind::{Appends, ChangesMembers, Leads};

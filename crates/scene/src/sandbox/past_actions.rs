@@ -1,4 +1,4 @@
-//! "Your actions": the commands of an experiment, each in two or three words.
+//! "Your actions": the user's commands, each in two or three words.
 
 use model::command::{Command, format_sides, partition_sides};
 use model::frame::{ActionObject, PastAction};

@@ -43,7 +43,7 @@ impl Extensions {
     }
 
     /// Keeps for the next episode only what still matters: a server that has been held back and has no leader yet.
-    /// A crash begins another experiment.
+    /// A crash raises another question.
     pub fn after_press(mut self, sim: &Sim, question: Question) -> Extensions {
         let is_crash = matches!(question, Question::Takeover | Question::FollowerCrash);
         self.decided_by

@@ -18,7 +18,11 @@
 //! 9. A small layout hides some prominences, and `src/stage/fit_lines.rs` the least important lines that still do not fit.
 //!
 //! An episode depends only on the events so far, so seeking, undo and a shared link show the same one as
-//! playing did.
+//! playing did. A line describes the moment of its event. The takeaway describes the present, so one that becomes false
+//! is replaced.
+//!
+//! `tests/it/episodes.rs` presses at random, and checks each sentence against its frame. `tests/it/completeness.rs`
+//! checks against the trace that nothing important is missing, and `tests/transcripts/` has the main paths' words.
 
 mod accounts;
 mod context;

@@ -1,7 +1,7 @@
 //! Applies a press to the episode of free play.
 //!
 //! After the answer, a press starts a new list. Before it, the press continues the list and replaces the question.
-//! Only an open "Will Cheolsu pay twice?" stays, because a crash or a split is then part of that experiment.
+//! Only an open "Will Cheolsu pay twice?" stays, because a crash or a split then puts it to the test.
 
 use model::command::Command;
 use model::frame::{DETAILED_CLIENTS_MAX, Episode, EventKind, Fact, Origin, Question, Takeaway};
@@ -43,7 +43,7 @@ impl Episodes {
         let repeated = orders::repeated_by(sim, command);
         let keeps_question = self.is_retry_open() && repeated.is_none();
 
-        // The arrival is the page's own story, and no part of an experiment.
+        // The arrival is the page's own story, which no press continues.
         let is_arrival = [self.episode.question, question].contains(&Question::Arrival);
         if !self.is_retry_open() && (self.is_settled() || is_arrival) {
             self.start_list(question);

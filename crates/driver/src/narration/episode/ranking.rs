@@ -60,7 +60,7 @@ pub fn rank(
     Some(rank)
 }
 
-/// A customer also retries by himself after a crash or a split. That duplicate is a side effect, and not the experiment.
+/// A customer also retries by himself after a crash or a split. That duplicate is a side effect, which nobody asked about.
 fn of_duplicate(fact: &Fact, earlier: &[EpisodeLine]) -> Option<Rank> {
     let (Fact::FindsInCache { client, number, .. }
     | Fact::AnswersRetry { client, number, .. }
