@@ -201,3 +201,11 @@ fn the_endings_of_lessons_4_to_10_keep_their_evidence_drawn() {
     }
     findings.assert_none();
 }
+
+#[test]
+fn the_server_that_has_raised_its_term_shows_it_at_the_ending() {
+    let frame = World::of(Driver::play(LessonId::Cloudflare2020, "", LessonId::SEED)).frame();
+    let highest = frame.servers.iter().map(|server| server.term).max().unwrap();
+    let (scene, _) = look(&frame, Screen::Story(Form::Narrow), &LANGUAGES[0]);
+    assert!(scene.servers.iter().any(|server| server.shown_term == Some(highest)));
+}

@@ -238,7 +238,8 @@ fn cut_link(frame: &Frame, episode: &Episode) -> Option<Evidence> {
         _ => return None,
     };
     let cut = caption("cannot-hear", "", [named(deaf), ("other", plain(first_leader))]);
-    Some(Evidence { captions: std::iter::once(cut).chain(outcome).collect(), ..Evidence::default() })
+    let captions = std::iter::once(cut).chain(outcome).collect();
+    Some(Evidence { captions, shows_terms: has_campaigned, ..Evidence::default() })
 }
 
 fn late_message(_: &Frame, episode: &Episode) -> Option<Evidence> {

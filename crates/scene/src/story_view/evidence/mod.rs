@@ -33,6 +33,7 @@ pub(super) struct Evidence {
     sets: Vec<Vec<ServerId>>,
     arrows: Vec<(Endpoint, Endpoint)>,
     captions: Vec<Caption>,
+    /// The captions compare terms, and take the place where the newest one usually stands.
     shows_terms: bool,
 }
 
@@ -103,7 +104,7 @@ impl Evidence {
     }
 
     pub fn server(&self, server: ServerShape) -> ServerShape {
-        if self.shows_terms && server.role == Role::Leader {
+        if self.shows_terms && matches!(server.role, Role::Leader | Role::Candidate) {
             ServerShape { timer: None, shown_term: Some(server.term), ..server }
         } else {
             ServerShape { timer: None, speech: None, ..server }
