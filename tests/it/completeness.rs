@@ -195,6 +195,16 @@ fn a_settled_episode_shows_what_mattered_and_agrees_with_the_debits() {
 }
 
 #[test]
+fn a_replaced_leader_does_not_take_over() {
+    check_episodes(370..371);
+}
+
+#[test]
+fn a_detour_leaves_room_for_an_overwritten_order() {
+    check_episodes(712..713);
+}
+
+#[test]
 #[ignore = "slow; `cargo xtask test --full` runs it"]
 fn each_claim_applies_and_holds_in_many_runs() {
     assert_eq!(check_episodes(0..sample_size(200, 5_000)), 9);

@@ -61,7 +61,7 @@ impl Episodes {
                     .all(|it| it.waiting.is_none())
                     .then(|| Takeaway::Served { count, of: requests().count() as u32 })
             }
-            Question::Takeover => Some(of_new_leader(sim, ledger, leader?)),
+            Question::Takeover => of_new_leader(sim, ledger, leader?),
             Question::FollowerCrash => {
                 Some(Takeaway::StaysOpen { running: reach(sim, leader?), of: leader?.members().count() })
             }
@@ -267,17 +267,22 @@ fn is_starting(leader: &Node) -> bool {
     uncommitted.iter().any(|entry| entry.payload == Payload::Empty && entry.id.term == leader.term())
 }
 
-fn of_new_leader(sim: &Sim, ledger: &Ledger, leader: &Node) -> Takeaway {
-    let Some(request) = newest_request(sim, CHEOLSU) else { return Takeaway::NewLeader };
+/// `None` if this is an earlier leader, which has yet to hear that it was replaced.
+fn of_new_leader(sim: &Sim, ledger: &Ledger, leader: &Node) -> Option<Takeaway> {
+    if state::heard(sim, leader).any(|node| node.term() > leader.term()) {
+        return None;
+    }
+
+    let Some(request) = newest_request(sim, CHEOLSU) else { return Some(Takeaway::NewLeader) };
     let id = (CHEOLSU, request.number);
     // A sale that the new leader has made of a retry is no survivor.
     let sale = ledger.order(id).and_then(|order| order.sale.as_ref());
     let is_sold = sale.is_some_and(|sale| sale.entry.term < leader.term());
-    match has_request(sim, leader.config().id, id) {
+    Some(match has_request(sim, leader.config().id, id) {
         true if is_sold => Takeaway::SaleSurvived,
         false if request.answer == Some(Answer::Unknown) => Takeaway::OrderMissed,
         _ => Takeaway::NewLeader,
-    }
+    })
 }
 
 pub(super) fn newest_request(sim: &Sim, client: ClientId) -> Option<&Request> {

@@ -1,7 +1,7 @@
 //! Chooses the lines of free play that stay in sight. The others remain in the list, for screen readers, the keyboard
 //! and the Timeline.
 
-use model::frame::{Episode, EpisodeLine, Fact, Origin, Question, Reach, Takeaway};
+use model::frame::{Episode, EpisodeLine, Fact, Origin, Question, Rank, Reach, Takeaway};
 use strum::IntoStaticStr;
 
 /// The current line or step comes on top of these.
@@ -40,7 +40,14 @@ impl Trimming {
         let asking_press = episode.lines.iter().rfind(|line| line.origin == Origin::AskingPress);
         let newest_press = episode.lines.iter().rfind(|line| line.origin != Origin::Cluster);
         let deciding = episode.deciding_line();
-        let detour = detour(episode);
+        // A detour may displace a routine line, but not what has happened to an order or a read.
+        let is_essential = |line: &&EpisodeLine| {
+            line.rank >= Rank::DuplicateRecognized
+                || [asking_press, newest_press, deciding].contains(&Some(line))
+        };
+        let has_room = episode.lines.iter().filter(is_essential).count() < KEPT_LINES;
+        let detour = if has_room { detour(episode) } else { None };
+
         let foremost = [detour, newest_press, asking_press];
         let is_other = |line: &&EpisodeLine| !foremost.contains(&Some(line)) && Some(*line) != deciding;
         let mut others: Vec<_> = episode.lines.iter().filter(is_other).collect();
