@@ -369,7 +369,15 @@ const LINES: &[(&str, Claim)] = &[
     }),
     ("_ refuses _: term _ is over.", |frame, is| server(frame, is[0]).term as usize > number(is[2])),
     ("_ catches up with the leader’s log.", |frame, is| {
-        frame.changes(server(frame, is[0]).id).any(|change| matches!(change, ChangeKind::Appended { .. }))
+        let follower = server(frame, is[0]);
+        let is_step = frame.step.as_ref().is_some_and(|step| step.line.event_number == frame.event_count);
+        let has_appended =
+            frame.changes(follower.id).any(|change| matches!(change, ChangeKind::Appended { .. }));
+        let is_level = frame.leader().is_some_and(|leader| {
+            (leader.last_index, leader.last_term) == (follower.last_index, follower.last_term)
+        });
+        // The late copy of a broadcast makes no step, so the frame lists no change for it.
+        has_appended || (!is_step && is_level)
     }),
     ("_ deletes Cheolsu’s sword.", |frame, is| {
         let is_sword =
