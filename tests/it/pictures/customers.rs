@@ -116,9 +116,15 @@ fn no_lane_of_any_customer_crosses_a_text() {
         }
         assert!(!packets.is_empty());
 
-        let frame = Frame { packets, ..frame };
+        // A two-digit order makes the status as wide as the seat.
+        let mut frame = Frame { packets, ..frame };
+        for request in frame.clients.iter_mut().flat_map(|client| &mut client.requests) {
+            request.number = 10;
+        }
         for screen in SCREENS.into_iter().filter(|screen| matches!(screen, Screen::Raft(..))) {
-            findings.check_on(&frame, screen, &LANGUAGES[0], &format!("{customers} customers"));
+            for words in LANGUAGES.iter() {
+                findings.check_on(&frame, screen, words, &format!("{customers} customers"));
+            }
         }
     }
     findings.assert_none();

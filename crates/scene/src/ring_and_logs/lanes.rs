@@ -35,8 +35,6 @@ const PASSING_MARGIN: f64 = 6.0;
 const NAME_ROOM: f64 = 1.5 * LINE;
 /// How far a server's second aim lies below its centre, before scaling.
 const LOW_AIM_DROP: f64 = 0.75 * paint::SERVER_HALF_SIZE;
-/// On a fuller ring, a way that ends below a customer's name can cross a text.
-const ROOMY_RING_SERVERS_MAX: usize = 5;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Lanes {
@@ -47,13 +45,6 @@ pub struct Lanes {
 impl Lanes {
     pub fn to_ring(seats: &[Seat], ring: &Ring, count_corner: Rect, ring_area: Rect) -> Lanes {
         let mut customers: Vec<Terminal> = seats.iter().map(customer).collect();
-        // The second seat touches the top server. A way that aimed at its face would end below that server, so
-        // its ways end below its name.
-        if let Some(text) = seats.get(1).and_then(Seat::text_area)
-            && ring.seats().count() <= ROOMY_RING_SERVERS_MAX
-        {
-            customers[1].aims = vec![Point::new(text.center().x, text.bottom() + TEXT_MARGIN)];
-        }
         let servers: Vec<Terminal> = ring.seats().map(|center| server(center, ring.scale)).collect();
 
         let mut scenery = vec![Zone { area: count_corner, margin: TEXT_MARGIN }];
@@ -62,7 +53,18 @@ impl Lanes {
         );
 
         let area = Rect { top: ring_area.top + NAME_ROOM, height: ring_area.height - NAME_ROOM, ..ring_area };
-        Lanes::connecting(&customers, &servers, &scenery, area)
+        let mut lanes = Lanes::connecting(&customers, &servers, &scenery, area);
+
+        // The second seat touches the top server. A reply from another server would end below that one if it aimed
+        // at the face, so it ends below the name.
+        if let Some(text) = seats.get(1).and_then(Seat::text_area) {
+            customers[1].aims = vec![Point::new(text.center().x, text.bottom() + TEXT_MARGIN)];
+            let obstacles = obstacles_for(1, &customers, &scenery);
+            for (way, server) in lanes.ways[1].iter_mut().zip(&servers).skip(1) {
+                *way = curves::best(&customers[1], server, &obstacles, area.grown(-TEXT_MARGIN));
+            }
+        }
+        lanes
     }
 
     /// A request ends at the reply cache, because that is the first thing that it meets in a server.
