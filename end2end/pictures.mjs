@@ -121,7 +121,7 @@ async function parts() {
 /** The dialog of a prepared slide. */
 async function shareDialog() {
   const page = await open('en/', 1280, 680);
-  await page.getByRole('link', { name: 'Teach', exact: true }).click();
+  await page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name: 'Teach', exact: true }).click();
   await page.getByRole('link', { name: 'An election' }).click();
   await page.locator('.preview img').waitFor();
   await save(page, 'docs/share.png', 1280);
