@@ -1,7 +1,7 @@
 //! Fits a fact to the lines before it, so that the list reads as one story.
 
 use model::command::Command;
-use model::frame::{DETAILED_CLIENTS_MAX, EventKind, Fact, MessageKind, Objection, Obstacle, Question};
+use model::frame::{DETAILED_CLIENTS_MAX, EventKind, Fact, MessageKind, Obstacle, Question};
 use model::ids::{ClientId, Endpoint, Index};
 use model::rules::Dedupe;
 use raft::shop::Trade;
@@ -35,12 +35,6 @@ impl Episodes {
             Fact::PreVote { server }
                 if self.episode.newest_fact()
                     == Some(&Fact::CannotCampaign { server, why: Obstacle::NoMajority }) =>
-            {
-                None
-            }
-            // A lesson leaves out the pre-vote, so this would read as if the crashed leader had spoken again.
-            Fact::Refuses { why: Objection::HasLeader(Some(leader)), .. }
-                if !self.is_free_play() && !sim.is_up(leader) =>
             {
                 None
             }

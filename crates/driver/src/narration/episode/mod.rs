@@ -40,7 +40,8 @@ mod takeaway;
 
 use model::command::Command;
 use model::frame::{
-    DETAILED_CLIENTS_MAX, Episode, EpisodeLine, EventKind, Fact, Line, Origin, Question, Rank, Reach,
+    DETAILED_CLIENTS_MAX, Episode, EpisodeLine, EventKind, Fact, Line, Objection, Origin, Question, Rank,
+    Reach,
 };
 use model::ids::{ClientId, RequestNumber, ServerId};
 use model::lesson::LessonId;
@@ -304,6 +305,8 @@ impl Episodes {
             // Any lesson says why a timer that was made to fire starts no election.
             Fact::CannotCampaign { .. } => true,
             Fact::Refuses { candidate, .. } if self.timed_out.first() == Some(&candidate) => true,
+            // Without its pre-vote, this would read as if the crashed leader had spoken again.
+            Fact::Refuses { why: Objection::HasLeader(Some(leader)), .. } if !sim.is_up(leader) => false,
             _ => self.lists(kind),
         }
     }
