@@ -24,6 +24,23 @@ test('"Step by step" leads to an animation, which stops at its last press and le
   await expect(page.getByRole('heading', { name: 'Step by step' })).toBeInViewport({ ratio: 1 });
 });
 
+test('the page of an animation keeps its height, so that "Step forward" stays under the pointer', async ({ page }) => {
+  await page.goto('en/how-raft-works/');
+  await page.getByRole('link', { name: 'An expired session', exact: true }).click();
+  await new Playground(page).ready();
+  const heights = await page.evaluateHandle(() => {
+    const heights = new Set();
+    const measure = () => heights.add(document.documentElement.scrollHeight);
+    new MutationObserver(measure).observe(document.body, { subtree: true, attributes: true });
+    return heights;
+  });
+  for (let press = 1; press <= 4; press++) {
+    await page.keyboard.press('PageDown');
+    await expect(page.locator('.presses .done')).toHaveCount(press);
+  }
+  expect(await heights.evaluate(heights => [...heights])).toHaveLength(1);
+});
+
 test('Back leaves a comparison for the page that has linked to it', async ({ page }) => {
   await page.goto('en/how-raft-works/');
   const link = page.locator('a[href*="votes:many"]');
