@@ -27,6 +27,8 @@ const firefox = {
       firefoxUserPrefs: {
         // Playwright's clicks do not reach frames that run in a process of their own.
         'fission.webContentIsolationStrategy': 0,
+        // Playwright waits in vain for a page from the back-forward cache to load. In Chromium, it turns that cache off itself.
+        'browser.sessionhistory.max_total_viewers': 0,
         // As on a phone, scrollbars take no room.
         'ui.useOverlayScrollbars': 1,
       },
