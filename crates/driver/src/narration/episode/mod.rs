@@ -12,7 +12,8 @@
 //! 4. `accounts.rs`: a change of an account that no line explains gets a line instead of the fact. Of the stages 5 to 7,
 //!    only `own_story.rs` and the limit apply to it.
 //! 5. `context.rs` drops what adds nothing to the earlier lines, and `own_story.rs` what is only a lesson's background.
-//! 6. `is_listed` asks `ranking.rs` in free play, and otherwise `kinds.rs`.
+//! 6. `is_listed` asks `ranking.rs` in free play. Otherwise it decides on some copies, timers and refused votes itself,
+//!    and asks `kinds.rs` about the rest.
 //! 7. `lines.rs` counts or drops a repetition, folds equal lines, and limits a long list.
 //! 8. In `scene`, `text/episode/trimming.rs` gives each line its `Prominence`, by rank and by [`Episode::deciding_line`].
 //! 9. A small layout hides some prominences, and `src/stage/fit_lines.rs` the least important lines that still do not fit.
