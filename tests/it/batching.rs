@@ -1,7 +1,7 @@
 //! Tests the figures that the second game of lesson 9 shows.
 
 use driver::Driver;
-use driver::lesson::Lesson;
+use lessons::Lesson;
 use model::frame::{Answer, Frame};
 use model::lesson::LessonId;
 use model::wire::{Part, Start, ToWorker};

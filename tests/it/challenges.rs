@@ -1,7 +1,7 @@
 //! Tests the lessons' challenges: each reference solution works and needs its last action, and failed
 //! attempts get the right explanation.
 
-use driver::lesson::{Challenge, Lesson, LessonStep, Resolved, resolve};
+use lessons::{Challenge, Lesson, LessonStep, Resolved, resolve};
 use model::command::Command;
 use model::frame::{EventKind, Frame, Stride};
 use model::ids::ClientId;

@@ -2,7 +2,7 @@
 //! buttons against the run.
 
 use driver::Driver;
-use driver::lesson::Lesson;
+use lessons::Lesson;
 use model::command::Command;
 use model::frame::{Answer, Fact, Frame, MainButton};
 use model::ids::ServerId;

@@ -2,7 +2,7 @@
 //! and under the right rule no sequence of moves may break a promise.
 
 use driver::Driver;
-use driver::lesson::{Chapter, Ending, Lesson};
+use lessons::{Chapter, Ending, Lesson};
 use model::command::{Command, Refusal};
 use model::frame::{Answer, Frame, Hint, MainButton, Role, Server, Verdict};
 use model::ids::ServerId;

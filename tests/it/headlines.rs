@@ -1,8 +1,6 @@
 //! Tests that the headline reports what happens to a purchase and to the cluster. `sentences.rs` checks its
 //! words.
 
-use driver::narration::fact;
-use driver::narration::ledger::Ledger;
 use model::command::Command;
 use model::frame::{Fact, Stuck};
 use model::ids::{ClientId, RequestNumber, ServerId};
@@ -10,6 +8,8 @@ use model::rules::Rules;
 use model::shop::Item;
 use model::time::Time;
 use model::wire::Start;
+use narration::fact;
+use narration::ledger::Ledger;
 use raft::Node;
 use raft::shop::{Goods, Trade};
 use search::Plan;

@@ -1,7 +1,7 @@
 //! Reads the pictures of lessons 1, 2, 3, 8 and 9 and the boss as a viewer would, and compares what they say with their runs.
 
 use driver::Driver;
-use driver::lesson::Lesson;
+use lessons::Lesson;
 use model::command::Command;
 use model::frame::{Frame, HostKind, Role};
 use model::ids::ServerId;

@@ -444,7 +444,7 @@ fn a_burst_comes_from_customers_in_a_cluster_and_from_users_elsewhere() {
     let burst = |mut sim: Sim, count| {
         let event = sim.execute(&Command::Burst { count }).expect("a burst is possible in every world");
         let asked = event.details.iter().filter(|detail| matches!(detail, Detail::Asked { .. })).count();
-        let line = driver::narration::line(&sim, &event).expect("the event list shows a burst");
+        let line = narration::line(&sim, &event).expect("the event list shows a burst");
         (asked, sim.machines().map(|machines| machines.totals().arrived), line.text)
     };
     let cluster = || Sim::new(Options::default(), Rules::default(), 1, Time::ZERO);

@@ -3,12 +3,12 @@
 
 use std::collections::BTreeSet;
 
-use driver::narration::TraceWriter;
 use model::command::Command;
 use model::promise::PromiseId::{
     self, CommittedStays, LeaderAppendsOnly, OneLeaderPerTerm, SameOrder, ServersKeepCommitted,
 };
 use model::rules::{CommitIndexRule, LogRule, Rule, Rules, Votes};
+use narration::TraceWriter;
 use recording::{File, Recording};
 use search::parallel_for_each;
 

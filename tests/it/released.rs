@@ -4,7 +4,7 @@
 use std::fs;
 
 use driver::Driver;
-use driver::lesson::Lesson;
+use lessons::Lesson;
 use model::frame::{EventKind, Frame, Line, Stride};
 use model::lesson::LessonId;
 use model::rules::Rule;

@@ -18,15 +18,8 @@ use tests::words;
 
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/..");
 
-/// The folders of the code that runs in the browser and chooses texts.
-const BROWSER_CODE: [&str; 6] = [
-    "src",
-    "crates/player/src",
-    "crates/scene/src",
-    "crates/simulation/src",
-    "crates/driver/src",
-    "crates/recording/src",
-];
+/// The crates that never run in a browser.
+const NATIVE_CRATES: [&str; 3] = ["notices", "replay", "site-generator"];
 
 /// Four pages receive further texts: a part of the paths of their code, and the prefix of those keys.
 const PAGE_TEXTS: [(&str, &str); 4] = [
@@ -40,6 +33,19 @@ const PAGE_TEXTS: [(&str, &str); 4] = [
 fn shared_keys() -> BTreeSet<String> {
     let languages = toml_loader::load(&toml_loader::folder()).expect("the folder of the words");
     languages[0].live.keys().cloned().collect()
+}
+
+/// The source files of the page, and of all crates but the native ones.
+fn browser_code() -> Vec<PathBuf> {
+    let root = Path::new(ROOT);
+    let mut files = source_files(root.join("src"));
+    for entry in fs::read_dir(root.join("crates")).expect("the folder of the crates") {
+        let folder = entry.expect("a readable folder").path();
+        if !NATIVE_CRATES.iter().any(|name| folder.ends_with(name)) {
+            files.extend(source_files(folder.join("src")));
+        }
+    }
+    files
 }
 
 fn source_files(path: PathBuf) -> Vec<PathBuf> {
@@ -83,7 +89,7 @@ fn every_key_in_the_code_has_a_text_in_the_browser() {
     let (all, shared) = (words("en"), shared_keys());
     let sections: BTreeSet<&str> = all.iter().filter_map(|(key, _)| key.split('.').next()).collect();
     let (mut checked, mut missing) = (0, Vec::new());
-    for path in BROWSER_CODE.iter().flat_map(|folder| source_files(Path::new(ROOT).join(folder))) {
+    for path in browser_code() {
         let name = path.strip_prefix(ROOT).expect("a file of the project").display().to_string();
         let is_on_page =
             |key: &str| PAGE_TEXTS.iter().any(|(part, start)| name.contains(part) && key.starts_with(start));

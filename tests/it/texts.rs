@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use driver::lesson::{Game, Lesson};
+use lessons::{Game, Lesson};
 use model::command::Command;
 use model::rules::Rule;
 use model::wire::{Part, Start};

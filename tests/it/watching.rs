@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-use driver::lesson::Lesson;
+use lessons::Lesson;
 use model::frame::{Fact, Frame, MessageKind, Packet};
 use model::lesson::LessonId;
 use model::time::Time;

@@ -1,17 +1,14 @@
-//! Drives a [`simulation`] for the page and narrates it. Text is referenced by key and translated elsewhere.
+//! Plays a [`simulation`] for the page. It shows each event to the checkers and to the [`narration`], and follows the
+//! chapters of the [`lessons`].
 //!
-//! - `playback`: the [`Driver`], which plays a run, with seeking and undo.
-//! - [`narration`]: converts the simulation state to frames, with the steps, the headline and the latency.
 //! - `observed_run`: a simulation together with its checkers and observers.
-//! - [`lesson`]: the lessons and incidents.
+//! - `playback`: the [`Driver`], which plays a run, with seeking and undo.
 //! - [`script`]: runs as readable scripts. [`limits`] refuses runs that would take too long.
 //! - [`counterexample`]: runs a [`search`] for a user, and explains what it has found.
 //! - [`slide`]: the pictures that a presenter's clicker shows.
 
 pub mod counterexample;
-pub mod lesson;
 pub mod limits;
-pub mod narration;
 mod observed_run;
 mod playback;
 pub mod script;

@@ -5,9 +5,8 @@ use model::command::Timed;
 use model::time::{Span, Time};
 use model::wire::PRESSES_MAX;
 
-use crate::lesson::Setup;
-use crate::narration;
 use crate::observed_run::Run;
+use lessons::Setup;
 use raft::Note;
 use simulation::share::{FILE_DURATION_MAX, FILE_EVENTS_MAX, FILE_LINES_MAX, SharedRun, Unreadable};
 use simulation::sim::{Cause, Detail, Sim, TraceEvent};

@@ -2,17 +2,16 @@
 //! and the script player advance a `Run` one event at a time and collect the event list lines and slider
 //! marks that it produces.
 
-use crate::lesson::{Goal, Lesson, Setup};
-use crate::narration;
-use crate::narration::episode::Episodes;
-use crate::narration::latency::LatencyTracker;
-use crate::narration::ledger::Ledger;
-use crate::narration::steps::{Report, Steps};
-use crate::narration::{ChangeTracker, Focus, Logs, Status, TimelineRecorder, TraceWriter};
+use lessons::{Goal, Lesson, Setup, resolve};
 use model::command::Timed;
 use model::frame::{Evaluation, Frame, Line, Mark, PastAction, Stride};
 use model::time::Time;
 use model::wire::{Part, Start};
+use narration::episode::Episodes;
+use narration::latency::LatencyTracker;
+use narration::ledger::Ledger;
+use narration::steps::{Report, Steps};
+use narration::{ChangeTracker, Focus, Logs, Status, TimelineRecorder, TraceWriter};
 use raft::decisions::{TracedCall, trace_calls};
 use simulation::promise::Promises;
 use simulation::sim::{Sim, TraceEvent};
@@ -84,7 +83,7 @@ impl Run {
         let goal = challenge.and_then(|lesson| Some((lesson.challenge.as_ref()?.goal)()));
         Run {
             steps: Steps::new(&sim),
-            episodes: Episodes::of(start, &sim),
+            episodes: episodes_of(start, &sim),
             sim,
             promises,
             ledger,
@@ -201,4 +200,16 @@ impl Run {
             cost: work::cost(&self.sim, event),
         }
     }
+}
+
+/// `sim` is the simulation at time zero. `None` without a cluster.
+fn episodes_of(start: &Start, sim: &Sim) -> Option<Episodes> {
+    sim.servers().next()?;
+    if let Some(lesson) = start.lesson
+        && let Some(game) = Lesson::of(lesson).game_of(start.part)
+    {
+        let opens = resolve(sim.clone(), (game.opening)()).opens;
+        return Some(Episodes::of_game(lesson, start.part, opens));
+    }
+    Some(Episodes::default())
 }

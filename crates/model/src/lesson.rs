@@ -1,5 +1,5 @@
 //! Identifies the ten lessons, the three extra levels and the playable incidents. The names appear in URLs
-//! and host messages. The lessons themselves are defined in `crates/driver/src/lesson/`.
+//! and host messages. The lessons themselves are defined in `crates/lessons/src/`.
 
 use std::fmt;
 use std::str::FromStr;

@@ -23,7 +23,7 @@ use std::path::Path;
 use std::sync::LazyLock;
 
 use anyhow::{Context, Result, anyhow, bail};
-use driver::lesson::Lesson;
+use lessons::Lesson;
 use model::escape::Escaped;
 use model::words::toml_loader::{self, Language};
 use pages::Site;

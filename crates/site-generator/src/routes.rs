@@ -1,6 +1,6 @@
 //! The routes of the site: which pages exist, and the URL of each in every language.
 
-use driver::lesson::Lesson;
+use lessons::Lesson;
 use model::lesson::LessonId;
 use model::promise::PromiseId;
 use model::rules::{self, Commit, CommitIndexRule, Dedupe, LogCheck, LogRule, Quorum, Rule, TermRule, Votes};

@@ -6,7 +6,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
-use driver::lesson::Lesson;
+use lessons::Lesson;
 use model::words::{placeholders, toml_loader};
 use simulation::share;
 

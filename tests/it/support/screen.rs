@@ -3,8 +3,8 @@
 use std::collections::VecDeque;
 use std::sync::{Arc, LazyLock};
 
-use driver::lesson::Lesson;
 use driver::{Driver, counterexample};
+use lessons::Lesson;
 use model::frame::Frame;
 use model::lesson::LessonId;
 use model::rules::Rule;

@@ -5,7 +5,6 @@ use std::ops::Range;
 
 use raft::decisions::{TracedCall, trace_calls};
 
-use crate::narration::{evaluation, logs};
 use model::decisions::Decision;
 use model::frame::Evaluation;
 use model::promise::PromiseKind;
@@ -13,6 +12,7 @@ use model::time::Span;
 use simulation::promise::Promises;
 use simulation::work::Budget;
 
+use narration::{evaluation, logs};
 use search::Shrunk;
 
 /// A call in which user code returned the wrong answer.

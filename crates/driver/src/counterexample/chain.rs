@@ -13,9 +13,9 @@ use model::wire::Start;
 use raft::Note;
 
 use super::blame::blamed_event;
-use crate::lesson::Setup;
-use crate::narration::{self, ChangeTracker, Decided, Focus};
 use crate::observed_run::Run;
+use lessons::Setup;
+use narration::{ChangeTracker, Decided, Focus};
 use search::Shrunk;
 use simulation::sim::{Cause, Detail, TraceEvent};
 

@@ -1,15 +1,15 @@
 //! Runs a lesson's game on top of the driver. It resolves the prepared opening, offers and executes the
 //! player's moves, and reports which ending was reached.
 
-use crate::lesson::claims::{self, Names};
-use crate::lesson::{Game, Lesson, Move, Resolved, Situation, resolve};
+use lessons::claims::{self, Names};
+use lessons::{Game, Lesson, Move, Resolved, Situation, resolve};
 use model::command::Refusal;
 use model::frame::{self, Slider, Stride};
 use model::time::{Span, Time};
 use model::wire::{Part, Start};
+use narration::episode::Episodes;
 
 use super::Driver;
-use crate::narration::episode::Episodes;
 use crate::observed_run::Run;
 
 impl Driver {

@@ -2,7 +2,7 @@
 //! purchase. For each condition, the driver replays the run without it and checks whether the purchase
 //! completes sooner.
 
-use crate::lesson::Setup;
+use lessons::Setup;
 use model::command::Timed;
 use model::frame::{Condition, Purchase, SandboxMeasurements};
 use model::time::Time;

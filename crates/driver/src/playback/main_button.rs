@@ -1,6 +1,6 @@
 //! Determines what a lesson's main button does now, from the game's chapters and the state of the run.
 
-use crate::lesson::{Chapter, Cue, Game, Lesson};
+use lessons::{Chapter, Cue, Game, Lesson};
 use model::frame::MainButton;
 use model::wire::{Part, Start};
 

@@ -1,15 +1,15 @@
 //! Seeking and checkpoints for the driver. A seek in either direction restores the nearest checkpoint before its
 //! target, and simulates forward from there.
 
-use crate::lesson::Setup;
+use lessons::Setup;
 use model::command::Refusal;
 use model::frame::{Line, Stride};
 use model::time::{Span, Time};
+use narration::episode::Episodes;
 use simulation::work::Budget;
 
 use super::Driver;
 use crate::limits;
-use crate::narration::episode::Episodes;
 use crate::observed_run::{EventOutput, Run};
 
 /// Simulated time between two checkpoints.

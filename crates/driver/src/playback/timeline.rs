@@ -5,10 +5,10 @@ use model::command::{Command, Timed};
 use model::ids::SERVERS_MAX;
 use model::time::Time;
 use model::timeline::{TIMELINE_EVENTS_MAX, Timeline, TimelineChange};
+use narration::TimelineRecorder;
 
 use super::Driver;
 use super::undo::first_difference;
-use crate::narration::TimelineRecorder;
 use crate::observed_run::Run;
 
 pub(super) struct TimelineCache {

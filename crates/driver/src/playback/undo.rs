@@ -3,7 +3,6 @@
 
 use std::sync::Arc;
 
-use crate::narration;
 use model::command::Timed;
 use model::frame::{Branch, MARKS_MAX, Mark, SliderTrack};
 use model::time::Time;

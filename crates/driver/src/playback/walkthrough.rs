@@ -1,7 +1,7 @@
 //! Plays a lesson unattended by following a walkthrough: a list of moves and pauses that leads to one of
 //! its endings. This lets tests and tools reach each ending without a user.
 
-use crate::lesson::Lesson;
+use lessons::Lesson;
 use model::frame::MainButton;
 use model::lesson::LessonId;
 use model::time::{Span, Time};
@@ -16,7 +16,7 @@ const TIMEOUT: Span = Span::from_ms(60_000);
 const RUN_MAX: Span = Span::from_ms(600_000);
 
 impl Driver {
-    /// Plays a lesson to its ending by following a walkthrough. See [`crate::lesson::Ending::walkthrough`]
+    /// Plays a lesson to its ending by following a walkthrough. See [`lessons::Ending::walkthrough`]
     /// for the format.
     pub fn play(lesson: LessonId, walkthrough: &str, seed: u32) -> Driver {
         let (part, walkthrough) = match walkthrough.strip_prefix("second") {

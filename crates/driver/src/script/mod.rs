@@ -276,8 +276,8 @@ fn parse_variant<T: DeserializeOwned>(name: &str) -> Result<T> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lesson::Setup;
     use crate::observed_run::Run;
+    use lessons::Setup;
     use std::fs;
 
     /// Converting a script to a run delays some commands by a millisecond. Its expectations must still

@@ -3,15 +3,15 @@
 
 use std::collections::BTreeMap;
 
-use crate::lesson::Setup;
 use crate::limits::{self, WorkLimit};
-use crate::narration::is_in_scripts;
 use crate::observed_run::Run;
+use lessons::Setup;
 use model::command::{Command, Refusal, Timed};
 use model::frame;
 use model::rules::Rule;
 use model::sort::SortFew;
 use model::time::{Span, Time};
+use narration::is_in_scripts;
 use simulation::share::Unreadable;
 use simulation::sim::{MessageId, TraceEvent};
 

@@ -1,7 +1,7 @@
 //! Parses each script line into a `ScriptStep` for the script player. The first line, `world`, is parsed into
 //! the run's initial configuration instead.
 
-use crate::lesson::Setup;
+use lessons::Setup;
 use model::command::Command;
 use model::fields::{FieldValue, Fields};
 use model::frame::MessageKind;

@@ -4,7 +4,7 @@
 
 use anyhow::{Result, anyhow};
 use driver::Driver;
-use driver::lesson::{Lesson, Question};
+use lessons::{Lesson, Question};
 use maud::{Markup, PreEscaped, html};
 use model::frame::Frame;
 use model::ids::ClientId;

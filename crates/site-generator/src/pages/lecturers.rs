@@ -2,7 +2,7 @@
 //! `lecture.js` and `lecture-export.js` make it work.
 
 use anyhow::Result;
-use driver::lesson::Lesson;
+use lessons::Lesson;
 use maud::{Markup, html};
 use model::wire::VERSION;
 use model::words::{Words, plain};

@@ -3,7 +3,7 @@
 
 use anyhow::{Result, bail};
 use driver::Driver;
-use driver::lesson::Lesson;
+use lessons::Lesson;
 use maud::{Markup, html};
 use model::lesson::LessonId;
 use model::wire::{ExportedRun, FromWorker, ToWorker};

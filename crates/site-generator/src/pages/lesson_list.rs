@@ -5,7 +5,7 @@ use maud::{Markup, html};
 use model::lesson::LessonId;
 use model::words::Words;
 
-use driver::lesson::Lesson;
+use lessons::Lesson;
 use scene::editor::tasks::Task;
 
 use crate::thumbnails;

@@ -3,7 +3,7 @@
 //! thumbnails of the lessons in which the user has broken a promise.
 
 use anyhow::Result;
-use driver::lesson::Lesson;
+use lessons::Lesson;
 use maud::{Markup, PreEscaped, html};
 use model::lesson::LessonId;
 use model::words::Words;

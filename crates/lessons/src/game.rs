@@ -2,13 +2,13 @@
 //! Each lesson declares a `Game`, and the driver plays it. An ending is detected from the simulation's
 //! state, regardless of which moves led there.
 
-use crate::narration::ledger::{Ledger, newest_shop};
 use model::command::{Command, Timed};
 use model::frame::{Hint, Stuck};
 use model::ids::{ClientId, ServerId};
 use model::promise::PromiseId;
 use model::rules::Rule;
 use model::time::Span;
+use narration::ledger::{Ledger, newest_shop};
 use raft::decisions::is_majority;
 use raft::shop::{Account, Outcome};
 use simulation::promise::Promises;

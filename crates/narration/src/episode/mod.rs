@@ -47,13 +47,12 @@ use model::frame::{
 use model::ids::{ClientId, RequestNumber, ServerId};
 use model::lesson::LessonId;
 use model::time::Time;
-use model::wire::Start;
+use model::wire::Part;
 use raft::{Note, ReadResult};
 use simulation::order_tracker::OrderId;
 use simulation::sim::{Answer, Cause, Detail, Sim, TraceEvent};
 
 use super::ledger::Ledger;
-use crate::lesson::{Lesson, resolve};
 
 const CHEOLSU: ClientId = ClientId::of_customer(1);
 
@@ -99,14 +98,10 @@ struct Subject {
 }
 
 impl Episodes {
-    /// `sim` is the simulation at time zero. `None` without a cluster.
-    pub fn of(start: &Start, sim: &Sim) -> Option<Episodes> {
-        sim.servers().next()?;
-        let subject = start.lesson.and_then(|lesson| {
-            let opens = resolve(sim.clone(), (Lesson::of(lesson).game_of(start.part)?.opening)()).opens;
-            Some(Subject { kinds: kinds::of_lesson(lesson, start.part), lesson: Some(lesson), opens })
-        });
-        Some(Episodes { subject, ..Episodes::default() })
+    /// The episode of a lesson's game, whose opening ends at `opens`. The default is free play.
+    pub fn of_game(lesson: LessonId, part: Part, opens: Time) -> Episodes {
+        let subject = Subject { kinds: kinds::of_lesson(lesson, part), lesson: Some(lesson), opens };
+        Episodes { subject: Some(subject), ..Episodes::default() }
     }
 
     pub fn of_counterexample(self) -> Episodes {

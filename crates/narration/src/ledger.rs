@@ -307,7 +307,7 @@ pub(super) fn has_asked_to_sell(sim: &Sim, client: ClientId) -> bool {
 /// The authoritative accounts: those of the newest leader or, in lessons 1 and 2, of a machine. `None`
 /// if any server may accept writes, if two servers won the same election, or if the leader has not yet
 /// applied an entry of its own term and so may still be missing its predecessor's sales.
-pub(crate) fn newest_shop(sim: &Sim) -> Option<&Shop> {
+pub fn newest_shop(sim: &Sim) -> Option<&Shop> {
     if sim.rules().writes == Writes::AnyServer {
         return None;
     }

@@ -7,7 +7,7 @@ use raft::{Note, VoteRefusal};
 use simulation::sim::{Cause, Sim, TraceEvent};
 
 use super::state;
-use crate::narration::event_list::has_note;
+use crate::event_list::has_note;
 
 /// How many broadcasts may overlap.
 const BROADCASTS_MAX: usize = 8;

@@ -8,7 +8,7 @@ use model::words::{plain, word};
 use raft::{Change, ChangeRefusal, Note, Payload, StartRefusal, StepDown, VoteRefusal};
 
 use super::EventText;
-use crate::narration::entries::shop_answer;
+use crate::entries::shop_answer;
 
 /// `None` for a note that has no line of its own. The match has no wildcard, so that a new note does not
 /// compile until it has a text.

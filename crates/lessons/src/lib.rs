@@ -9,7 +9,7 @@ mod batching;
 mod boss;
 mod busy_shop;
 mod chapter;
-pub(crate) mod claims;
+pub mod claims;
 mod crash_challenge;
 mod first_release;
 mod game;
@@ -54,8 +54,8 @@ pub struct Lesson {
     pub second_game: Option<Game>,
     /// `None` for the boss level, the levels after it and the incidents.
     pub challenge: Option<Challenge>,
-    /// The source files that implement the pattern. `raft/…` is in the `raft` crate; the others are in
-    /// this one.
+    /// The source files that implement the pattern. `raft/…` is in the crate `raft`, and the others are in
+    /// `simulation`.
     pub code: &'static [&'static str],
     /// The URL of documentation for a real system that uses the pattern.
     pub example_url: &'static str,
@@ -97,7 +97,7 @@ impl Challenge {
 }
 
 /// Whether two commands of the same instant count as one action in a challenge, because one button issues them.
-pub(crate) fn are_one_action(one: &Command, other: &Command) -> bool {
+pub fn are_one_action(one: &Command, other: &Command) -> bool {
     match (one, other) {
         (Command::TimeOut { .. }, Command::TimeOut { .. }) => true,
         // "Cut off" and "Reconnect" may need a command for each link of their server.

@@ -2,7 +2,6 @@
 //! or makes several servers campaign at once. That splits the vote or, if servers may vote more than
 //! once, elects two leaders.
 
-use crate::narration::steps::state::is_split;
 use model::command::Command;
 use model::frame::ChallengeTask;
 use model::ids::Term;
@@ -11,6 +10,7 @@ use model::promise::PromiseId;
 use model::rules::{Rule, Votes};
 use model::sorted::SortedSet;
 use model::time::{Span, Time};
+use narration::steps::state::is_split;
 use raft::{Note, Role, TimerKind};
 use simulation::election_tracker::ElectionTracker;
 use simulation::sim::{Cause, Detail, Options, Sim, TraceEvent};

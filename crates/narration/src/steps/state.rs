@@ -8,7 +8,7 @@ use model::rules::{Bug, PreVote, Rule};
 use raft::{Entry, Node, Reply, Role};
 use simulation::sim::{self, Content, Sim};
 
-use crate::narration::ledger::purchase_of;
+use crate::ledger::purchase_of;
 
 /// The most important fact about the cluster. `None` if there is no cluster.
 pub fn describe(sim: &Sim) -> Option<Fact> {

@@ -10,8 +10,8 @@ use simulation::sim::{Answer, Cause, Detail, MessageId, Sim, TraceEvent};
 
 use super::takeaway::{newest_request, requests};
 use super::{CHEOLSU, Episodes, reads};
-use crate::narration::event_list::has_note;
-use crate::narration::steps::routine::concerns_one_customer;
+use crate::event_list::has_note;
+use crate::steps::routine::concerns_one_customer;
 
 impl Episodes {
     /// `None` if the fact adds nothing to the lines.

@@ -13,7 +13,7 @@ use raft::shop::Outcome;
 use simulation::order_tracker::OrderId;
 use simulation::sim::{Cause, Detail, TraceEvent};
 
-use crate::narration::ledger::{Ledger, purchase_of};
+use crate::ledger::{Ledger, purchase_of};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Payments {

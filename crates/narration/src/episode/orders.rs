@@ -9,7 +9,7 @@ use simulation::order_tracker::OrderId;
 use simulation::sim::{Cause, Content, Detail, MessageId, Sim, TraceEvent};
 
 use super::takeaway::newest_request;
-use crate::narration::ledger::purchase_of;
+use crate::ledger::purchase_of;
 
 /// The replies that are on their way. The event that loses one does not say which order it answers.
 #[derive(Clone, Debug, Default)]

@@ -7,9 +7,9 @@ use model::ids::{Endpoint, EntryId, Index, RequestNumber, ServerId, Term};
 use raft::{ChangeRefusal, Note, StepDown, VoteRefusal};
 use simulation::sim::{Cause, Detail, Sim, TraceEvent};
 
-use crate::narration::ChangeTracker;
-use crate::narration::ledger::Ledger;
-use crate::narration::steps::{self, routine, state};
+use crate::ChangeTracker;
+use crate::ledger::Ledger;
+use crate::steps::{self, routine, state};
 
 pub fn of(
     sim: &Sim,

@@ -5,7 +5,7 @@ use model::ids::ClientId;
 use simulation::sim::Sim;
 
 use super::Episodes;
-use crate::narration::frame::role;
+use crate::frame::role;
 
 /// From this many lines on, each kind has one more, which shows its newest fact.
 const LONG_LIST: usize = 30;

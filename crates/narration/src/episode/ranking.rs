@@ -5,8 +5,8 @@ use model::ids::ServerId;
 use raft::{Node, Note, Role};
 use simulation::sim::{Sim, TraceEvent, stuck};
 
-use crate::narration::event_list::has_note;
-use crate::narration::steps::state;
+use crate::event_list::has_note;
+use crate::steps::state;
 
 /// `None` if the fact gets no line. `kind` comes from [`super::kinds::of_fact`].
 pub fn rank(

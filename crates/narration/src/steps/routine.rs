@@ -9,8 +9,8 @@ use simulation::sim::{self, Answer, Detail, Sim, TraceEvent};
 
 use super::Report;
 use super::state::role;
-use crate::narration::event_list::has_note;
-use crate::narration::explanation::withholds_commit;
+use crate::event_list::has_note;
+use crate::explanation::withholds_commit;
 
 /// Whether a line without a headline reports something that is no decision, or a decision without effect.
 pub fn is_routine(sim: &Sim, event: &TraceEvent, report: &Report) -> bool {

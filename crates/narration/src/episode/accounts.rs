@@ -9,8 +9,8 @@ use simulation::sim::{Answer, Detail, Sim, TraceEvent};
 use super::Episodes;
 use super::payments::sale;
 use super::takeaway::requests;
-use crate::narration::initial_account;
-use crate::narration::ledger::{Ledger, has_asked_to_sell};
+use crate::initial_account;
+use crate::ledger::{Ledger, has_asked_to_sell};
 
 /// The accounts as the customers saw them after the previous event.
 #[derive(Clone, Debug, Default)]

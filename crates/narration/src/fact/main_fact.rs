@@ -11,10 +11,10 @@ use raft::{Entry, Node, Note};
 use simulation::order_tracker::OrderId;
 use simulation::sim::{Answer, Cause, Detail, Sim, TraceEvent};
 
-use crate::narration::event_list::has_note;
-use crate::narration::frame;
-use crate::narration::ledger::{Charge, Ledger, purchase_of};
-use crate::narration::steps::{routine, state};
+use crate::event_list::has_note;
+use crate::frame;
+use crate::ledger::{Charge, Ledger, purchase_of};
+use crate::steps::{routine, state};
 
 /// Records an event in the ledger, and returns its most important fact.
 pub fn record(sim: &Sim, event: &TraceEvent, ledger: &mut Ledger) -> Option<Fact> {

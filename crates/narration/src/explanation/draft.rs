@@ -8,8 +8,8 @@ use model::words::{Arg, Args, plain, word};
 use raft::Members;
 use raft::shop::Outcome;
 
-use crate::narration::entries::shop_answer;
-use crate::narration::event_list::name;
+use crate::entries::shop_answer;
+use crate::event_list::name;
 
 /// How many reasons fit on the rule line.
 const GROUNDS_MAX: usize = 2;

@@ -18,7 +18,7 @@ use raft::{Note, Payload};
 use simulation::sim::{Cause, Detail, Sim, TraceEvent};
 
 use super::{EventText, priority};
-use crate::narration::entries::shop_answer;
+use crate::entries::shop_answer;
 
 /// The maximum number of records per line. The newest ones are shown.
 const RECORDS_MAX: usize = 3;

@@ -11,8 +11,8 @@ use simulation::promise::has_request;
 use simulation::sim::{Answer, Flight, Request, Sim};
 
 use super::{CHEOLSU, Episodes, payments, reads};
-use crate::narration::ledger::{Ledger, purchase_of};
-use crate::narration::steps::state;
+use crate::ledger::{Ledger, purchase_of};
+use crate::steps::state;
 
 impl Episodes {
     /// `None` while the question is open.
