@@ -17,7 +17,7 @@ const browser = await chromium.launch({ executablePath: process.env.CHROME });
 try {
   await film();
   await preview();
-  await twoWorlds();
+  await comparison();
   await shareDialog();
   await sandbox();
   await parts();
@@ -77,13 +77,13 @@ async function preview() {
 }
 
 /** The counterexample of a wrong rule beside the correct run. */
-async function twoWorlds() {
+async function comparison() {
   const page = await open('en/rulebook/?rule=quorum:one', 1280, 680);
   await press(page, 'Break it for me');
   await page.locator('#play-counterexample').click();
   await page.locator('.mine .client.harmed').waitFor({ timeout: 60_000 });
   await page.locator('.playback').getByRole('button', { name: 'Play', exact: true }).waitFor();
-  await save(page, 'docs/two-worlds.png', 1280);
+  await save(page, 'docs/comparison.png', 1280);
   await page.close();
 }
 

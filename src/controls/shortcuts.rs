@@ -15,8 +15,8 @@ use model::frame::Frame;
 use model::time::Time;
 use player::Action;
 use player::host::url_params::SPEEDS;
-use scene::cluster::focus_target;
 use scene::playback::keys::normalize_key;
+use scene::selection::focus_target;
 
 /// Present in `localStorage` while the shortcuts of single characters are turned off.
 const CHARACTERS_OFF: &str = "playground.shortcuts-off";

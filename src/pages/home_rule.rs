@@ -87,7 +87,7 @@ fn word_text(store: Store, word: Option<ChangedWord>) -> String {
 /// The rule with the word of one side of the comparison. Pressing the correct word leaves the comparison;
 /// pressing the wrong one tries the next word.
 #[component]
-pub fn RuleOfWorld(store: Store, is_wrong: bool) -> impl IntoView {
+pub fn RuleOfSide(store: Store, is_wrong: bool) -> impl IntoView {
     let word = Signal::derive(move || store.changed_word.get().filter(|_| is_wrong));
     let press = move |_| match next_word(store.changed_word.get_untracked()).filter(|_| is_wrong) {
         Some(next_word) => store.dispatch(Action::ChangeWord(Some(next_word))),

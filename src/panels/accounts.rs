@@ -46,7 +46,7 @@ fn owners(frame: &Frame) -> Vec<String> {
 }
 
 fn rows(frame: &Frame) -> Vec<Row> {
-    let newest = scene::cluster::newest(frame);
+    let newest = scene::queries::newest(frame);
     let account = |server: ServerId, owner: &str| {
         frame.accounts.iter().find(|account| account.server == server && account.owner == owner)
     };
@@ -60,7 +60,7 @@ fn rows(frame: &Frame) -> Vec<Row> {
         down: frame.is_down(server),
         cells: owners(frame).iter().map(|owner| cell(server, owner)).collect(),
     };
-    scene::cluster::servers_with_accounts(frame).into_iter().map(row).collect()
+    scene::queries::servers_with_accounts(frame).into_iter().map(row).collect()
 }
 
 /// Whether `server` has the same money and items for this account, or `None` if it has no such account.

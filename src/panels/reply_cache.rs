@@ -8,7 +8,7 @@ use crate::widgets::frame_memo;
 use model::frame::{Answer, Frame};
 use model::ids::{ClientId, ServerId};
 use model::words::plain;
-use scene::cluster::servers_with_accounts;
+use scene::queries::servers_with_accounts;
 use scene::text::labels;
 use std::collections::BTreeSet;
 

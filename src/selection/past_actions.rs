@@ -6,8 +6,8 @@ use crate::controls::StartEmpty;
 use crate::store::Store;
 use crate::widgets::{Icon, frame_memo};
 use player::Action;
-use scene::cluster::focus_target;
 use scene::sandbox::past_actions::listed;
+use scene::selection::focus_target;
 
 #[component]
 pub fn PastActions(store: Store) -> impl IntoView {

@@ -8,7 +8,8 @@ use crate::widgets::frame_memo;
 use model::command::Command;
 use model::ids::ServerId;
 use model::words::plain;
-use scene::cluster::{focus_target, partition};
+use scene::cluster::partition;
+use scene::selection::focus_target;
 use scene::selection::{Button, Press};
 use scene::text::labels::args;
 

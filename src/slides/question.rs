@@ -15,7 +15,7 @@ use crate::widgets::{BigButton, frame_memo};
 use model::frame::Frame;
 use model::words::plain;
 use player::{Action, Question, QuestionStep};
-use scene::text::heading::is_replay_over;
+use scene::heading::is_replay_over;
 use scene::text::labels::args;
 
 /// While the answer plays, it pauses at each decision of the game for this long.

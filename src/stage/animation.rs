@@ -11,8 +11,10 @@ use crate::store::Store;
 use crate::widgets::shapes::repaint;
 use model::time::Time;
 use scene::Scene;
-use scene::cluster::motion::{self, Moment, Pose};
+use scene::cluster::motion::Moment;
 use scene::graphics::shape::Shape;
+use scene::paint::moving;
+use scene::paint::moving::Pose;
 
 /// A press is aimed at what was on the screen up to this many milliseconds ago.
 const REACTION_MS: f64 = 350.0;
@@ -47,7 +49,7 @@ pub fn animate(store: Store, scene: Memo<Scene>, layer: NodeRef<svg::G>) -> Stor
     let draw = move |now: Time| {
         drawn.write_value().show(now);
         let Some(children) = layer.get_untracked().map(|layer| layer.children()) else { return };
-        let new: Vec<Pose> = motion::poses(&scene.read_untracked(), Moment { now, reduced_motion }).collect();
+        let new: Vec<Pose> = moving::poses(&scene.read_untracked(), Moment { now, reduced_motion }).collect();
         poses.update_value(|old| {
             for (nth, pose) in new.iter().enumerate().filter(|(nth, pose)| old.get(*nth) != Some(pose)) {
                 let Some(element) = children.item(nth as u32) else { continue };
@@ -64,7 +66,7 @@ pub fn animate(store: Store, scene: Memo<Scene>, layer: NodeRef<svg::G>) -> Stor
     store.set_animator(Callback::new(draw));
     Effect::new(move |shown: Option<Vec<Shape>>| {
         let mut shown = shown.unwrap_or_default();
-        let shapes = motion::shapes(&scene.read(), &store.words());
+        let shapes = moving::shapes(&scene.read(), &store.words());
         if let Some(layer) = layer.get() {
             // An element that changes its kind is replaced, and has lost its pose.
             let kept = shown.iter().zip(&shapes).take_while(|(old, new)| old.tag == new.tag).count();

@@ -12,7 +12,6 @@ use crate::widgets::frame_memo;
 use crate::widgets::shapes::ShapeGroup;
 use model::frame::Frame;
 use model::words::Words;
-use scene::cluster::customer;
 use scene::cluster::layout::Layout;
 use scene::graphics::shape::Shape;
 use scene::text::labels;
@@ -70,7 +69,7 @@ pub fn Picture(
             <ShapeGroup class="counts" shapes=layer(paint::counts) attr:aria-hidden="true"/>
             <Servers store scene/>
             {overlay.map(|shapes| view! { <ShapeGroup class="overlay" shapes/> })}
-            <ShapeGroup class="clients" shapes=layer(customer::customers) attr:aria-hidden="true"/>
+            <ShapeGroup class="clients" shapes=layer(paint::customers) attr:aria-hidden="true"/>
             {(!has_logs).then(|| view! { <LessonInput store layout/> })}
             <ShapeGroup class="dragged" shapes=Signal::derive(move || Vec::from_iter(pointer.wall()))/>
         </svg>

@@ -3,8 +3,8 @@
 use leptos::prelude::*;
 
 use super::announcer::{Speaker, speak};
+use super::comparison::broken;
 use super::ring_and_logs::rule_line::reason;
-use super::worlds::broken;
 use crate::store::Store;
 use crate::widgets::frame_memo;
 use model::frame::Frame;

@@ -20,9 +20,9 @@ use player::Action;
 use player::host::url_params::Page;
 use scene::Scene;
 use scene::cluster::layout::Layout;
-use scene::cluster::motion;
 use scene::graphics::geometry::Point;
 use scene::graphics::shape::{Shape, line, path_shape};
+use scene::paint::moving;
 use scene::selection::{Selection, actions};
 
 /// A line shorter than this, in picture units, is an unsteady press and no drag.
@@ -216,7 +216,7 @@ impl Pointer {
         {
             return Some(Hit::Scissors(scissors.commands.clone()));
         }
-        let id = motion::message_near(&scene, at, reach, drawn.moment, drawn.aimed_at())?;
+        let id = moving::message_near(&scene, at, reach, drawn.moment, drawn.aimed_at())?;
         Some(Hit::Thing(Selection::Message(id)))
     }
 

@@ -16,9 +16,9 @@ use model::words::Words;
 use player::Action;
 use player::host::url_params::Page;
 use scene::Scene;
-use scene::cluster::focus_target::{self, Target, neighbour};
 use scene::graphics::shape;
 use scene::selection::Selection;
+use scene::selection::focus_target::{self, Target, neighbour};
 
 #[component]
 pub fn Servers(store: Store, scene: Memo<Scene>) -> impl IntoView {

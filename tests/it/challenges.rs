@@ -9,8 +9,8 @@ use model::lesson::LessonId;
 use model::shop::Item;
 use model::time::Time;
 use model::wire::{Part, Start, ToWorker};
+use scene::heading::{Context, heading};
 use scene::text::Wording;
-use scene::text::heading::{Context, heading};
 
 use tests::{CHEOLSU, World, rule, words};
 

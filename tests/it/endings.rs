@@ -9,8 +9,8 @@ use model::ids::ServerId;
 use model::lesson::LessonId;
 use model::words::Words;
 use player::Action;
-use scene::cluster::focus_target;
 use scene::lesson_prompt::prompt;
+use scene::selection::focus_target;
 use search::{Rng, parallel_for_each};
 use tests::{World, sample_size, words};
 

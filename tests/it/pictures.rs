@@ -107,7 +107,7 @@ fn the_notes_of_episodes_are_legible() {
 #[ignore = "slow; `cargo xtask test --full` runs it"]
 fn every_cast_is_legible_and_shows_its_receipts() {
     let findings = Findings::default();
-    let forms = [Form::Wide, Form::Low, Form::Narrow, Form::World, Form::SmallWorld];
+    let forms = [Form::Wide, Form::Low, Form::Narrow, Form::Side, Form::SmallSide];
     parallel_for_each(0..sample_size(45, 450), |seed| {
         let (servers, customers) = ((seed % 9 + 1) as u8, seed % 5 + 1);
         // Every seventh shop has one sword.

@@ -9,8 +9,9 @@ use model::lesson::LessonId;
 use model::wire::Start;
 use scene::cluster::layout::{Form, Layout};
 use scene::story_view;
+use scene::story_view::describe_story;
 use scene::text::announcement::{Sentence, news, of_episode};
-use scene::text::description::{Detail, describe, describe_story};
+use scene::text::description::{Detail, describe};
 use scene::text::episode::EpisodeView;
 use tests::{World, sample_size, words};
 

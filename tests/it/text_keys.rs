@@ -16,6 +16,8 @@ use serde::de::DeserializeOwned;
 use strum::VariantNames;
 use tests::words;
 
+use crate::support::sources::{source_files, without_tests_and_comments};
+
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/..");
 
 /// The crates that never run in a browser.
@@ -48,24 +50,12 @@ fn browser_code() -> Vec<PathBuf> {
     files
 }
 
-fn source_files(path: PathBuf) -> Vec<PathBuf> {
-    match fs::read_dir(&path) {
-        _ if path.file_stem().is_some_and(|name| name == "tests") => Vec::new(),
-        Ok(entries) => {
-            entries.flat_map(|entry| source_files(entry.expect("a readable folder").path())).collect()
-        }
-        Err(_) if path.extension().is_some_and(|extension| extension == "rs") => vec![path],
-        Err(_) => Vec::new(),
-    }
-}
-
 /// The string literals that look like keys, each with whether it is directly passed to a function that
-/// looks up a text. Comments and unit tests are skipped.
-fn dotted_literals(source: &str) -> Vec<(&str, bool)> {
-    let code = source.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
+/// looks up a text.
+fn dotted_literals(code: &str) -> Vec<(&str, bool)> {
     let is_key_character = |character: char| character.is_ascii_alphanumeric() || "-_.{}".contains(character);
     let mut literals = Vec::new();
-    for line in code.lines().filter(|line| !line.trim_start().starts_with("//")) {
+    for line in code.lines() {
         for (before, literal) in line.split('"').zip(line.split('"').skip(1)) {
             if literal.contains('.') && !literal.ends_with('.') && literal.chars().all(is_key_character) {
                 let call = before.trim_end_matches("format!(").trim_end_matches('&');
@@ -93,8 +83,8 @@ fn every_key_in_the_code_has_a_text_in_the_browser() {
         let name = path.strip_prefix(ROOT).expect("a file of the project").display().to_string();
         let is_on_page =
             |key: &str| PAGE_TEXTS.iter().any(|(part, start)| name.contains(part) && key.starts_with(start));
-        let source = fs::read_to_string(&path).expect("a readable file");
-        for (literal, is_looked_up) in dotted_literals(&source) {
+        let code = without_tests_and_comments(&fs::read_to_string(&path).expect("a readable file"));
+        for (literal, is_looked_up) in dotted_literals(&code) {
             // Other literals with a dot are file names, or code in the editor's language.
             let is_key = all.get(literal).is_some()
                 || (literal.split('.').next().is_some_and(|section| sections.contains(section))

@@ -19,8 +19,8 @@ use model::time::Time;
 use model::wire::{FromWorker, Start, ToWorker};
 use model::words::Words;
 use recording::{File, Recording};
+use scene::queries::worst;
 use scene::rulebook::note::variant_name;
-use scene::text::promises::worst;
 use simulation::share::{self, SharedRun, Unreadable};
 use simulation::sim::ENGINE;
 

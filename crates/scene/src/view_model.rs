@@ -1,15 +1,15 @@
-//! The view model that both views build, and that `paint.rs` turns into shapes.
+//! The view model that both views build, and that `paint/` turns into shapes.
 
 use model::frame::Frame;
 use model::time::Time;
 
+use crate::cluster::Scissors;
 use crate::cluster::customer::ClientShape;
 use crate::cluster::layout::Layout;
 use crate::cluster::{Floor, LinkShape, PacketShape, ServerShape};
 use crate::graphics::arrow::Arrow;
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::Shape;
-use crate::ring_and_logs::Scissors;
 use crate::story_view::center::Center;
 use crate::story_view::episode_notes::Note;
 use crate::story_view::goods::{PriceList, Shelf};

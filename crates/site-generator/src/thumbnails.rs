@@ -53,6 +53,7 @@ enum Motif {
 }
 
 use Motif::{Cheolsu, Copies, Log, Picture, Question, Server, Yeonghui};
+use scene::cluster::server_paint;
 
 /// The script of each thumbnail, in lesson order.
 const SCRIPTS: [&[Shot]; LessonId::ALL.len()] = [
@@ -209,7 +210,7 @@ fn draw_figure(frame: &Frame, (motif, x, y, scale): &Figure) -> Option<Shape> {
         Server(nth) => {
             let mut server = scene.servers.get(usize::from(*nth))?.clone();
             (server.scale, server.speech, server.is_isolated, server.shown_term) = (1.0, None, false, None);
-            (paint::server_class(&server), paint::server(&server, &words))
+            (server_paint::server_class(&server), server_paint::server(&server, &words))
         }
         Picture(left, top) => {
             let mut scene = draw(frame, &Layout::of(frame, Form::Wide));

@@ -15,11 +15,12 @@ use crate::widgets::shapes::StaticPicture;
 use model::ids::ClientId;
 use model::shop::Item;
 use model::wire::HuntStatus;
-use scene::cluster::customer::{Mood, face};
+use scene::cluster::customer::face;
 use scene::editor::run_crowd::placements;
 use scene::graphics::geometry::Point;
 use scene::graphics::items::draw_item;
 use scene::graphics::shape::Shape;
+use scene::queries::Mood;
 
 /// The shapes of a customer, with or without a sword, in a box of `SIZE`.
 fn person(mood: Mood, has_sword: bool) -> Vec<Shape> {

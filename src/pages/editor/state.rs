@@ -28,7 +28,7 @@ use model::wire::{CodeError, Counterexample, FromWorker, HuntStatus, Start, Viol
 use player::host::url_params::Settings;
 use player::{Action, Source, TextFile};
 use scene::editor::tasks::{TASKS, Task, bodies, source_file};
-use scene::text::promises::worst;
+use scene::queries::worst;
 
 /// The debounce delay before typed code is compiled, so that errors do not appear in the middle of a
 /// word.

@@ -20,10 +20,10 @@ use model::frame::Frame;
 use queue::MessageQueue;
 use rule_line::RuleLine;
 use scene::Scene;
-use scene::cluster::focus_target;
 use scene::graphics::geometry::Point;
 use scene::ring_and_logs::{self, Focus, Playback, RaftLayout, Viewport, draw};
 use scene::selection::Selection;
+use scene::selection::focus_target;
 use scene::selection::outline::{dropped, outlined, planned_split};
 use scene::slide::panels::Panels;
 

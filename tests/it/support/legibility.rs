@@ -6,6 +6,7 @@ use std::sync::{LazyLock, Mutex};
 
 use model::frame::{ChangeKind, DETAILED_CLIENTS_MAX, Frame, Pin, REQUESTS_MAX};
 use model::words::Words;
+use scene::cluster::layout::LessonPictureKind;
 use scene::cluster::layout::{Form, Layout, remote_region, seated_customers};
 use scene::cluster::{self, PacketShape, message};
 use scene::graphics::geometry::{Point, Rect, along};
@@ -13,11 +14,11 @@ use scene::graphics::label::{FONT, bold_width, regular_width};
 use scene::graphics::shape::{Content, Shape};
 use scene::ring_and_logs::{self, Focus, Playback, RaftLayout, Viewport};
 use scene::slide::panels::Panels;
-use scene::story_view::{
-    self, episode_notes::Note, goods::is_about_last_sword, lesson_pictures::LessonPictureKind,
-};
+use scene::story_view;
+use scene::story_view::episode_notes::Note;
+use scene::story_view::goods::is_about_last_sword;
+use scene::text::comparison;
 use scene::text::explanation::{pins, rule_line};
-use scene::text::worlds;
 use scene::{Scene, paint};
 use tests::words;
 
@@ -156,7 +157,7 @@ fn collect(
 /// Routes take long to compute, so each layout is kept for the next frame with the same cast.
 pub fn layout_of(frame: &Frame, form: Form) -> Layout {
     thread_local! { static KEPT: RefCell<BTreeMap<String, Layout>> = const { RefCell::new(BTreeMap::new()) }; }
-    let clients = if form.is_comparison() { worlds::customer(frame) } else { seated_customers(frame) };
+    let clients = if form.is_comparison() { comparison::customer(frame) } else { seated_customers(frame) };
     let arrange = || Layout::seating(frame, &clients, form);
     if frame.lesson.is_some() || remote_region(frame).is_some() || LessonPictureKind::of(frame).is_some() {
         return arrange();
@@ -290,7 +291,7 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
         // Routes are fixed for a cast, so they cannot avoid what one frame adds. A phone's world has no way round its
         // customer, nor has a full ring round every receipt, nor a phone round its second customer.
         let is_in_front = is_in_front
-            || matches!(screen, Screen::Story(Form::SmallWorld))
+            || matches!(screen, Screen::Story(Form::SmallSide))
             || text.is("stock")
             || text.is("inventory")
             || text.is("saying") && frame.servers.len() > 5

@@ -9,6 +9,7 @@ pub mod opening;
 pub mod random_input;
 pub mod random_runs;
 pub mod screen;
+pub mod sources;
 pub mod tasks;
 pub mod vendor_logs;
 pub mod wrong_answers;

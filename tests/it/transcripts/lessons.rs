@@ -4,8 +4,8 @@ use model::frame::{Frame, Game, MainButton};
 use model::lesson::LessonId;
 use model::words::Words;
 use player::Action;
+use scene::heading::{Context, heading};
 use scene::text::episode::EpisodeView;
-use scene::text::heading::{Context, heading};
 
 use super::{Row, Transcript, account, in_both_languages};
 use crate::support::hands::{WORDS, id};

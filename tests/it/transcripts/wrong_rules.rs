@@ -3,10 +3,10 @@
 use model::frame::Frame;
 use model::words::Words;
 use scene::rulebook::changes::Changes;
+use scene::text::comparison;
 use scene::text::concepts::Concept;
 use scene::text::promises::violation;
 use scene::text::turning_point::{Side, decision};
-use scene::text::worlds;
 use search::evidence::has_linearizable_history;
 
 use super::{Row, Transcript, in_both_languages};
@@ -32,12 +32,14 @@ fn the_comparisons_are_up_to_date() {
 
 fn rows(Comparison { found, last: changed, .. }: &Comparison, side: Side, words: &Words) -> Vec<Row> {
     let correct: &Frame = changed.comparison.as_ref().expect("two runs");
-    let clause = worlds::broken(changed, Some(found)).expect("a violation");
+    let clause = comparison::broken(changed, Some(found)).expect("a violation");
     let (lines, answer) = match side {
         Side::Correct => {
-            (worlds::lines(correct, changed, words), worlds::kept(correct, changed, clause, words))
+            (comparison::lines(correct, changed, words), comparison::kept(correct, changed, clause, words))
         }
-        Side::Changed => (worlds::lines(changed, correct, words), Some(violation(clause, words).headline)),
+        Side::Changed => {
+            (comparison::lines(changed, correct, words), Some(violation(clause, words).headline))
+        }
     };
 
     let mut rows = Vec::new();

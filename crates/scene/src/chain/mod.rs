@@ -10,7 +10,7 @@ use model::ids::ServerId;
 use model::promise::PromiseId;
 use model::words::{Words, plain};
 
-use crate::cluster::partition;
+use crate::queries::partition_groups;
 use crate::ring_and_logs::{self, Focus, Viewport};
 use crate::selection::message::rpc_name;
 use crate::text::Wording;
@@ -72,7 +72,7 @@ fn faults(frame: &Frame, words: &Words) -> Vec<String> {
         frame.servers.iter().filter(|server| server.role == Role::Down).map(|server| server.id).collect();
     let values = args([("servers", plain(letters(&down, ", "))), ("count", plain(down.len()))]);
     let down = (!down.is_empty()).then(|| words.fill("chain.down", &values));
-    let groups: Vec<String> = partition::groups(frame).iter().map(|group| letters(group, "")).collect();
+    let groups: Vec<String> = partition_groups(frame).iter().map(|group| letters(group, "")).collect();
     let network = match groups.len() {
         2.. => Some(words.fill("chain.split", &args([("groups", plain(groups.join(" | ")))]))),
         _ => frame.links.iter().any(|link| link.cut).then(|| words.text("chain.cut").to_string()),

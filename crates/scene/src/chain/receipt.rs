@@ -10,7 +10,7 @@ use model::shop::Item;
 use model::words::{Words, plain, word};
 
 use super::letters;
-use crate::cluster::customer::Mood;
+use crate::queries::Mood;
 use crate::text::labels::{self, args};
 
 #[derive(Clone, Debug, PartialEq)]

@@ -4,7 +4,7 @@ use model::frame::{self, Frame};
 use model::ids::ServerId;
 use model::shop::{Item, ReadTarget};
 
-use super::queries::newest;
+use crate::queries::newest;
 
 /// The result of a customer's read.
 #[derive(Clone, Debug, PartialEq)]

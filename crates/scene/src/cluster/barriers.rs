@@ -4,9 +4,9 @@
 use model::frame::{Frame, Packet};
 use model::ids::Endpoint;
 
-use crate::cluster::queries::is_isolated;
 use crate::cluster::{LinkKind, LinkShape, PacketShape, message, motion};
 use crate::graphics::geometry::{Point, along, fractions};
+use crate::queries::is_isolated;
 
 /// How much of its route the message of a server that is cut off covers. That is just enough to see it leave.
 const AT_OUTLINE: f64 = 0.12;

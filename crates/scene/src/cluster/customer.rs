@@ -3,22 +3,19 @@
 
 use model::frame::{Answer, Client, ClientAccount, EntryKind, Frame, Request};
 use model::ids::ClientId;
-use model::promise::PromiseId;
 use model::shop::Owner;
 use model::words::Words;
 
 use super::account_view::{ViewShape, view_shape};
 use super::bubble::{bubble_half_width, side_bubble};
 use super::layout::{CustomerStyle, Layout, Seat};
-use super::queries::is_closed;
 use super::speech::Speech;
-use crate::Scene;
 use crate::graphics::geometry::Point;
 use crate::graphics::items::draw_item;
 use crate::graphics::label::{Anchor, FONT, Label};
 use crate::graphics::shape::{Shape, circle, group, path_shape, rounded_square, text, translate, units};
+use crate::queries::Mood;
 use crate::text::labels;
-use crate::text::promises::worst;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct ClientShape {
@@ -38,46 +35,6 @@ pub struct ClientShape {
     pub is_unsure: bool,
     /// True if the current line of an episode is not about the customer.
     pub is_dimmed: bool,
-}
-
-/// Customers look impatient when the median response time exceeds this many microseconds.
-const ACCEPTABLE_WAIT_US: u64 = 500_000;
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Mood {
-    Calm,
-    Waiting,
-    Happy,
-    Shocked,
-}
-
-impl Mood {
-    pub(crate) fn of(frame: &Frame, client: &Client) -> Mood {
-        let is_closed = is_closed(frame)
-            || worst(&frame.promises).is_some_and(|promise| promise.name == PromiseId::ServesAgain);
-        let is_slow = frame.load.as_ref().is_some_and(|load| load.p50_us > Some(ACCEPTABLE_WAIT_US));
-        // The customer may be waiting for any request, not only the newest.
-        let is_open = |request: &Request| request.waiting || request.answer == Some(Answer::Unknown);
-        let has_stale_stock = client.last_stock.is_some()
-            && worst(&frame.promises).is_some_and(|promise| promise.name == PromiseId::LatestIsLatest);
-        match client.requests.first() {
-            _ if has_stale_stock => Mood::Shocked,
-            _ if client.account.has_violation || client.account.money < 0 || is_closed => Mood::Shocked,
-            _ if is_slow || client.requests.iter().any(is_open) => Mood::Waiting,
-            Some(Request { answer: Some(Answer::Busy), .. }) => Mood::Waiting,
-            Some(Request { answer: Some(Answer::Done), .. }) => Mood::Happy,
-            _ => Mood::Calm,
-        }
-    }
-
-    const fn name(self) -> &'static str {
-        match self {
-            Mood::Calm => "calm",
-            Mood::Waiting => "waiting",
-            Mood::Happy => "happy",
-            Mood::Shocked => "shocked",
-        }
-    }
 }
 
 pub fn shape(frame: &Frame, client: &Client, layout: &Layout) -> Option<ClientShape> {
@@ -103,11 +60,7 @@ fn newest_order(client: &Client) -> ClientAccount {
     ClientAccount { items, ..client.account.clone() }
 }
 
-pub fn customers(scene: &Scene, words: &Words) -> Vec<Shape> {
-    scene.clients.iter().map(|shape| customer(shape, words)).collect()
-}
-
-fn customer(client: &ClientShape, words: &Words) -> Shape {
+pub(crate) fn paint(client: &ClientShape, words: &Words) -> Shape {
     let (size, shapes) = match client.seat.style {
         CustomerStyle::Corner => ("corner", in_a_corner(client, 0.8, words)),
         CustomerStyle::SmallCorner => ("corner small", in_a_corner(client, 0.52, words)),

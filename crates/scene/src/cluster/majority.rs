@@ -10,11 +10,11 @@ use model::lesson::{LessonFocus, LessonId};
 use model::sort::SortFew;
 use model::words::{Words, plain};
 
-use super::queries::all_accept_writes;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{FONT, Label, bold_width};
 use crate::graphics::shape::{Shape, circle, group, rectangle, term_class};
-use crate::rulebook::note::is_commit_manual;
+use crate::queries::all_accept_writes;
+use crate::queries::is_commit_manual;
 use crate::text::labels::args;
 
 /// The distance between two sockets, and the height of their frame.

@@ -1,5 +1,5 @@
 //! The parts of the picture that the Story view and the Raft view share: servers, customers, messages and
-//! their motion. Each view assembles them into a [`Scene`](crate::Scene), which `paint.rs` turns into shapes.
+//! their motion. Each view assembles them into a [`Scene`](crate::Scene), which `paint/` turns into shapes.
 
 mod account_view;
 pub(crate) mod barriers;
@@ -8,7 +8,6 @@ pub(crate) mod clock_badges;
 pub(crate) mod coasts;
 pub mod customer;
 pub(crate) mod floor;
-pub mod focus_target;
 pub mod labels;
 pub mod layout;
 pub mod majority;
@@ -16,10 +15,10 @@ pub mod message;
 pub mod motion;
 mod network;
 pub mod partition;
-pub mod piles;
-pub(crate) mod queries;
 pub mod request_arrows;
+mod scissors;
 mod server;
+pub mod server_paint;
 mod speech;
 pub mod symbol_key;
 pub mod twins;
@@ -30,8 +29,8 @@ pub use network::{
     LinkKind, LinkShape, LinkStyle, PacketShape, links, packet_path, packet_shape, smooth_path, styled_links,
     travelled_part,
 };
-pub use queries::{is_held, is_outside_lesson, newest, servers_with_accounts, will_wait};
-pub use server::{Face, Gaze, ServerShape, is_refused, server_shape};
+pub use scissors::Scissors;
+pub use server::{Face, Gaze, ServerShape, server_shape};
 pub use speech::Speech;
 
 #[cfg(test)]

@@ -7,11 +7,11 @@ use model::ids::{Endpoint, ServerId};
 use super::layout::{Lane, Layout};
 use super::message::{self, Look};
 use super::partition::{self, Wall};
-use super::piles::Shift;
-use super::queries::is_isolated;
 use super::twins::Twin;
+use crate::cluster::motion::Shift;
 use crate::graphics::geometry::{Point, Route, rounded};
 use crate::graphics::shape::Shape;
+use crate::queries::is_isolated;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct LinkShape {

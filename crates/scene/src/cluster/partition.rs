@@ -3,10 +3,10 @@
 
 use model::frame::Frame;
 use model::ids::{Endpoint, ServerId};
-use model::sort::SortFew;
 
 use super::layout::{Layout, far_servers};
 use crate::graphics::geometry::Route;
+use crate::queries::{groups_among, partition_groups};
 
 /// How far the wall reaches beyond the ring.
 const OVERHANG: f64 = 70.0;
@@ -21,25 +21,6 @@ impl Wall {
     pub fn is_between(&self, one: ServerId, other: ServerId) -> bool {
         self.sides.iter().any(|side| side.contains(&one) != side.contains(&other))
     }
-}
-
-/// The groups of servers between which every link is cut in both directions. Without a partition, there is
-/// one.
-pub fn groups(frame: &Frame) -> Vec<Vec<ServerId>> {
-    groups_among(&Vec::from_iter(frame.server_ids()), &|from, to| frame.is_cut(from, to))
-}
-
-fn groups_among(servers: &[ServerId], is_cut: &dyn Fn(ServerId, ServerId) -> bool) -> Vec<Vec<ServerId>> {
-    let mut groups: Vec<Vec<ServerId>> = Vec::new();
-    for &id in servers {
-        let is_linked = |other: &ServerId| !is_cut(id, *other) || !is_cut(*other, id);
-        let joined = groups.extract_if(.., |group| group.iter().any(is_linked));
-        let mut group: Vec<ServerId> = joined.flatten().chain([id]).collect();
-        group.sort_few_by_key(|item| *item);
-        groups.push(group);
-    }
-    groups.sort_few_by_key(Vec::clone);
-    groups
 }
 
 /// The servers that a partition has cut off from the rest. The rest is the largest group or, of equally large ones, the
@@ -61,7 +42,7 @@ pub(crate) fn cut_off_among(
 
 /// The groups that "Split network" begins with: the present ones, or else the largest minority around the leader.
 pub fn suggested_groups(frame: &Frame) -> Vec<Vec<ServerId>> {
-    let groups = groups(frame);
+    let groups = partition_groups(frame);
     let [all] = groups.as_slice() else { return groups };
     let first = all.iter().position(|id| frame.leader().is_some_and(|leader| leader.id == *id));
     let mut minority = all.clone();
@@ -89,7 +70,8 @@ pub fn wall(frame: &Frame, layout: &Layout) -> Option<Wall> {
 /// The walls from the middle of the ring between three or more groups. `None` if a group's servers are not
 /// adjacent.
 fn spokes(frame: &Frame, layout: &Layout) -> Option<Wall> {
-    let sides = Some(groups(frame)).filter(|all| all.iter().filter(|group| group.len() > 1).count() > 2)?;
+    let sides =
+        Some(partition_groups(frame)).filter(|all| all.iter().filter(|group| group.len() > 1).count() > 2)?;
     let mut wall = Wall { routes: Vec::new(), sides };
     let ids = frame.server_ids();
     for (one, next) in ids.clone().zip(ids.cycle().skip(1)) {

@@ -1,16 +1,16 @@
-//! Builds the view model of one server: its role, eyes, badges and pile of purchases. `paint.rs` draws it.
+//! Builds the view model of one server: its role, eyes, badges and pile of purchases. `server_paint.rs` draws it.
 
 use model::clock::ClockRate;
-use model::frame::{self, Answer, DiskSpeed, Frame, Role, Timer};
+use model::frame::{self, DiskSpeed, Frame, Role, Timer};
 use model::ids::{Endpoint, ServerId};
 use model::rules::TermRule;
 use model::time::Span;
 
 use super::layout::Layout;
-use super::queries::{all_accept_writes, is_isolated, is_outside_lesson};
 use super::speech::{Speech, disputed_balance};
 use crate::graphics::geometry::Point;
 use crate::graphics::tile::Tile;
+use crate::queries::{all_accept_writes, is_isolated, is_outside_lesson, is_refused};
 
 /// A server shows its newest purchases as a pile of at most this many.
 const PILE_MAX: usize = 3;
@@ -185,16 +185,6 @@ fn notable_term(frame: &Frame, server: &frame::Server) -> Option<u64> {
 
 fn nearest_axis(Point { x, y }: Point) -> Point {
     if x.abs() > y.abs() { Point::new(x.signum(), 0.0) } else { Point::new(0.0, y.signum()) }
-}
-
-/// True if the server's reply cache shows that this entry's request was refused. If the server has not
-/// applied the entry yet, the caches of all servers are checked.
-pub fn is_refused(frame: &Frame, server: &frame::Server, entry: &frame::Entry) -> bool {
-    frame.answers.iter().any(|saved| {
-        let counts = saved.server == server.id || server.applied < entry.index;
-        let is_same_client = counts && Some(saved.client) == entry.client;
-        is_same_client && Some(saved.number) == entry.number && saved.answer != Answer::Done
-    })
 }
 
 /// A follower looks at its leader. A leader looks down and to the left, towards the customers.

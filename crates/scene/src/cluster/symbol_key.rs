@@ -4,10 +4,10 @@
 use model::shop::Item;
 
 use super::message::{receipt, request_number};
+use crate::cluster::server_paint::{CROWN, timer_ring};
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::{Shape, circle, group, path_shape, term_class, text, translate};
 use crate::graphics::tile::Tile;
-use crate::paint::{CROWN, timer_ring};
 use crate::playback::slider::Icon;
 
 /// The width and height of a sample.

@@ -5,9 +5,11 @@ use super::layout::Layout;
 use super::majority::Majority;
 use super::message::Look;
 use super::*;
-use crate::Scene;
 use crate::graphics::shape::{self, term_colour};
+use crate::queries::{Mood, newest, servers_with_accounts};
+use crate::selection::focus_target;
 use crate::story_view::draw;
+use crate::{Scene, paint};
 use model::frame::{
     self, Account, Answer, Client, ClientAccount, DiskSpeed, Entry, EntryKind, Frame, Host, HostKind, Link,
     Load, MessageKind, Packet, Promise, Quorum, Request, RequestTimeline, Role, Server, Timer, Verdict, View,
@@ -389,7 +391,6 @@ fn floor_is_dark_without_a_quorum() {
 
 #[test]
 fn a_victim_looks_shocked() {
-    use customer::Mood;
     let mut frame = frame();
     frame.clients[0].account.has_violation = true;
     let scene = draw(&frame, &Layout::of(&frame, Form::Wide));
@@ -538,7 +539,7 @@ fn crowd_customer_shows_a_symbol_per_request() {
         (1..=6).map(|number| client(number, if number == 4 { asked.clone() } else { vec![] })).collect();
     let scene = draw(&frame, &Layout::of(&frame, Form::Wide));
     let symbols = |index: usize| {
-        let group = customer::customers(&scene, &words("en")).remove(index);
+        let group = paint::customers(&scene, &words("en")).remove(index);
         let shape::Content::Shapes(mut shapes) = group.content else { panic!("a customer is a group") };
         shapes.pop().expect("the sign comes last").content
     };

@@ -4,10 +4,9 @@
 
 use model::words::Words;
 
-use crate::cluster::ServerShape;
+use crate::cluster::{ServerShape, server_paint};
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::{Shape, group, text, translate, units};
-use crate::paint;
 
 pub const WIDTH: f64 = 640.0;
 pub const HEIGHT: f64 = 420.0;
@@ -34,8 +33,11 @@ pub fn card(
     let heads = servers.iter().enumerate().map(|(nth, server)| {
         let share = (nth as f64 + 0.5) / servers.len() as f64;
         let transform = translate(Point::new(corner.x + width * share, corner.y - 4.0));
-        group(&paint::server_class(server), paint::server(&server.clone().without_text(), words))
-            .with("transform", transform)
+        group(
+            &server_paint::server_class(server),
+            server_paint::server(&server.clone().without_text(), words),
+        )
+        .with("transform", transform)
     });
     let heads = group("heads", heads.collect());
     let mut shapes = vec![

@@ -12,7 +12,7 @@ use crate::graphics::geometry::Point;
 use crate::graphics::inline_styles::inline;
 use crate::graphics::shape::{Content, Shape, group, units};
 use crate::paint;
-use crate::text::description::describe_story;
+use crate::story_view::describe_story;
 
 /// The Story view's scene of this frame as an inline `<svg>` element. It needs the rules of `stage.css`. All text is
 /// escaped.

@@ -177,9 +177,9 @@ mod tests {
         let stage = include_str!("../../../../www/css/stage.css");
         let history = include_str!("../../../../www/css/timeline.css");
         let exercises = include_str!("../../../../www/css/exercises.css");
-        let worlds = include_str!("../../../../www/css/worlds.css");
+        let comparison = include_str!("../../../../www/css/comparison.css");
         let rules = || {
-            [stage, history, exercises, worlds]
+            [stage, history, exercises, comparison]
                 .into_iter()
                 .flat_map(|sheet| sheet.split('}'))
                 .filter_map(|rule| rule.rsplit_once('{'))

@@ -4,7 +4,7 @@
 use model::frame::Frame;
 use model::words::{Words, plain};
 
-use crate::rulebook::note::is_commit_manual;
+use crate::queries::is_commit_manual;
 use crate::text::labels;
 
 /// Explains the current commit index: "Needed: 3 of 5. Number 3 in this list is 5: commit index

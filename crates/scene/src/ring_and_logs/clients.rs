@@ -9,18 +9,20 @@
 //!   status
 //! ```
 
-use model::frame::{Answer, Client, EntryKind, Fact, Question, Request, Takeaway};
+use model::frame::{Answer, Client, Fact, Question, Request, Takeaway};
 use model::ids::ClientId;
 use model::shop::Item;
 
 use super::canvas::Canvas;
 use super::seats::{self, Seat, seated};
-use crate::cluster::customer::{self, FIGURE_HEIGHT, FIGURE_WIDTH, Mood};
+use crate::cluster::customer::{self, FIGURE_HEIGHT, FIGURE_WIDTH};
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::items::draw_item;
 use crate::graphics::label::{Anchor, FONT, LINE, Label, regular_width};
 use crate::graphics::shape::{Shape, group};
+use crate::queries::Mood;
 use crate::text::labels;
+use crate::text::labels::reply_name;
 
 const ITEM_SIZE: f64 = 26.0;
 /// Each kind of item has a cell of this height, from the bottom of the column up.
@@ -175,15 +177,4 @@ fn result_is_one_charge(canvas: &Canvas, id: ClientId) -> bool {
 fn headline_tells_of_cached_reply(canvas: &Canvas, id: ClientId) -> bool {
     let Some((Fact::Tells { client, is_cached, .. }, _)) = canvas.frame.headline else { return false };
     client == id && is_cached
-}
-
-/// The name of the short text for a reply to a request of this kind.
-pub fn reply_name(answer: Answer, kind: Option<EntryKind>) -> &'static str {
-    match (answer, kind) {
-        (Answer::Done, Some(EntryKind::Buy)) => "bought",
-        (Answer::Done, Some(EntryKind::Sell)) => "sold",
-        (Answer::Done, _) => "done",
-        (Answer::Unknown, _) => "unknown",
-        _ => "refused",
-    }
 }

@@ -2,7 +2,7 @@
 
 use model::frame::{ChangeKind, Entry, Frame, MessageKind, Packet, Server};
 
-use crate::cluster::is_refused;
+use crate::queries::is_refused;
 
 /// The entry at this index if it is an *order*: a trade that the shop has not refused.
 pub fn order<'a>(frame: &Frame, server: &'a Server, index: u64) -> Option<&'a Entry> {

@@ -14,11 +14,11 @@ use model::frame::Frame;
 use super::curves::{self, Terminal, Zone};
 use super::seats::{self, Seat};
 use super::table::Table;
-use crate::cluster::message;
+use crate::cluster::server_paint::TIMER_CORNER_RADIUS;
+use crate::cluster::{message, server_paint};
 use crate::graphics::geometry::{Point, Rect, Route};
 use crate::graphics::label::LINE;
 use crate::graphics::ring::Ring;
-use crate::paint::{self, TIMER_CORNER_RADIUS};
 
 /// The distance of each lane from its way.
 const LANE_OFFSET: f64 = 8.0;
@@ -34,7 +34,7 @@ const PASSING_MARGIN: f64 = 6.0;
 /// The way to the top server leaves this room above it, for the name of the reply.
 const NAME_ROOM: f64 = 1.5 * LINE;
 /// How far a server's second aim lies below its centre, before scaling.
-const LOW_AIM_DROP: f64 = 0.75 * paint::SERVER_HALF_SIZE;
+const LOW_AIM_DROP: f64 = 0.75 * server_paint::SERVER_HALF_SIZE;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Lanes {
@@ -148,13 +148,13 @@ fn customer(seat: &Seat) -> Terminal {
 fn server(center: Point, scale: f64) -> Terminal {
     // From just above a server, a way has more room to turn if it aims low.
     let lower_half = Point::new(center.x, center.y + LOW_AIM_DROP * scale);
-    let crown = Zone { area: paint::crown_area(center, scale), margin: DRAWING_MARGIN };
+    let crown = Zone { area: server_paint::crown_area(center, scale), margin: DRAWING_MARGIN };
     Terminal { aims: vec![center, lower_half], zones: vec![timer_zone(center, scale, DRAWING_MARGIN), crown] }
 }
 
 /// A server with its timer, and a margin around that.
 pub fn timer_zone(center: Point, scale: f64, margin: f64) -> Zone {
     // A rounded square is a smaller square with its corner radius as a margin.
-    let side = paint::TIMER_STRAIGHT_SIDE * scale;
+    let side = server_paint::TIMER_STRAIGHT_SIDE * scale;
     Zone { area: Rect::around(center, side, side), margin: TIMER_CORNER_RADIUS * scale + margin }
 }

@@ -16,11 +16,11 @@ use super::folding::Column;
 use super::notes::Notes;
 use super::tiles::TileLayout;
 use super::{entries, headings, marks, removed, servers};
+use crate::cluster::server_paint::CITED_MARGIN;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::Label;
 use crate::graphics::shape::{Shape, group, path_shape, rectangle, units};
 use crate::graphics::tile;
-use crate::paint::CITED_MARGIN;
 use crate::selection::Selection;
 
 /// The corner radius of a box that is wider than a tile, such as a snapshot, and that of its outline.

@@ -69,7 +69,6 @@ use counts::Counts;
 pub use layout::RaftLayout;
 use legend::Legend;
 use network::Network;
-pub use scissors::Scissors;
 pub use seats::{Seat, seated};
 pub use still::{description, heading_height, picture, still, thumbnail};
 pub use viewport::{Playback, Viewport};

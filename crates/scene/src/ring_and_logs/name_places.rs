@@ -19,12 +19,11 @@ use super::curves::Zone;
 use super::lanes::timer_zone;
 use crate::cluster::message::{self, RECEIPT_SIZE};
 use crate::cluster::motion::{self, Moment};
-use crate::cluster::{PacketShape, partition};
+use crate::cluster::{PacketShape, partition, server_paint};
 use crate::graphics::geometry::{Point, Rect, along, fractions, length};
 use crate::graphics::label::{Anchor, FONT, LINE, Label, bold_width};
 use crate::graphics::ring::Ring;
 use crate::graphics::shape::{Shape, group, translate, units};
-use crate::paint;
 
 /// The distances of a name from a lone arrow, towards the centre of the ring. It takes the first that is free.
 const LONE_DISTANCES: [f64; 7] = [16.0, -16.0, 28.0, 40.0, 52.0, 64.0, 76.0];
@@ -130,7 +129,7 @@ fn fixed_zones(canvas: &Canvas) -> Vec<Zone> {
         // A leader has a crown instead of a timer, whose empty place gives the clearance.
         if server.role == Role::Leader {
             zones.push(timer_zone(center, ring.scale, 0.0));
-            zones.push(Zone { area: paint::crown_area(center, ring.scale), margin: CLEARANCE });
+            zones.push(Zone { area: server_paint::crown_area(center, ring.scale), margin: CLEARANCE });
         } else {
             zones.push(timer_zone(center, ring.scale, CLEARANCE));
         }

@@ -6,8 +6,9 @@ use model::frame::{Arrival, ChangeKind, EventKind, MessageKind, Step};
 use model::ids::Endpoint;
 
 use super::canvas::Canvas;
-use super::{entries, reply_caches};
+use super::entries;
 use crate::selection::message::rpc_name;
+use crate::text::labels::reply;
 
 /// Usually this is the message that has arrived. If the sentence says how the server answers, it is the answer.
 pub fn of_step(step: &Step) -> Option<Arrival> {
@@ -89,7 +90,7 @@ pub fn cached_reply_name(canvas: &Canvas, receiver: Endpoint) -> Option<String> 
     let mut cache = canvas.frame.answers.iter().filter(|saved| saved.server == server);
     let saved =
         cache.find(|saved| Endpoint::Client(saved.client) == receiver && saved.number == hit.number)?;
-    Some(reply_caches::reply(canvas.frame, saved, canvas.words))
+    Some(reply(canvas.frame, saved, canvas.words))
 }
 
 fn is_listed(canvas: &Canvas, customer: Endpoint) -> bool {

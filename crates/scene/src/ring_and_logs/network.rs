@@ -4,8 +4,9 @@ use model::frame::Role;
 use model::ids::ServerId;
 
 use super::canvas::Canvas;
-use super::scissors::{self, Scissors};
+use super::scissors;
 use super::{paths, remote};
+use crate::cluster::Scissors;
 use crate::cluster::partition::{self, Wall};
 use crate::cluster::{self, Floor, LinkKind, LinkShape, LinkStyle, floor};
 use crate::graphics::shape::{Shape, path, path_shape};

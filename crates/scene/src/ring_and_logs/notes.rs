@@ -15,10 +15,10 @@ use super::canvas::Canvas;
 use super::logs::BOX_INSET;
 use super::removed;
 use crate::cluster::majority::is_vote_uncounted;
+use crate::cluster::server_paint::SERVER_HALF_SIZE;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{Anchor, FONT, LINE, Label, bold_width};
 use crate::graphics::shape::Shape;
-use crate::paint::SERVER_HALF_SIZE;
 
 /// From the end of the log, or of its unused slot, to the variables.
 const GAP_AFTER_LOG: f64 = 6.0;

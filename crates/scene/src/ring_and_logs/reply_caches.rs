@@ -10,19 +10,18 @@
 //! The head says whose reply it is, so it appears only if there are several clients.
 
 use model::frame::{Frame, Pin, SavedAnswer, Server};
-use model::words::Words;
 
 use super::canvas::{CacheHit, Canvas};
-use super::clients::reply_name;
 use super::logs::{BOX_RADIUS, CITED_BOX_RADIUS};
 use super::viewport::Viewport;
 use crate::cluster::customer::head_icon;
 use crate::cluster::message::{receipt, request_number};
+use crate::cluster::server_paint::CITED_MARGIN;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{FONT, LINE, Label};
 use crate::graphics::shape::{Shape, group, rectangle};
-use crate::paint::CITED_MARGIN;
 use crate::slide::panels::Panels;
+use crate::text::labels::reply;
 
 /// The widths of a cache without its head, and the width that the head adds.
 const WIDE_WIDTH: f64 = 108.0;
@@ -205,13 +204,4 @@ impl NarrowCache {
 
 fn head_center(canvas: &Canvas, cache: Rect, inset: f64) -> Option<Point> {
     if has_heads(canvas.frame) { Some(Point::new(cache.left + inset, cache.center().y)) } else { None }
-}
-
-/// The short text of a cached reply, such as "bought".
-pub fn reply(frame: &Frame, saved: &SavedAnswer, words: &Words) -> String {
-    let client = frame.client(saved.client);
-    let request =
-        client.and_then(|client| client.requests.iter().find(|request| request.number == saved.number));
-    let name = reply_name(saved.answer, request.map(|request| request.kind));
-    words.text(&format!("raft.{name}")).to_string()
 }

@@ -3,14 +3,10 @@
 use model::command::Command;
 use model::frame::Frame;
 use model::ids::{Endpoint, ServerId};
-use model::words::Words;
 
 use super::canvas::Canvas;
 use crate::cluster::partition::Wall;
-use crate::cluster::{LinkKind, LinkShape};
-use crate::graphics::geometry::Point;
-use crate::graphics::icons;
-use crate::graphics::shape::{Shape, circle, group, path_shape};
+use crate::cluster::{LinkKind, LinkShape, Scissors};
 
 /// With more servers, scissors on working links would overlap. Those on cut links are always drawn.
 const SERVERS_MAX: usize = 5;
@@ -20,34 +16,6 @@ pub const ON_LINK: f64 = 0.5;
 /// On a straight wall, they stand at one of these fractions, whichever is farther right.
 const NEAR_WALL_START: f64 = 0.07;
 const NEAR_WALL_END: f64 = 0.93;
-
-/// The size of the icon relative to that on a button.
-const ICON_SCALE: f64 = 0.8;
-
-#[derive(Clone, Debug, PartialEq)]
-pub struct Scissors {
-    pub at: Point,
-    pub repairs: bool,
-    /// The commands that a press sends.
-    pub commands: Vec<Command>,
-}
-
-impl Scissors {
-    /// Lost messages stop beside the scissors, so `SCISSORS_DISTANCE` in `stops.rs` must grow with this.
-    pub const RADIUS: f64 = 15.0;
-
-    pub(crate) fn paint(&self, words: &Words) -> Shape {
-        let class = if self.repairs { "scissors repairs" } else { "scissors" };
-        let tooltip = words.text(if self.repairs { "button.heal" } else { "button.cut" });
-
-        let half = icons::BUTTON_SIZE / 2.0;
-        let centered = format!("scale({ICON_SCALE}) translate(-{half} -{half})");
-        let icon = path_shape("", icons::button("scissors")).with("transform", centered);
-
-        let parts = vec![Shape::new("title").with_text(tooltip), circle("", Scissors::RADIUS), icon];
-        group(class, parts).at(self.at)
-    }
-}
 
 /// A slide has scissors only while a server is selected.
 pub fn are_offered(canvas: &Canvas) -> bool {

@@ -5,12 +5,12 @@ use model::frame::{Pin, Role, Server};
 use model::ids::Endpoint;
 
 use super::canvas::Canvas;
-use crate::cluster::queries::is_isolated;
-use crate::cluster::{Face, ServerShape};
+use crate::cluster::server_paint::SERVER_HALF_SIZE;
+use crate::cluster::{Face, ServerShape, server_paint};
 use crate::graphics::geometry::Point;
 use crate::graphics::label::{FONT, regular_width};
 use crate::graphics::shape::{Shape, group};
-use crate::paint::{self, SERVER_HALF_SIZE};
+use crate::queries::is_isolated;
 
 /// From these scales on, a server's body has room for "2", for "term 2", and for "term 12".
 pub const SCALE_FOR_NUMBER: f64 = 0.62;
@@ -41,7 +41,11 @@ pub fn cited_timers(canvas: &Canvas, servers: &[ServerShape]) -> Vec<Shape> {
     if !canvas.layout.panels.ring {
         return Vec::new();
     }
-    servers.iter().filter(|server| canvas.is_cited(Pin::Timer(server.id))).map(paint::cited_timer).collect()
+    servers
+        .iter()
+        .filter(|server| canvas.is_cited(Pin::Timer(server.id)))
+        .map(server_paint::cited_timer)
+        .collect()
 }
 
 /// The small copy, in front of its row, of a server that stands on the ring.
@@ -52,8 +56,10 @@ pub fn badge(canvas: &Canvas, server: &Server) -> Option<Shape> {
 
     // It lacks the class `server`, so that neither the page nor a lecturer's script counts it as one.
     let shape = in_row(canvas, server);
-    let class = paint::class_with_state("log-owner", &shape);
-    Some(group(&class, paint::server(&shape, canvas.words)).at(shape.at).with("data-server", server.id))
+    let class = server_paint::class_with_state("log-owner", &shape);
+    Some(
+        group(&class, server_paint::server(&shape, canvas.words)).at(shape.at).with("data-server", server.id),
+    )
 }
 
 fn in_row(canvas: &Canvas, server: &Server) -> ServerShape {

@@ -12,8 +12,9 @@ use model::ids::Endpoint;
 
 use super::scissors;
 use crate::cluster::motion::QUEUE_GATE;
-use crate::cluster::{LinkKind, LinkShape, barriers, message, will_wait};
+use crate::cluster::{LinkKind, LinkShape, barriers, message};
 use crate::graphics::geometry::{Point, length};
+use crate::queries::will_wait;
 
 /// The distance between the centres of a lost message and of the scissors.
 const SCISSORS_DISTANCE: f64 = 2.0 * message::RADIUS;

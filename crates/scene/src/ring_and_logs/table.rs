@@ -17,9 +17,9 @@ use model::frame::Frame;
 
 use super::reply_caches;
 use super::viewport::Viewport;
+use crate::cluster::server_paint::SERVER_HALF_SIZE;
 use crate::graphics::geometry::Rect;
 use crate::graphics::label::LINE;
-use crate::paint::SERVER_HALF_SIZE;
 use crate::slide::panels::Panels;
 
 const HEADING_HEIGHT: f64 = LINE + 5.0;

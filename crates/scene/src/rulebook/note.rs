@@ -3,10 +3,11 @@
 
 use model::frame::Frame;
 use model::lesson::LessonId;
-use model::rules::{CheckQuorum, PAPER, PreVote, Quorum, Reads, Rule, Rules};
+use model::rules::{CheckQuorum, PAPER, PreVote, Reads, Rule, Rules};
 use model::words::{Words, plain};
 
 use super::wrong_sentences;
+use crate::queries::is_commit_manual;
 use crate::text::labels::args;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -67,14 +68,6 @@ pub fn slide_note(frame: &Frame, topic: Option<&str>, words: &Words) -> Option<R
         Some(text) if !note.is_warning => Some(RuleNote { text: text.to_string(), ..note }),
         _ => Some(note),
     }
-}
-
-/// Two lessons make the leader wait for all servers only so that the user can commit in its place. No text may
-/// present that number as Raft's rule.
-pub fn is_commit_manual(frame: &Frame) -> bool {
-    let lesson = frame.game.as_ref().map(|game| game.lesson);
-    matches!(lesson, Some(LessonId::MajorityQuorum | LessonId::HighWaterMark))
-        && frame.rules.quorum == Quorum::All
 }
 
 fn note(frame: &Frame, words: &Words, warning: impl FnOnce() -> String) -> Option<RuleNote> {

@@ -7,8 +7,9 @@ use model::time::{Span, Time};
 use model::words::{Words, plain};
 
 use crate::cluster::message::{Look, symbol};
-use crate::cluster::{is_held, partition, will_wait};
 use crate::graphics::shape::{Shape, circle, group, term_class};
+use crate::queries::partition_groups;
+use crate::queries::{is_held, will_wait};
 use crate::text::labels::{self, args};
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -120,7 +121,7 @@ pub fn remark(frame: &Frame, words: &Words) -> Option<String> {
     if frame.omitted_packets > 0 {
         return Some(words.fill("queue.omitted", &args([("count", plain(frame.omitted_packets))])));
     }
-    let [one, other] = &partition::groups(frame)[..] else { return None };
+    let [one, other] = &partition_groups(frame)[..] else { return None };
     let names = |group: &[ServerId]| plain(Vec::from_iter(group.iter().map(ServerId::to_string)).join(", "));
     Some(words.fill("queue.split", &args([("one", names(one)), ("other", names(other))])))
 }

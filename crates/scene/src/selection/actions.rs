@@ -8,10 +8,10 @@ use model::shop;
 use model::words::{Args, Words, plain};
 
 use super::isolation::{cut_off, reconnect};
-use crate::cluster::focus_target;
 use crate::cluster::layout::Layout;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::ring::REACH;
+use crate::selection::focus_target;
 use crate::text::labels::args;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

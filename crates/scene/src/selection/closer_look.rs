@@ -10,7 +10,7 @@ use model::words::{Words, plain};
 use super::actions::{MenuAction, membership};
 use super::server::describe_role;
 use super::{Button, Inspection, Row, Selection, Viewer, chip, disk, link};
-use crate::cluster::servers_with_accounts;
+use crate::queries::servers_with_accounts;
 use crate::text::labels::{self, args};
 use crate::text::machines;
 

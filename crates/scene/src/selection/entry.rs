@@ -4,7 +4,7 @@ use model::frame::{Entry, Frame, Server};
 use model::words::{Words, plain};
 
 use super::{Button, Inspection, Row, Selection};
-use crate::rulebook::note::is_commit_manual;
+use crate::queries::is_commit_manual;
 use crate::text::labels::{self, args};
 use crate::text::log_marks;
 

@@ -7,7 +7,7 @@ use model::words::{Words, plain};
 
 use super::actions::MenuAction;
 use super::{Button, Inspection, Row};
-use crate::cluster::is_held;
+use crate::queries::is_held;
 use crate::text::labels::args;
 
 pub(super) fn inspect(frame: &Frame, one: ServerId, other: ServerId, words: &Words) -> Option<Inspection> {

@@ -8,7 +8,7 @@ use model::words::{Words, grouped, plain};
 
 use super::actions::MenuAction;
 use super::{Button, Inspection, Value};
-use crate::cluster::will_wait;
+use crate::queries::will_wait;
 use crate::text::labels::{self, args};
 
 pub(super) fn inspect(frame: &Frame, id: u64, words: &Words) -> Option<Inspection> {

@@ -5,6 +5,7 @@ mod closer_look;
 mod customer;
 pub mod disk;
 mod entry;
+pub mod focus_target;
 mod isolation;
 mod link;
 pub mod message;

@@ -55,8 +55,7 @@ pub fn planned_split(frame: &Frame, layout: &Layout, group_of: &[(ServerId, usiz
     let split = Frame { links: cuts, ..frame.clone() };
     let walls = links(&split, layout).into_iter().filter(|link| link.kind == LinkKind::Wall);
     let shapes: Vec<Shape> = walls.map(|wall| path_shape("drawn-wall", &path(&wall.route))).collect();
-    if !shapes.is_empty() && group_of.iter().all(|(id, _)| !crate::cluster::queries::is_isolated(&split, *id))
-    {
+    if !shapes.is_empty() && group_of.iter().all(|(id, _)| !crate::queries::is_isolated(&split, *id)) {
         return shapes;
     }
     let routes = split

@@ -8,10 +8,10 @@ use model::words::{Words, plain};
 
 use super::actions::{direct_requests, items};
 use super::{Button, Inspection, Selection, Value, Viewer, chip};
-use crate::cluster::focus_target;
-use crate::ring_and_logs::reply_caches::reply;
+use crate::selection::focus_target;
 use crate::text::explanation::pins;
-use crate::text::labels::{self, args};
+use crate::text::labels::reply;
+use crate::text::labels::{self, args, record};
 
 const REPLIES_MAX: usize = 2;
 
@@ -132,17 +132,6 @@ fn progress_note(frame: &Frame, server: &Server, words: &Words) -> Option<String
     let progress = leader.progress.iter().find(|progress| progress.server == server.id)?;
     let record = record(leader.id, progress, words);
     Some(if is_ahead(progress) { format!("{record} {}", words.text("inspect.sends-ahead")) } else { record })
-}
-
-pub(crate) fn record(leader: ServerId, progress: &Progress, words: &Words) -> String {
-    words.fill(
-        "inspect.record",
-        &args([
-            ("leader", plain(leader)),
-            ("matched", plain(progress.matched)),
-            ("next", plain(progress.next)),
-        ]),
-    )
 }
 
 fn cache(frame: &Frame, id: ServerId, words: &Words) -> Option<String> {

@@ -4,11 +4,11 @@ use model::frame::{Frame, Role};
 use model::words::{Words, plain};
 
 use crate::cluster::layout::{self, Layout};
-use crate::cluster::queries::all_accept_writes;
 use crate::cluster::{PacketShape, coasts, partition};
 use crate::graphics::geometry::{Point, Rect, along};
 use crate::graphics::label::{FONT, Label};
 use crate::graphics::shape::{Shape, group, path_shape, rectangle, units};
+use crate::queries::all_accept_writes;
 use crate::text::labels::args;
 
 #[derive(Clone, Debug, PartialEq)]

@@ -13,11 +13,11 @@ use crate::cluster::ServerShape;
 use crate::cluster::layout::{Form, Lane, Layout, Seat};
 use crate::cluster::majority::{self, Counted, Majority};
 use crate::cluster::message::{self, receipt, request_number};
+use crate::cluster::server_paint::SERVER_HALF_SIZE;
 use crate::graphics::geometry::{Point, Rect, along};
 use crate::graphics::label::{Anchor, LINE, Label};
 use crate::graphics::ring::REACH;
 use crate::graphics::shape::{Shape, group, line, path_shape, translate};
-use crate::paint::SERVER_HALF_SIZE;
 
 /// How much wider than its spot the caption of a count may be.
 const CAPTION_OVERHANG: f64 = 12.0;

@@ -2,12 +2,15 @@
 //! [`Scene`]. The modules here build the parts that only this view has; the rest is in [`crate::cluster`].
 
 pub mod center;
+mod description;
 mod emphasis;
 pub mod episode_notes;
 pub mod evidence;
 pub mod goods;
+mod layout;
 pub mod lesson_pictures;
 pub mod operation_timeline;
+pub mod piles;
 mod ring;
 pub mod strip;
 
@@ -16,8 +19,9 @@ use model::frame::Frame;
 use crate::Scene;
 use crate::cluster::customer::{self, ClientShape};
 use crate::cluster::layout::Layout;
-use crate::cluster::{ServerShape, piles, server_shape, twins};
+use crate::cluster::{ServerShape, server_shape, twins};
 pub use center::Center;
+pub use description::describe_story;
 use operation_timeline::OperationTimeline;
 pub use strip::Strip;
 

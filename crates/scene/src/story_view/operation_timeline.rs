@@ -5,9 +5,10 @@ use model::frame::{Operation, OperationPair, OperationResult, OrderVerdict};
 use model::time::Time;
 use model::words::{Words, plain, word};
 
-use crate::cluster::customer::{Mood, head};
+use crate::cluster::customer::head;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::shape::{Shape, group, line, path_shape, text, translate, units};
+use crate::queries::Mood;
 use crate::text::labels::{args, time_short};
 
 const WIDTH: f64 = 380.0;

@@ -14,7 +14,7 @@ use crate::cluster::{PacketShape, Speech, barriers, floors, links, packet_shape,
 
 pub(super) fn draw(frame: &Frame, layout: &Layout) -> Scene {
     let servers = super::servers(frame, layout);
-    let has_shelves = layout.form != Form::SmallWorld && goods::is_about_last_sword(frame);
+    let has_shelves = layout.form != Form::SmallSide && goods::is_about_last_sword(frame);
     let strips = if has_shelves { Vec::new() } else { strip::strips(frame, layout) };
     let shelves = if has_shelves { goods::shelves(frame, layout) } else { Vec::new() };
     let no_episode = Episode::default();

@@ -5,15 +5,15 @@ use model::ids::{Endpoint, ServerId};
 use model::rules::Dedupe;
 use model::words::Words;
 
-use crate::cluster::is_refused;
 use crate::cluster::layout::{Layout, STRIP_STEP};
 use crate::cluster::message::{receipt, request_number};
-use crate::cluster::queries::is_isolated;
+use crate::cluster::server_paint::SERVER_HALF_SIZE;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::Label;
 use crate::graphics::shape::{Shape, group, path_shape, rounded_square, translate};
 use crate::graphics::tile::Tile;
-use crate::paint::SERVER_HALF_SIZE;
+use crate::queries::is_isolated;
+use crate::queries::is_refused;
 
 const TILE_SIZE: f64 = 27.0;
 

@@ -4,10 +4,9 @@ use model::frame::{Client, DETAILED_CLIENTS_MAX, Entry, Frame, Link, Role, Serve
 use model::ids::{Endpoint, ServerId};
 use model::words::{Words, plain, word};
 
-use super::labels::{args, entry, money, role};
-use crate::Scene;
-use crate::cluster::{is_refused, partition};
-use crate::story_view::operation_timeline;
+use super::labels::{args, entry, money, record, role};
+use crate::queries::is_refused;
+use crate::queries::partition_groups;
 
 /// A longer log is described from this many entries before its end.
 const ENTRIES_MAX: usize = 12;
@@ -21,21 +20,6 @@ pub enum Detail {
     Orders,
     /// Every entry with its index and term, and the votes.
     Entries,
-}
-
-/// Describes a picture of the Story view.
-pub fn describe_story(frame: &Frame, scene: &Scene, words: &Words) -> Vec<String> {
-    let mut sentences = match (&scene.operations, &scene.lesson_picture) {
-        (Some(timeline), _) => operation_timeline::describe(timeline, words),
-        (_, Some(picture)) => picture.describe(frame, words),
-        _ => describe_servers(frame, Detail::Orders, words),
-    };
-    sentences.extend(scene.notes.iter().filter_map(|note| note.describe(words)));
-    sentences.extend(scene.shelves.iter().map(|shelf| shelf.describe(words)));
-    sentences.extend(scene.prices.iter().map(|prices| prices.describe(words)));
-    let is_shown = |client: &&Client| scene.clients.iter().any(|it| it.id == client.id && it.shows_balance);
-    sentences.extend(frame.clients.iter().filter(is_shown).map(|client| of_customer(client, words)));
-    sentences
 }
 
 /// Describes the servers and the customers.
@@ -54,7 +38,7 @@ pub(crate) fn describe_servers(frame: &Frame, detail: Detail, words: &Words) -> 
 
 /// The sides of a partition, and every other link that is cut or held.
 pub(crate) fn describe_network(frame: &Frame, words: &Words) -> Vec<String> {
-    let groups = partition::groups(frame);
+    let groups = partition_groups(frame);
     let sides: Vec<String> =
         groups.iter().map(|group| Vec::from_iter(group.iter().map(ServerId::to_string)).join(", ")).collect();
     let split = (sides.len() > 1)
@@ -108,7 +92,7 @@ pub(crate) fn describe_server(frame: &Frame, server: &Server, detail: Detail, wo
         && let Some(leader) = frame.leader()
         && let Some(progress) = leader.progress.iter().find(|progress| progress.server == server.id)
     {
-        sentences.push(crate::selection::server::record(leader.id, progress, words));
+        sentences.push(record(leader.id, progress, words));
     }
     let saved = frame.answers.iter().filter(|saved| saved.server == server.id);
     if let Some(newest) = saved.max_by_key(|saved| (saved.index, saved.number)) {
@@ -163,7 +147,7 @@ fn entries(server: &Server, words: &Words) -> String {
     sentences.join(" ")
 }
 
-fn of_customer(client: &Client, words: &Words) -> String {
+pub(crate) fn of_customer(client: &Client, words: &Words) -> String {
     let owned = client.account.items.iter().filter(|(_, count)| **count > 0);
     let owned: Vec<String> = owned
         .map(|(item, count)| format!("{count} × {}", words.text(&format!("item.{}", item.name()))))

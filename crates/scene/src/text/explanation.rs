@@ -8,7 +8,7 @@ use super::episode::LineView;
 use super::headline::{headline, of_line};
 use super::log_marks;
 use crate::graphics::label::{bold_width, regular_width};
-use crate::rulebook::note::is_commit_manual;
+use crate::queries::is_commit_manual;
 
 /// Encloses the bold values in the text of a reason.
 const BOLD: char = '*';

@@ -1,7 +1,7 @@
 //! Localized labels and screen reader descriptions for servers, messages, requests, log entries, times
 //! and money. The stage and the panels share them, so that both use the same wording.
 
-use model::frame::{Answer, Entry, EntryKind, Packet, Request, Role, Server};
+use model::frame::{Answer, Entry, EntryKind, Frame, Packet, Progress, Request, Role, SavedAnswer, Server};
 use model::ids::{Endpoint, ServerId};
 use model::time::Time;
 use model::words::{Args, Words, plain, word};
@@ -166,4 +166,36 @@ pub fn args<const N: usize>(args: [(&str, model::words::Arg); N]) -> Args {
         all.insert(name.to_string(), value);
     }
     all
+}
+
+/// What a leader has recorded about a follower: its matchIndex and nextIndex.
+pub(crate) fn record(leader: ServerId, progress: &Progress, words: &Words) -> String {
+    words.fill(
+        "inspect.record",
+        &args([
+            ("leader", plain(leader)),
+            ("matched", plain(progress.matched)),
+            ("next", plain(progress.next)),
+        ]),
+    )
+}
+
+/// The short text of a cached reply, such as "bought".
+pub fn reply(frame: &Frame, saved: &SavedAnswer, words: &Words) -> String {
+    let client = frame.client(saved.client);
+    let request =
+        client.and_then(|client| client.requests.iter().find(|request| request.number == saved.number));
+    let name = reply_name(saved.answer, request.map(|request| request.kind));
+    words.text(&format!("raft.{name}")).to_string()
+}
+
+/// The name of the short text for a reply to a request of this kind.
+pub fn reply_name(answer: Answer, kind: Option<EntryKind>) -> &'static str {
+    match (answer, kind) {
+        (Answer::Done, Some(EntryKind::Buy)) => "bought",
+        (Answer::Done, Some(EntryKind::Sell)) => "sold",
+        (Answer::Done, _) => "done",
+        (Answer::Unknown, _) => "unknown",
+        _ => "refused",
+    }
 }

@@ -2,12 +2,12 @@
 
 pub mod announcement;
 pub mod commands;
+pub mod comparison;
 pub mod concepts;
 pub mod description;
 pub mod episode;
 pub mod explanation;
 pub mod fact;
-pub mod heading;
 pub mod headline;
 pub mod labels;
 pub(crate) mod log_marks;
@@ -16,6 +16,5 @@ pub mod promises;
 pub mod slide;
 pub mod turning_point;
 mod wording;
-pub mod worlds;
 
 pub use wording::Wording;

@@ -94,12 +94,6 @@ pub fn not_checked_text(why: NotChecked, words: &Words) -> String {
     words.fill("verdict.not-checked", &[("reason".to_string(), word(format!("not-checked.{why}")))].into())
 }
 
-/// The broken promise that customers notice most.
-pub fn worst(promises: &[Promise]) -> Option<&Promise> {
-    let broken = promises.iter().filter(|promise| promise.verdict == Verdict::Broken);
-    broken.min_by_key(|promise| (promise.name.rank(), promise.broken_at))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -19,7 +19,7 @@ use model::timeline::Timeline;
 use super::View;
 use super::rulers::{TIMES_ROW, VIOLATION_ROW};
 use super::waves::{NAMES_COLUMN, NAMES_ROW};
-use crate::text::promises::worst;
+use crate::queries::worst;
 
 const MARGIN: f64 = 4.0;
 

@@ -16,11 +16,12 @@ use model::words::Words;
 use super::lanes::State;
 use super::{Diagram, TEXT_SIZE};
 use crate::cluster::Gaze;
-use crate::cluster::customer::{Mood, face};
+use crate::cluster::customer::face;
+use crate::cluster::server_paint::{CROWN, SERVER_HALF_SIZE, eyes};
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::Label;
 use crate::graphics::shape::{Shape, group, path_shape, rectangle, rounded_square, term_class};
-use crate::paint::{CROWN, SERVER_HALF_SIZE, eyes};
+use crate::queries::Mood;
 use crate::text::labels;
 
 /// The heads stand this far from the middle of the header, towards their lanes.

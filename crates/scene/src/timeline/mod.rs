@@ -41,7 +41,7 @@ use model::words::Words;
 
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::shape::{Shape, line};
-use crate::text::promises::worst;
+use crate::queries::worst;
 use axis::{Spacing, TimeAxis};
 pub use causes::Related;
 use cross_axis::CrossAxis;

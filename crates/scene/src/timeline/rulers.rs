@@ -21,8 +21,9 @@ use super::{Diagram, TEXT_SIZE};
 use crate::graphics::geometry::Point;
 use crate::graphics::label::{Anchor, FONT, Label, bold_width};
 use crate::graphics::shape::{Shape, group, line, path_shape};
+use crate::queries::worst;
 use crate::text::labels;
-use crate::text::promises::{violation, worst};
+use crate::text::promises::violation;
 
 /// The height of the times row, and the positions within it.
 pub(super) const TIMES_ROW: f64 = 30.0;

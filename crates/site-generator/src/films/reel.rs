@@ -5,9 +5,11 @@ use std::collections::BTreeMap;
 
 use model::words::Words;
 use scene::cluster::LinkShape;
-use scene::cluster::motion::{self, Moment, Place};
+use scene::cluster::motion::Moment;
 use scene::export::svg;
 use scene::graphics::shape::{Content, Shape};
+use scene::paint::moving;
+use scene::paint::moving::Place;
 use scene::{Scene, paint};
 use serde::Serialize;
 
@@ -49,11 +51,11 @@ impl Reel {
     /// A shot has several keyframes if a part changes its look on the way, as a message does at a wall.
     fn keyframes(&mut self, shot: &Shot, words: &Words) -> Vec<Keyframe> {
         let scene = &shot.scene;
-        let poses_at = |step: usize| -> Vec<motion::Pose> {
-            motion::poses(scene, Moment { now: shot.times[step], reduced_motion: false }).collect()
+        let poses_at = |step: usize| -> Vec<moving::Pose> {
+            moving::poses(scene, Moment { now: shot.times[step], reduced_motion: false }).collect()
         };
         let layers = layers(scene, words);
-        let shapes = motion::shapes(scene, words);
+        let shapes = moving::shapes(scene, words);
         let standing: Vec<Vec<usize>> = layers.iter().map(|layer| self.numbers_of(children(layer))).collect();
         let mut frames: Vec<Keyframe> = Vec::new();
         let mut shown_classes = None;
@@ -100,7 +102,7 @@ pub fn key_picture(scene: &Scene, words: &Words) -> String {
     svg::text(&picture.with_children(layers(scene, words).iter().map(layer).collect()))
 }
 
-fn numbers_in(pose: &motion::Pose) -> Vec<i32> {
+fn numbers_in(pose: &moving::Pose) -> Vec<i32> {
     match pose.place {
         Place::At { x, y } => [x, y].map(|tenths| (f64::from(tenths) / 10.0).round() as i32).into(),
         Place::Elapsed(percent) => vec![percent],

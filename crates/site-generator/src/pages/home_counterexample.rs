@@ -14,7 +14,7 @@ use scene::export::svg;
 use scene::playback::counterexample::with_customer;
 use scene::rulebook::home_rule::{self, WRONG_CHOICES, WrongChoice};
 use scene::story_view::draw;
-use scene::text::{commands, worlds};
+use scene::text::{commands, comparison};
 
 use super::noscript_note;
 
@@ -68,9 +68,9 @@ impl HomeCounterexample {
     pub fn still(&self, words: &Words) -> Result<Markup> {
         let [right, wrong] = both_frames(&mut self.open(), ToWorker::State)?;
         let [before, after] = home_rule::around_word(words);
-        let world = |frame: &Frame, word: Option<&WrongChoice>| {
+        let side = |frame: &Frame, word: Option<&WrongChoice>| {
             let picture = |form| {
-                let layout = Layout::seating(frame, &worlds::customer(&wrong), form);
+                let layout = Layout::seating(frame, &comparison::customer(&wrong), form);
                 PreEscaped(svg::svg(frame, &draw(frame, &layout), words))
             };
             html! {
@@ -80,15 +80,15 @@ impl HomeCounterexample {
                     span.gold.wrong[word.is_some()] { (home_rule::text(word, words)) }
                     span { (after) }
                 }
-                div.run-view { (picture(Form::World)) (picture(Form::SmallWorld)) }
+                div.run-view { (picture(Form::Side)) (picture(Form::SmallSide)) }
                 svg.count {}
             }
         };
         Ok(html! {
             div.stage {
                 div.pictures.worlds {
-                    div.world.right { (world(&right, None)) }
-                    div.world.mine { (world(&wrong, Some(self.word))) }
+                    div.world.right { (side(&right, None)) }
+                    div.world.mine { (side(&wrong, Some(self.word))) }
                 }
             }
         })
@@ -99,7 +99,7 @@ impl HomeCounterexample {
 /// order.
 pub(super) fn both_frames(driver: &mut Driver, request: ToWorker) -> Result<[Frame; 2]> {
     let mut done = driver.receive(request).into_done();
-    let right = done.frame.comparison.take().context("there is only one world")?;
+    let right = done.frame.comparison.take().context("there is only one run")?;
     Ok([*right, done.frame])
 }
 

@@ -9,8 +9,9 @@ use model::time::Span;
 use model::wire::ToWorker;
 use model::words::Words;
 use resvg::{tiny_skia, usvg};
-use scene::cluster::customer::{Mood, face};
+use scene::cluster::customer::face;
 use scene::cluster::layout::{Form, Layout};
+use scene::cluster::server_paint;
 use scene::export::svg;
 use scene::graphics::geometry::Point;
 use scene::graphics::inline_styles::{inline, light};
@@ -18,6 +19,7 @@ use scene::graphics::items::draw_item;
 use scene::graphics::shape::{Shape, group, rounded_square, translate};
 use scene::paint;
 use scene::playback::counterexample::is_violation_shown;
+use scene::queries::Mood;
 use scene::story_view::draw;
 
 use super::home_counterexample::{HomeCounterexample, both_frames};
@@ -60,8 +62,11 @@ fn half(frame: &Frame, background: &str) -> Vec<Shape> {
     let scene = draw(frame, &layout);
     let words = Words::default();
     let servers = scene.servers.iter().map(|server| {
-        group(&paint::server_class(server), paint::server(&server.clone().without_text(), &words))
-            .with("transform", translate(server.at))
+        group(
+            &server_paint::server_class(server),
+            server_paint::server(&server.clone().without_text(), &words),
+        )
+        .with("transform", translate(server.at))
     });
     let ring = paint::floors(&scene, &words).into_iter().chain(servers).collect();
     let customer = &scene.clients[0];

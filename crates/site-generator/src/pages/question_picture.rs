@@ -10,9 +10,9 @@ use model::wire::{Start, ToWorker};
 use model::words::Words;
 use scene::cluster::layout::{Form, Layout};
 use scene::graphics::shape::{Shape, group};
+use scene::story_view::describe_story;
 use scene::story_view::draw;
 use scene::story_view::lesson_pictures::rows::servers_with_purchases;
-use scene::text::description::describe_story;
 use scene::{Scene, paint};
 
 use crate::stills;

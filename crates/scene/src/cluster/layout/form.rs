@@ -4,7 +4,7 @@
 //! on a 1280×720 slide and 14 px on a phone. A text that does not fit is replaced by a shorter one or left out.
 //!
 //! ```text
-//!  Wide, Low and Narrow       World                        SmallWorld
+//!  Wide, Low and Narrow       Side                         SmallSide
 //! ┌──────────┬─────────┐     ┌─────────────┬─────────┐    ┌──────────┐
 //! │ customer │         │     │ customer    │         │    │ customer │
 //! ├──────────┘         │     ├─────────────┤ servers │    ├──────────┤
@@ -24,30 +24,30 @@ pub enum Form {
     /// For a phone.
     Narrow,
     /// One of two compared runs. Its captions stand below the customer.
-    World,
+    Side,
     /// The same on a phone, where the captions stand below the picture.
-    SmallWorld,
+    SmallSide,
 }
 
-/// The place of a compared run's captions. `worlds.css` puts them there.
+/// The place of a compared run's captions. `comparison.css` puts them there.
 pub(super) const WORLD_LINES: Rect = Rect { left: 0.0, top: 170.0, width: 228.0, height: 218.0 };
 
 /// The margins around the servers of a compared run.
 const WORLD_RIGHT_MARGIN: f64 = 6.0;
-const SMALL_WORLD_SIDE_MARGIN: f64 = 4.0;
-const SMALL_WORLD_TOP_MARGIN: f64 = 84.0;
+const SMALL_SIDE_HORIZONTAL_MARGIN: f64 = 4.0;
+const SMALL_SIDE_TOP_MARGIN: f64 = 84.0;
 /// It is negative to win back most of the margin that a ring keeps below itself.
-const SMALL_WORLD_BOTTOM_MARGIN: f64 = -8.0;
+const SMALL_SIDE_BOTTOM_MARGIN: f64 = -8.0;
 
 impl Form {
     /// A comparison omits most text and numbers, which would distract from the difference.
     pub fn is_comparison(self) -> bool {
-        matches!(self, Form::World | Form::SmallWorld)
+        matches!(self, Form::Side | Form::SmallSide)
     }
 
     /// Whether this form is for a phone.
     pub fn is_small(self) -> bool {
-        matches!(self, Form::Narrow | Form::SmallWorld)
+        matches!(self, Form::Narrow | Form::SmallSide)
     }
 
     /// The width and the height of the view box. Some forms grow if they are full of customers or servers.
@@ -58,8 +58,8 @@ impl Form {
             (Form::Low, _) => Point::new(840.0, 370.0),
             (Form::Narrow, false) => Point::new(400.0, 312.0),
             (Form::Narrow, true) => Point::new(400.0, 348.0),
-            (Form::World, _) => Point::new(592.0, 388.0),
-            (Form::SmallWorld, _) => Point::new(204.0, 292.0),
+            (Form::Side, _) => Point::new(592.0, 388.0),
+            (Form::SmallSide, _) => Point::new(204.0, 292.0),
         }
     }
 
@@ -67,16 +67,16 @@ impl Form {
     pub(super) fn server_area(self, picture: Rect) -> Rect {
         match self {
             Form::Wide | Form::Low | Form::Narrow => picture,
-            Form::World => Rect {
+            Form::Side => Rect {
                 left: WORLD_LINES.width,
                 width: picture.width - WORLD_LINES.width - WORLD_RIGHT_MARGIN,
                 ..picture
             },
-            Form::SmallWorld => Rect {
-                left: SMALL_WORLD_SIDE_MARGIN,
-                top: SMALL_WORLD_TOP_MARGIN,
-                width: picture.width - 2.0 * SMALL_WORLD_SIDE_MARGIN,
-                height: picture.height - SMALL_WORLD_TOP_MARGIN - SMALL_WORLD_BOTTOM_MARGIN,
+            Form::SmallSide => Rect {
+                left: SMALL_SIDE_HORIZONTAL_MARGIN,
+                top: SMALL_SIDE_TOP_MARGIN,
+                width: picture.width - 2.0 * SMALL_SIDE_HORIZONTAL_MARGIN,
+                height: picture.height - SMALL_SIDE_TOP_MARGIN - SMALL_SIDE_BOTTOM_MARGIN,
             },
         }
     }
@@ -85,9 +85,9 @@ impl Form {
     pub(super) fn server_scale(self) -> f64 {
         match self {
             Form::Wide => 1.0,
-            Form::Low | Form::World => 0.9,
+            Form::Low | Form::Side => 0.9,
             Form::Narrow => 0.76,
-            Form::SmallWorld => 0.62,
+            Form::SmallSide => 0.62,
         }
     }
 }

@@ -1,22 +1,49 @@
 //! Arranges the servers, the machines and Cheolsu for the lessons that have a picture of their own. Each picture
 //! defines its positions itself, in `story_view/lesson_pictures/`.
 
-use model::frame::Frame;
-use model::ids::{ClientId, Endpoint};
+use model::ids::{ClientId, Endpoint, ServerId};
 
 use super::{Form, Layout, PlacedServer};
 use crate::graphics::geometry::Point;
-use crate::story_view::lesson_pictures::{Arrangement, LessonPictureKind};
+
+/// The kinds of picture that replace the ring.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LessonPictureKind {
+    SingleServer,
+    WebServers,
+    /// The memory and the disk of a cluster's only server.
+    SingleDisk,
+    /// The log of each server.
+    Rows,
+    /// The same with indexes, in this many columns from the first entry on. Only the article's figures ask for it.
+    Logs {
+        columns: u8,
+        /// Whether to outline the entry that a message names as preceding its own.
+        marks_preceding: bool,
+    },
+    /// How this server decides two orders of one customer.
+    Workers {
+        server: ServerId,
+    },
+    /// How this server's queue of a crowd's orders becomes rounds of replication.
+    Rounds {
+        server: ServerId,
+    },
+}
+
+/// The size of a picture, and the position and scale of each server or machine in it.
+pub struct Arrangement {
+    pub size: Point,
+    pub servers: Vec<(ServerId, Point, f64)>,
+}
 
 impl Layout {
-    /// These pictures have fixed places, for a wide screen or for a phone.
-    pub fn of_lesson_picture(frame: &Frame, kind: LessonPictureKind, form: Form) -> Layout {
-        let is_wide = !form.is_small();
-        let Arrangement { size, servers } = kind.arrangement(frame, is_wide);
+    pub(crate) fn of_arrangement(arrangement: Arrangement, kind: LessonPictureKind, form: Form) -> Layout {
+        let Arrangement { size, servers } = arrangement;
         let servers = servers.into_iter().map(|(id, at, scale)| PlacedServer { id, at, scale }).collect();
 
         // Only Cheolsu has a seat, which is the same in a comparison. All other messages come from the top left corner.
-        let seat_form = if is_wide { Form::Wide } else { Form::Narrow };
+        let seat_form = if form.is_small() { Form::Narrow } else { Form::Wide };
         let customers = Layout::of_customers(seat_form, size, &[ClientId::of_customer(1)]);
         let door = Some(Point::new(0.0, 0.0));
 

@@ -41,9 +41,9 @@ use model::ids::{ClientId, Endpoint, ServerId};
 use super::coasts;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::ring::Ring;
-use crate::story_view::lesson_pictures::LessonPictureKind;
 use detours::Connection;
 pub use form::Form;
+pub use lesson_pictures::{Arrangement, LessonPictureKind};
 pub use places::STRIP_STEP;
 pub use routes::Lane;
 use seats::Seating;
@@ -107,22 +107,7 @@ struct PlacedServer {
 }
 
 impl Layout {
-    /// Arranges the servers or machines of a frame and its customers.
-    pub fn of(frame: &Frame, form: Form) -> Layout {
-        Layout::seating(frame, &seated_customers(frame), form)
-    }
-
-    /// Like `of`, but with these customers.
-    pub fn seating(frame: &Frame, clients: &[ClientId], form: Form) -> Layout {
-        if let Some(kind) = LessonPictureKind::of(frame)
-            && (kind.can_be_compared() || !form.is_comparison())
-        {
-            return Layout::of_lesson_picture(frame, kind, form);
-        }
-        Layout::without_lesson_picture(frame, clients, form)
-    }
-
-    /// Like `seating`, but with the ordinary picture of a cluster even where a lesson has its own.
+    /// The ordinary picture of a cluster with these customers, even where a lesson has its own.
     pub fn without_lesson_picture(frame: &Frame, clients: &[ClientId], form: Form) -> Layout {
         let ids: Vec<ServerId> = frame.server_ids().collect();
         // A recording does not reveal what its entries hold.

@@ -140,7 +140,7 @@ impl Layout {
         for (_, seat) in &self.clients {
             areas.extend(seat.room());
         }
-        if self.form == Form::World {
+        if self.form == Form::Side {
             areas.push(WORLD_LINES);
         }
         areas

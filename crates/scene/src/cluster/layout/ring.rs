@@ -77,7 +77,7 @@ impl Layout {
         let side_margin = match self.form {
             Form::Wide | Form::Low => STRIP_MARGIN,
             Form::Narrow => PHONE_STRIP_MARGIN,
-            Form::World | Form::SmallWorld => 0.0,
+            Form::Side | Form::SmallSide => 0.0,
         };
         let largest = self.largest_clear_ring(ids, side_margin);
 

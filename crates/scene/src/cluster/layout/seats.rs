@@ -127,14 +127,14 @@ pub(super) fn arrange(form: Form, size: Point, count: usize) -> Seating {
 fn left_seat(form: Form, customer_count: usize) -> Seat {
     let corner = match form {
         Form::Wide | Form::Low => Point::new(10.0, 6.0),
-        Form::World => Point::new(16.0, 8.0),
+        Form::Side => Point::new(16.0, 8.0),
         Form::Narrow => Point::new(4.0, 2.0),
-        Form::SmallWorld => Point::new(8.0, 2.0),
+        Form::SmallSide => Point::new(8.0, 2.0),
     };
     let corner_to_hand = match form {
-        Form::Wide | Form::Low | Form::World => Point::new(180.0, 70.0),
+        Form::Wide | Form::Low | Form::Side => Point::new(180.0, 70.0),
         Form::Narrow => Point::new(126.0, 52.0),
-        Form::SmallWorld => Point::new(140.0, 52.0),
+        Form::SmallSide => Point::new(140.0, 52.0),
     };
 
     Seat {

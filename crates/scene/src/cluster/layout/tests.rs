@@ -4,7 +4,7 @@ use std::sync::LazyLock;
 
 use super::*;
 
-const FORMS: [Form; 5] = [Form::Wide, Form::Low, Form::Narrow, Form::World, Form::SmallWorld];
+const FORMS: [Form; 5] = [Form::Wide, Form::Low, Form::Narrow, Form::Side, Form::SmallSide];
 
 fn clients(number: u8) -> Vec<ClientId> {
     (1..=number).map(ClientId::of_customer).collect()

@@ -6,11 +6,11 @@ use super::grid::{Badge, Row};
 use super::layout::Layout;
 use super::outlines::{Outline, OutlineKind};
 use super::piece::Piece;
+use crate::cluster::server_paint::CROWN;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{FONT, Label};
 use crate::graphics::shape::{Shape, group, line, path_shape, rectangle};
 use crate::graphics::tile::{Tile, corner_radius};
-use crate::paint::CROWN;
 
 const BADGE_CORNER_RADIUS: f64 = 9.0;
 const TAG_CORNER_RADIUS: f64 = 2.0;

@@ -8,11 +8,11 @@ use model::words::Words;
 use super::parts::counted;
 use crate::Scene;
 use crate::cluster::Gaze;
+use crate::cluster::server_paint::{LARGE_SCALE, SERVER_HALF_SIZE, eyes};
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::items::draw_item;
 use crate::graphics::label::{FONT, Label};
 use crate::graphics::shape::{Shape, group, path_shape, rectangle, rounded_square};
-use crate::paint::{LARGE_SCALE, SERVER_HALF_SIZE, eyes};
 
 /// The outline of the database, and the front edge of its lid.
 const CYLINDER: &str = "M-32 -33 v66 a32 9 0 0 0 64 0 v-66 a32 9 0 0 0 -64 0 Z";

@@ -22,7 +22,7 @@ use model::lesson::{LessonFocus, LessonId};
 use model::words::Words;
 
 use crate::Scene;
-use crate::cluster::layout::Layout;
+use crate::cluster::layout::{Arrangement, Layout, LessonPictureKind};
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::{Shape, group, line, path_shape};
 use crate::text::description::{Detail, describe_servers};
@@ -33,37 +33,6 @@ use single_disk::SingleDisk;
 use single_server::SingleServer;
 use web_servers::WebServers;
 use workers::Workers;
-
-/// The kinds of picture that replace the ring.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LessonPictureKind {
-    SingleServer,
-    WebServers,
-    /// The memory and the disk of a cluster's only server.
-    SingleDisk,
-    /// The log of each server.
-    Rows,
-    /// The same with indexes, in this many columns from the first entry on. Only the article's figures ask for it.
-    Logs {
-        columns: u8,
-        /// Whether to outline the entry that a message names as preceding its own.
-        marks_preceding: bool,
-    },
-    /// How this server decides two orders of one customer.
-    Workers {
-        server: ServerId,
-    },
-    /// How this server's queue of a crowd's orders becomes rounds of replication.
-    Rounds {
-        server: ServerId,
-    },
-}
-
-/// The size of a picture, and the position and scale of each server or machine in it.
-pub struct Arrangement {
-    pub size: Point,
-    pub servers: Vec<(ServerId, Point, f64)>,
-}
 
 impl LessonPictureKind {
     /// `None` for the ordinary picture of a cluster.

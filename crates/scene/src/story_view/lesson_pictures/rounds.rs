@@ -11,11 +11,11 @@ use super::lane::{self, Look, Winding};
 use super::parts::{SMALL_FONT, Tone, alarm, bar, counted, label, text};
 use super::{Picture, Shared};
 use crate::Scene;
-use crate::cluster::is_refused;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{Anchor, FONT, Label};
 use crate::graphics::shape::{Shape, group, path_shape, rounded_square, units};
 use crate::graphics::tile::Tile;
+use crate::queries::is_refused;
 use crate::text::description::labelled;
 use crate::text::labels;
 

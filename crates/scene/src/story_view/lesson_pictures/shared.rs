@@ -3,11 +3,12 @@
 use model::frame::{Frame, Packet};
 use model::ids::{Endpoint, ServerId};
 
-use super::{LessonPicture, LessonPictureKind, Picture};
+use super::{LessonPicture, Picture};
 use crate::Scene;
 use crate::cluster::barriers;
 use crate::cluster::customer::ClientShape;
 use crate::cluster::layout::Layout;
+use crate::cluster::layout::LessonPictureKind;
 use crate::cluster::message::Look;
 use crate::cluster::{PacketShape, ServerShape, links, packet_shape};
 use crate::graphics::geometry::Point;

@@ -12,16 +12,18 @@ use model::words::Words;
 
 use super::lane::moving;
 use super::parts::{SMALL_FONT, alarm, below, label, text};
-use super::{Arrangement, Picture, Shared};
+use super::{Picture, Shared};
 use crate::Scene;
-use crate::cluster::customer::Mood;
-use crate::cluster::{Speech, is_refused};
+use crate::cluster::Speech;
+use crate::cluster::layout::Arrangement;
 use crate::graphics::arrow::{Arrow, ArrowKind};
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::items::draw_item;
 use crate::graphics::label::{Anchor, FONT, Label, wrap};
 use crate::graphics::shape::{Shape, group, path_shape, rectangle, units};
 use crate::graphics::tile::Tile;
+use crate::queries::Mood;
+use crate::queries::is_refused;
 use crate::text::description::labelled;
 use crate::text::labels;
 

@@ -9,14 +9,15 @@ use model::words::Words;
 use super::lane::{self, Lane, Look};
 use super::machines::MachineShape;
 use super::parts::{SMALL_FONT, alarm, below, counted, label, text};
-use super::{Arrangement, Picture, Shared};
+use super::{Picture, Shared};
 use crate::Scene;
 use crate::cluster::Speech;
-use crate::cluster::queries::is_closed;
+use crate::cluster::layout::Arrangement;
+use crate::cluster::server_paint::SERVER_HALF_SIZE;
 use crate::graphics::geometry::Point;
 use crate::graphics::label::{Anchor, FONT, Label};
 use crate::graphics::shape::{Shape, group, line, path_shape, rounded_square};
-use crate::paint::SERVER_HALF_SIZE;
+use crate::queries::is_closed;
 use crate::text::description::labelled;
 use crate::text::labels::{grouped, title};
 

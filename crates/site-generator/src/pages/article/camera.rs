@@ -11,11 +11,11 @@ use model::frame::{EventKind, Fact, Frame, MessageKind, Packet, Role};
 use model::ids::ServerId;
 use model::words::Words;
 use scene::Scene;
-use scene::cluster::layout::{Form, Layout};
+use scene::cluster::layout::{Form, Layout, LessonPictureKind};
 use scene::cluster::majority::{Counted, Majority};
 use scene::cluster::{LinkKind, Speech};
 use scene::story_view::episode_notes::Note;
-use scene::story_view::{self, lesson_pictures};
+use scene::story_view::{self};
 use scene::text::description::{Detail, describe};
 use strum::EnumString;
 
@@ -126,10 +126,8 @@ impl Camera {
     fn arrange(&self, frame: &Frame) -> Layout {
         match self.logs {
             Some((_, columns)) => {
-                let counted = lesson_pictures::LessonPictureKind::Logs {
-                    columns,
-                    marks_preceding: self.shows(Part::Preceding),
-                };
+                let counted =
+                    LessonPictureKind::Logs { columns, marks_preceding: self.shows(Part::Preceding) };
                 Layout::of_lesson_picture(frame, counted, Form::Narrow)
             }
             None => Layout::of(frame, Form::Narrow),

@@ -6,13 +6,13 @@ use model::lesson::LessonId;
 use model::time::Time;
 use model::words::Words;
 
-use super::Wording;
-use super::episode::{EpisodeView, LineView};
-use super::explanation::rule_line;
-use super::headline::headline;
-use super::log_marks;
 use crate::lesson_prompt;
 use crate::story_view::lesson_pictures::bet::bet_headline;
+use crate::text::Wording;
+use crate::text::episode::{EpisodeView, LineView};
+use crate::text::explanation::rule_line;
+use crate::text::headline::headline;
+use crate::text::log_marks;
 
 /// What the page knows beyond the frame.
 #[derive(Clone, Debug, Default)]

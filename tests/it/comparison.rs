@@ -1,4 +1,4 @@
-//! The two worlds of a comparison, as the page tells them.
+//! The two sides of a comparison, as the page tells them.
 
 use driver::counterexample;
 use driver::counterexample::decisions_until;
@@ -7,8 +7,8 @@ use model::wire::{Start, ToWorker};
 use player::Action;
 use scene::playback::counterexample::{is_violation_shown, with_customer};
 use scene::rulebook::home_rule::WRONG_CHOICES;
+use scene::text::comparison;
 use scene::text::turning_point::{Side, decision};
-use scene::text::worlds;
 use tests::{World, words};
 
 use crate::support::screen::Screen;
@@ -39,7 +39,7 @@ fn one_of_five() -> Vec<[Frame; 2]> {
 fn each_world_tells_its_own_run() {
     let (frames, words) = (one_of_five(), words("en"));
     let lines = |own: &Frame, other: &Frame| -> Vec<String> {
-        worlds::lines(own, other, &words).iter().map(|(_, line)| line.text()).collect()
+        comparison::lines(own, other, &words).iter().map(|(_, line)| line.text()).collect()
     };
     let [correct, changed] = frames.last().unwrap();
     assert_eq!(
@@ -49,13 +49,13 @@ fn each_world_tells_its_own_run() {
     let lost =
         ["A commits with 1 of 5 copies.", "A tells Cheolsu: “Bought!”", "B wins, but lacks Cheolsu’s sword."];
     assert_eq!(lines(changed, correct), lost);
-    let broken = worlds::broken(changed, None).unwrap();
-    assert_eq!(worlds::kept(correct, changed, broken, &words).unwrap(), "He gets his sword.");
+    let broken = comparison::broken(changed, None).unwrap();
+    assert_eq!(comparison::kept(correct, changed, broken, &words).unwrap(), "He gets his sword.");
 
     // The sale is lost before Raft's rule has served him, and until then that side claims nothing.
     let [correct, changed] =
-        frames.iter().find(|[_, changed]| worlds::broken(changed, None).is_some()).unwrap();
-    assert_eq!(worlds::kept(correct, changed, broken, &words), None);
+        frames.iter().find(|[_, changed]| comparison::broken(changed, None).is_some()).unwrap();
+    assert_eq!(comparison::kept(correct, changed, broken, &words), None);
 }
 
 #[test]

@@ -5,11 +5,10 @@ use model::frame::Frame;
 use model::ids::ServerId;
 use model::words::Words;
 
-use super::ServerShape;
 use crate::Scene;
+use crate::cluster::{ServerShape, labels, server_paint};
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::Shape;
-use crate::paint;
 use crate::story_view::lesson_pictures::machines::MachineShape;
 use crate::text::machines;
 
@@ -51,7 +50,7 @@ impl Target {
     /// The CSS class of the element's group.
     pub fn class(&self) -> String {
         match self {
-            Target::Server(server) => paint::server_class(server),
+            Target::Server(server) => server_paint::server_class(server),
             Target::Machine(machine) => machine.class(),
         }
     }
@@ -59,7 +58,7 @@ impl Target {
     /// The description for screen readers.
     pub fn name(&self, words: &Words) -> String {
         match self {
-            Target::Server(server) => super::labels::server(server, words),
+            Target::Server(server) => labels::server(server, words),
             Target::Machine(machine) => machines::name(&machine.host, words),
         }
     }
@@ -67,7 +66,7 @@ impl Target {
     /// The contents of the element's group, with its centre at the origin.
     pub fn shapes(&self, words: &Words) -> Vec<Shape> {
         match self {
-            Target::Server(server) => paint::server(server, words),
+            Target::Server(server) => server_paint::server(server, words),
             Target::Machine(machine) => machine.shapes(words),
         }
     }

@@ -13,8 +13,8 @@ use model::words::{Words, word};
 use super::concepts::Concept;
 use super::episode::{EpisodeView, LineView};
 use super::labels::args;
-use super::promises::worst;
-use crate::cluster::customer::Mood;
+use crate::queries::Mood;
+use crate::queries::worst;
 
 const LINES_MAX: usize = 3;
 

@@ -3,9 +3,9 @@
 
 use model::ids::Endpoint;
 
-use super::motion::{self, Moment};
-use super::{PacketShape, message};
 use crate::Scene;
+use crate::cluster::motion::{self, Moment, Shift};
+use crate::cluster::{PacketShape, message};
 use crate::graphics::ring::REACH;
 
 /// Where a message stands if it is alone on its route. Just short of halfway, it passes one that comes the other way.
@@ -17,24 +17,6 @@ const ALONE_IN_FAN: f64 = 0.85;
 /// Several messages on one route stand evenly between these fractions of it.
 const FIRST: f64 = 0.95;
 const LAST: f64 = 0.25;
-
-/// A message that has covered the fraction `from` of its route is drawn at the fraction `to`.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Shift {
-    from: f64,
-    to: f64,
-}
-
-impl Shift {
-    /// Where the message is drawn when it has covered this fraction. The shift fades until the message arrives.
-    pub(super) fn apply(self, fraction: f64) -> f64 {
-        if fraction < self.from {
-            return fraction;
-        }
-        let left = if self.from < 1.0 { (1.0 - fraction) / (1.0 - self.from) } else { 1.0 };
-        1.0 - left * (1.0 - self.to)
-    }
-}
 
 /// Shifts every message that touches another or its sender, and with it the others on its route.
 pub fn pulled_apart(scene: &Scene) -> Vec<PacketShape> {

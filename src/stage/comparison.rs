@@ -1,5 +1,5 @@
 //! Shows a run twice, side by side: under Raft's rules on the left, and under the changed ones on the right. The stage
-//! wraps its picture in `Worlds`, which adds everything else during a comparison. `home_counterexample.rs` in the site
+//! wraps its picture in `Comparison`, which adds everything else during a comparison. `home_counterexample.rs` in the site
 //! generator writes the same elements.
 
 use leptos::html::Div;
@@ -21,20 +21,20 @@ use scene::cluster::layout::Layout;
 use scene::rulebook::note::mistakes;
 use scene::story_view::episode_notes::Note;
 use scene::text::announcement::Sentence;
+use scene::text::comparison;
 use scene::text::episode::LineView;
 use scene::text::promises::violation;
-use scene::text::worlds;
 
 /// Builds the home page's rule with the word of one side, which can be pressed.
 pub type RuleBuilder = fn(store: Store, is_changed: bool) -> AnyView;
 
 /// The promise that the changed rule has broken by now.
 pub fn broken(store: Store) -> Memo<Option<Clause>> {
-    clock_memo(store, move |frame| worlds::broken(frame, store.counterexample.read().as_ref()))
+    clock_memo(store, move |frame| comparison::broken(frame, store.counterexample.read().as_ref()))
 }
 
 #[component]
-pub fn Worlds(
+pub fn Comparison(
     store: Store,
     area: NodeRef<Div>,
     area_ratio: Signal<Option<f64>>,
@@ -125,7 +125,7 @@ fn Lines(store: Store, is_changed: bool) -> impl IntoView {
         let changed = store.frame.read();
         let correct = store.comparison.read();
         let (own, other) = if is_changed { (changed, correct) } else { (correct, changed) };
-        worlds::lines(&own, &other, &store.words())
+        comparison::lines(&own, &other, &store.words())
     });
     // The run under the changed rule is the story. The other one is there to be read.
     if is_changed {
@@ -155,7 +155,7 @@ fn Takeaway(store: Store, is_changed: bool) -> impl IntoView {
         if !store.is_compared.get() {
             return None;
         }
-        worlds::kept(&store.comparison.read(), &store.frame.read(), clause, &words)
+        comparison::kept(&store.comparison.read(), &store.frame.read(), clause, &words)
     });
     let own = if is_changed { store } else { store.comparison_store() };
     let count = frame_memo(own, move |frame| {

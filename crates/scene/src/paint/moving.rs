@@ -1,0 +1,132 @@
+//! The parts of a scene that move between frames: messages and election timers. Each shape is computed once, and then
+//! only its pose, on every animation frame.
+
+use model::time::Time;
+use model::words::{Args, Words};
+
+use crate::Scene;
+use crate::cluster::PacketShape;
+use crate::cluster::motion::{Moment, WALL, fraction, position, time_left};
+use crate::cluster::server_paint::timer_ring;
+use crate::graphics::geometry::Point;
+use crate::graphics::shape::{Shape, group, term_class, translate};
+use crate::text::labels;
+
+/// The part of a shape that changes with time.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Pose {
+    pub class: String,
+    pub place: Place,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Place {
+    /// In tenths of a unit, which is as exact as a picture is written.
+    At { x: i32, y: i32 },
+    /// How much of a timer has run, in percent.
+    Elapsed(i32),
+}
+
+impl Place {
+    fn at(point: Point) -> Place {
+        Place::At { x: (10.0 * point.x).round() as i32, y: (10.0 * point.y).round() as i32 }
+    }
+
+    pub fn attribute(self) -> (&'static str, String) {
+        match self {
+            Place::At { x, y } => {
+                ("transform", translate(Point::new(f64::from(x) / 10.0, f64::from(y) / 10.0)))
+            }
+            Place::Elapsed(percent) => ("stroke-dashoffset", percent.to_string()),
+        }
+    }
+}
+
+/// The timers, the messages and the names of messages, each without its [`Pose`].
+pub fn shapes(scene: &Scene, words: &Words) -> Vec<Shape> {
+    let timers = scene.servers.iter().filter(|server| server.timer.is_some()).map(|server| {
+        let transform = format!("{} scale({})", translate(server.at), server.scale);
+        timer_ring().with("transform", transform).with("stroke-dasharray", 100)
+    });
+    let packets = scene.packets.iter().map(|PacketShape { packet, symbol, .. }| {
+        let why = words.fill(&format!("why.{}", packet.kind.name()), &Args::new());
+        let title = Shape::new("title").with_text(format!("{}\n{why}", labels::packet(packet, words)));
+        Shape::new("g").with_children([std::slice::from_ref(&title), symbol].concat())
+    });
+    let names = scene.names.iter().map(|name| Shape::new("g").with_children(vec![name.clone()]));
+    timers.chain(packets).chain(names).collect()
+}
+
+/// The pose of each of the [`shapes`].
+pub fn poses(scene: &Scene, moment: Moment) -> impl Iterator<Item = Pose> {
+    let timers = scene.servers.iter().filter_map(|server| Some((server.timer.as_ref()?, server.is_dimmed)));
+    let timers = timers.map(move |(timer, is_dimmed)| {
+        let left = time_left(timer, moment);
+        let class = match left < 0.25 {
+            _ if is_dimmed => "timer dimmed",
+            true => "timer soon",
+            false => "timer",
+        };
+        Pose { class: class.to_string(), place: Place::Elapsed((100.0 * (1.0 - left)).round() as i32) }
+    });
+    let packets = scene.packets.iter().map(move |shape| {
+        let packet = &shape.packet;
+        let colour = packet.term.map_or_else(|| "gen-none".to_string(), term_class);
+        let lost =
+            if packet.cut && fraction(shape, moment) >= shape.stop.unwrap_or(WALL) { " lost" } else { "" };
+        let class = format!("packet {} {colour}{lost}", packet.kind.name());
+        Pose { class, place: Place::at(position(shape, moment)) }
+    });
+    // A name stands clear of the messages only until they move on.
+    let class = if moment.now <= scene.at { "message-name" } else { "message-name gone" };
+    let name = Pose { class: class.to_string(), place: Place::at(Point::default()) };
+    timers.chain(packets).chain(std::iter::repeat_n(name, scene.names.len()))
+}
+
+/// The [`shapes`] in their poses at the time of the scene.
+pub fn still(scene: &Scene, words: &Words) -> Shape {
+    let poses = poses(scene, Moment { now: scene.at, reduced_motion: false });
+    let posed = shapes(scene, words).into_iter().zip(poses).map(|(mut shape, pose)| {
+        shape.attributes.extend([("class", pose.class), pose.place.attribute()]);
+        shape
+    });
+    group("moving", posed.collect())
+}
+
+/// The id of the message that has come closest to a point `since` that time, if it was within `reach`.
+pub fn message_near(scene: &Scene, at: Point, reach: f64, moment: Moment, since: Time) -> Option<u64> {
+    const SAMPLES: i64 = 12;
+    let distance = |shape: &PacketShape| {
+        // Heartbeats sweep every link so often that their trails would catch half of the presses on it.
+        let since = if shape.packet.kind.is_heartbeat() { moment.now } else { since };
+        let span = moment.now.since(since.max(shape.packet.sent)).us() as i64;
+        let times = (0..=SAMPLES).map(|nth| Time::from_us(moment.now.us() - span * nth / SAMPLES));
+        let distances = times.map(|now| position(shape, Moment { now, ..moment }).distance(at));
+        (distances.fold(f64::INFINITY, f64::min), shape.packet.id)
+    };
+    let near = scene.packets.iter().map(distance).filter(|(distance, _)| *distance <= reach);
+    near.min_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, id)| id)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::cluster::tests::packet;
+
+    #[test]
+    fn a_press_hits_where_a_message_has_just_been_unless_it_is_a_heartbeat() {
+        use model::frame::MessageKind::{Append, Heartbeat};
+        let now = Moment { now: Time::from_ms(3), reduced_motion: false };
+        for (kind, has_trail) in [(Append, true), (Heartbeat, false)] {
+            let mut shape =
+                PacketShape { path: vec![Point::new(0.0, 0.0), Point::new(400.0, 0.0)], ..packet(0, 4) };
+            shape.packet.kind = kind;
+            let scene = Scene { packets: vec![shape], ..Scene::default() };
+            let hits = |x| message_near(&scene, Point::new(x, 0.0), 20.0, now, Time::from_ms(1)).is_some();
+            assert_eq!(
+                [50.0, 100.0, 210.0, 300.0, 350.0].map(hits),
+                [false, has_trail, has_trail, true, false]
+            );
+        }
+    }
+}

@@ -1,0 +1,22 @@
+//! Describes a picture of the Story view for those who cannot see it.
+
+use model::frame::{Client, Frame};
+use model::words::Words;
+
+use super::operation_timeline;
+use crate::Scene;
+use crate::text::description::{Detail, describe_servers, of_customer};
+
+pub fn describe_story(frame: &Frame, scene: &Scene, words: &Words) -> Vec<String> {
+    let mut sentences = match (&scene.operations, &scene.lesson_picture) {
+        (Some(timeline), _) => operation_timeline::describe(timeline, words),
+        (_, Some(picture)) => picture.describe(frame, words),
+        _ => describe_servers(frame, Detail::Orders, words),
+    };
+    sentences.extend(scene.notes.iter().filter_map(|note| note.describe(words)));
+    sentences.extend(scene.shelves.iter().map(|shelf| shelf.describe(words)));
+    sentences.extend(scene.prices.iter().map(|prices| prices.describe(words)));
+    let is_shown = |client: &&Client| scene.clients.iter().any(|it| it.id == client.id && it.shows_balance);
+    sentences.extend(frame.clients.iter().filter(is_shown).map(|client| of_customer(client, words)));
+    sentences
+}
