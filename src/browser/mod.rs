@@ -11,7 +11,7 @@ pub mod session_state;
 pub mod site;
 pub mod solver;
 pub mod start_script;
-pub mod visibility;
+pub mod viewport;
 pub mod worker;
 
 use leptos::prelude::*;

@@ -7,5 +7,6 @@ pub mod lesson;
 mod mounting;
 pub mod recording;
 pub mod rulebook;
+mod visibility;
 
 pub use mounting::mount_page;

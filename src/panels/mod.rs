@@ -14,7 +14,7 @@ pub mod servers;
 
 use leptos::prelude::*;
 
-use crate::browser::visibility;
+use crate::browser::viewport;
 use crate::store::Store;
 use crate::store::types::Panel;
 use crate::widgets::{frame_memo, reading_moment};
@@ -100,9 +100,9 @@ pub fn Panels(store: Store) -> impl IntoView {
         }
     };
     let is_near = RwSignal::new(false);
-    visibility::when_near("panels", move || is_near.set(true));
+    viewport::when_near("panels", move || is_near.set(true));
     // The lab sheet pushes the panels far down, but scripts find the sandbox's "Events" without scrolling.
-    visibility::when_near("things-to-try", move || is_near.set(true));
+    viewport::when_near("things-to-try", move || is_near.set(true));
     let for_tables = calm_store(store, is_near);
     let content = move || match open.get() {
         _ if !is_near.get() => ().into_any(),

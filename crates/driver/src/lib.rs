@@ -2,16 +2,14 @@
 //! chapters of the [`lessons`].
 //!
 //! - `observed_run`: a simulation together with its checkers and observers.
-//! - `playback`: the [`Driver`], which plays a run, with seeking and undo.
+//! - `playback`: the [`Driver`], which plays a run, with seeking and undo, and the pictures of a [`slide`].
 //! - [`script`]: runs as readable scripts. [`limits`] refuses runs that would take too long.
 //! - [`counterexample`]: runs a [`search`] for a user, and explains what it has found.
-//! - [`slide`]: the pictures that a presenter's clicker shows.
 
 pub mod counterexample;
 pub mod limits;
 mod observed_run;
 mod playback;
 pub mod script;
-pub mod slide;
 
-pub use playback::Driver;
+pub use playback::{Driver, slide};

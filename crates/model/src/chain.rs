@@ -4,9 +4,8 @@ use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
 use crate::clause::Clause;
-use crate::frame::{Explanation, Frame, MessageKind};
+use crate::frame::{Frame, MessageKind};
 use crate::ids::{Endpoint, ServerId};
-use crate::time::Time;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Chain {
@@ -38,19 +37,4 @@ pub enum Input {
 pub struct Stop {
     pub wrong: Frame,
     pub correct: Frame,
-}
-
-/// The wrong decision of a chain, as a comparison shows it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct TurningPoint {
-    pub at: Time,
-    /// In the run under the changed rules.
-    pub event_number: u64,
-    pub server: ServerId,
-    /// The server's decision, and its decision under the correct rules. `None` for nothing.
-    pub wrong: Option<Explanation>,
-    pub correct: Option<Explanation>,
-    /// The chain forks here, but the comparison's other run is correct throughout, and may have gone another way. These
-    /// are its decisions so far that are like `correct`: by the same server, of the same kind, and in the same term.
-    pub of_correct_run: Vec<Explanation>,
 }

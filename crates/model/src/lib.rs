@@ -15,6 +15,7 @@ pub mod lesson;
 pub mod promise;
 pub mod rules;
 pub mod shop;
+mod start;
 pub mod time;
 
 // What the worker tells the page.

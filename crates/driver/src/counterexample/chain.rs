@@ -1,8 +1,9 @@
 //! Derives a counterexample's chain from its run: the decision that is to blame, the few steps that lead from
 //! there to the violation, and the outcome. Nothing here knows any particular rule.
 
-use model::chain::{Chain, Input, Stop, TurningPoint};
+use model::chain::{Chain, Input, Stop};
 use model::command::{Command, Timed};
+use model::frame::TurningPoint;
 use model::frame::{EventKind, Explanation, Frame, Ground, Line, Step, Stride};
 use model::ids::{Endpoint, ServerId};
 use model::promise::PromiseKind;

@@ -1,7 +1,7 @@
 //! Keeps the wrong decision of a comparison, and makes playback hold there as it does for a line.
 
-use model::chain::TurningPoint;
 use model::command::Timed;
+use model::frame::TurningPoint;
 use model::promise::PromiseId;
 use model::time::{Span, Time};
 use model::wire::Start;

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::wire::Start;
+use crate::start::Start;
 
 /// The action that the main button of a lesson offers now.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -21,11 +21,11 @@ pub mod recording;
 mod rpc;
 mod sandbox;
 mod step;
+mod turning_point;
 
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
-use crate::chain::TurningPoint;
 use crate::clause::Clause;
 use crate::clock::ClockRate;
 use crate::command::Refusal;
@@ -34,8 +34,8 @@ use crate::lesson::{LessonFocus, LessonId};
 use crate::promise::{NotChecked, PromiseId};
 use crate::rules::{Rule, Rules};
 use crate::shop::{Item, Prices, ReadTarget};
+use crate::start::Part;
 use crate::time::{Span, StoryClock, Time};
-use crate::wire::Part;
 use crate::words::Args;
 use recording::Recorded;
 use std::borrow::Cow;
@@ -59,6 +59,7 @@ pub use quorum::{CommitQuorum, Quorum, Stuck};
 pub use rpc::{EntryId, RPC_ENTRIES_MAX, ReadFields, RpcFields, TradeFields};
 pub use sandbox::{Condition, Purchase, Region, SandboxMeasurements};
 pub use step::{Arrival, Change, ChangeKind, Outlook, PassedStep, Step, Stride};
+pub use turning_point::TurningPoint;
 
 /// How many entries of each log a frame holds, counted from the end.
 pub const LOG_COLUMNS: usize = 24;

@@ -7,10 +7,10 @@ use model::chain::Stop;
 use model::frame::{Frame, Stride};
 use model::time::{Span, Time};
 use model::wire::{FromWorker, PRESSES_MAX, SlideStep, SlideSteps, Start, ToWorker};
-
-use crate::playback::{Driver, STEP_MAX};
 use simulation::share::{self, SharedRun};
 use simulation::sim::ENGINE;
+
+use super::{Driver, STEP_MAX};
 
 /// How many steps are offered after the moment at which the run was shared.
 const STEPS_AHEAD: usize = 30;

@@ -1,6 +1,5 @@
 //! Suspends playback while the run cannot be seen: in a hidden tab, or with less than a tenth of its stage and panels on
-//! screen, as in an iframe that is scrolled away or on another slide. It also detects when a section
-//! nears the viewport, so that the panels can rest until then.
+//! screen, as in an iframe that is scrolled away or on another slide.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -64,26 +63,6 @@ fn watch_screen(store: Store, selector: &str, on_screen: Rc<Cell<bool>>, report:
     let watched = document().query_selector(selector).ok().flatten();
     if let (Ok(observer), Some(watched)) = (observer, watched) {
         observer.observe(&watched);
-    }
-    on_intersection.forget();
-}
-
-/// Calls `then` once, when the element with this ID comes within 40% of a screen of the viewport.
-pub fn when_near(id: &str, then: impl FnOnce() + 'static) {
-    let mut then = Some(then);
-    let on_intersection = move |entries: js_sys::Array, observer: IntersectionObserver| {
-        let is_near = |entry: JsValue| entry.unchecked_into::<IntersectionObserverEntry>().is_intersecting();
-        if entries.iter().any(is_near) {
-            observer.disconnect();
-            then.take().into_iter().for_each(|then| then());
-        }
-    };
-    let on_intersection = Closure::<dyn FnMut(js_sys::Array, IntersectionObserver)>::new(on_intersection);
-    let options = IntersectionObserverInit::new();
-    options.set_root_margin("40%");
-    let observer = IntersectionObserver::new_with_options(on_intersection.as_ref().unchecked_ref(), &options);
-    if let (Ok(observer), Some(element)) = (observer, document().get_element_by_id(id)) {
-        observer.observe(&element);
     }
     on_intersection.forget();
 }
