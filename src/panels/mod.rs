@@ -15,6 +15,7 @@ pub mod servers;
 use leptos::prelude::*;
 
 use crate::browser::viewport;
+use crate::runtime::ReadOnly;
 use crate::store::Store;
 use crate::store::types::Panel;
 use crate::widgets::{frame_memo, reading_moment};
@@ -76,7 +77,7 @@ fn calm_store(store: Store, is_near: RwSignal<bool>) -> Store {
         moment.get();
         frame.set(if is_near.get() { store.frame.get() } else { store.frame.get_untracked() });
     });
-    Store { frame, ..store }
+    Store { frame: ReadOnly::new(frame), ..store }
 }
 
 #[component]

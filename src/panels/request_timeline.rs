@@ -13,12 +13,12 @@ use scene::text::labels;
 /// While two rules are compared, each run has its own table.
 #[component]
 pub fn RequestTimeline(store: Store) -> impl IntoView {
-    let is_compared = store.is_compared;
+    let is_compared = move || store.is_compared.get();
     let other = move || view! { <Table store=store.comparison_store() caption="request-timeline.other"/> };
     view! {
         <section class="panel request-timeline" class:two=is_compared>
             <Table store caption="request-timeline.caption"/>
-            {move || is_compared.get().then(other)}
+            {move || is_compared().then(other)}
         </section>
     }
 }

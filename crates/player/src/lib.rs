@@ -1,7 +1,7 @@
 //! The page's player. It opens runs, plays them, and carries out what the user and a host page ask for.
 //!
 //! Like a server, it is a state machine without I/O: [`Player::handle`] takes an [`Input`] and returns [`Effect`]s.
-//! The page (`src/runtime.rs`) performs them and draws, and tests connect them to a `Driver`.
+//! The page (`src/runtime/`) performs them and draws, and tests connect them to a `Driver`.
 //!
 //! It handles one [`Action`] at a time. An action becomes a few tasks, and each task waits for the worker's reply to
 //! the one before. So the order of the actions decides what is shown, however slow the worker is.

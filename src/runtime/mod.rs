@@ -1,6 +1,8 @@
 //! Connects the player to the browser. It passes inputs to the player, copies the player's state into the store, and
 //! performs the effects.
 
+mod read_only;
+
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -24,6 +26,7 @@ use model::ids::ClientId;
 use model::time::Time;
 use player::host::url_params::Page;
 use player::{Action, Effect, Input, Mode, Notice, NoticeKind, Player};
+pub use read_only::ReadOnly;
 use scene::selection::Selection;
 
 /// The page keeps only the newest lines of the event list.
@@ -65,7 +68,7 @@ impl Runtime {
         if matches!(input, Input::Tick(_)) {
             self.is_tick_requested.set(false);
         }
-        self.effects.borrow_mut().extend(player.write_value().handle(input));
+        self.effects.borrow_mut().extend(player.writable().write_value().handle(input));
         publish(self.store, &player.read_value());
         if player.read_value().is_animating() && !self.is_tick_requested.replace(true) {
             let _ = window().request_animation_frame(self.on_tick.as_ref().unchecked_ref());
@@ -93,10 +96,11 @@ impl Runtime {
             Effect::Time(at) => show_time(store, at),
             Effect::Draw(at) => draw(store, at),
             Effect::Marks(marks) => _ = set(store.marks, marks),
-            Effect::Timeline(timeline) => store.timeline.set(timeline.map(Arc::new)),
-            Effect::TimelineChange(change) => {
-                store.timeline.update(|it| *it = it.take().map(|old| Arc::new(old.changed(change))))
-            }
+            Effect::Timeline(timeline) => store.timeline.writable().set(timeline.map(Arc::new)),
+            Effect::TimelineChange(change) => store
+                .timeline
+                .writable()
+                .update(|it| *it = it.take().map(|old| Arc::new(old.changed(change)))),
             Effect::Notice(notice) => store.notice.set(notice),
             Effect::AddHistoryEntry => push_run_entry(),
             Effect::Reply(reply) => {
@@ -164,10 +168,10 @@ fn publish(store: Store, player: &Player) {
 }
 
 /// Returns whether the value has changed.
-fn set<T: PartialEq + Send + Sync + 'static>(signal: RwSignal<T>, value: T) -> bool {
+fn set<T: PartialEq + Send + Sync + 'static>(signal: ReadOnly<RwSignal<T>>, value: T) -> bool {
     let has_changed = *signal.read_untracked() != value;
     if has_changed {
-        signal.set(value);
+        signal.writable().set(value);
     }
     has_changed
 }
@@ -190,14 +194,15 @@ fn show_frame(store: Store, mut frame: Frame) {
     let was_compared = store.is_compared.get_untracked();
     set(store.is_compared, frame.comparison.is_some());
     if let Some(other) = frame.comparison.take() {
-        store.comparison.set(*other);
+        store.comparison.writable().set(*other);
     } else if was_compared {
         // The second picture may be drawn once more before it is removed, with the new run's customers.
-        store.comparison.set(frame.clone());
+        store.comparison.writable().set(frame.clone());
     }
 
     if frame.lines_reset || !frame.lines.is_empty() {
-        let mut lines = store.lines.write();
+        let signal = store.lines.writable();
+        let mut lines = signal.write();
         if frame.lines_reset {
             lines.clear();
         }
@@ -208,21 +213,21 @@ fn show_frame(store: Store, mut frame: Frame) {
     if frame.lines_reset && !frame.clients.iter().any(|client| client.id == store.client.get_untracked()) {
         store.client.set(ClientId::of_customer(1));
     }
-    store.frame.set(frame);
+    store.frame.writable().set(frame);
     draw_if_paused(store);
 }
 
 fn show_time(store: Store, at: Time) {
-    store.frame.update_untracked(|frame| {
+    store.frame.writable().update_untracked(|frame| {
         if frame.at < at {
             frame.at = at;
             frame.end = frame.end.max(at);
         }
     });
     if store.player.read_value().is_animating() {
-        store.tick.notify()
+        store.tick.writable().notify()
     } else {
-        store.frame.notify()
+        store.frame.writable().notify()
     }
     draw_if_paused(store);
 }
