@@ -72,7 +72,10 @@ fn is_true(lesson: LessonId, ending: &str, now: &Situation, lines: &[EpisodeLine
         }
         (StaleReads, "confirmed" | "expired") => !has_crashed(A),
         // The condition of any other ending is all that its texts say.
-        _ => true,
+        (SingleServer | StatelessWebServers | LeaderAndFollowers | Heartbeat | GenerationClock, _)
+        | (UpdateQueue | IdempotentReceiver | Boss | NewMachines | StaleReads, _)
+        | (Cloudflare2020 | GitHub2018 | Zeebe5356 | KafkaKip101 | Etcd35, _)
+        | (MongoDbW1 | RobustIrc2022 | NuRaft185 | Raft2015, _) => true,
     }
 }
 

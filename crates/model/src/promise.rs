@@ -84,7 +84,23 @@ impl PromiseId {
         match self {
             PromiseId::WaitsLonger => PromiseKind::Latency,
             PromiseId::ServesAgain => PromiseKind::Liveness,
-            _ => PromiseKind::Safety,
+            PromiseId::OneLeaderPerTerm
+            | PromiseId::LeaderAppendsOnly
+            | PromiseId::LogsMatch
+            | PromiseId::CommittedStays
+            | PromiseId::SameOrder
+            | PromiseId::DoneIsKept
+            | PromiseId::AtMostOnce
+            | PromiseId::MoneyAndGoods
+            | PromiseId::SameAccounts
+            | PromiseId::LatestIsLatest
+            | PromiseId::ServersKeepCommitted
+            | PromiseId::LeaseIsExclusive
+            | PromiseId::OneVotePerTerm
+            | PromiseId::CommitIndexNeverFalls
+            | PromiseId::OldLeadersAreRefused
+            | PromiseId::RestartsForgetNothing
+            | PromiseId::MajorityHasCommitted => PromiseKind::Safety,
         }
     }
 
@@ -98,7 +114,19 @@ impl PromiseId {
             PromiseId::SameAccounts => 3,
             PromiseId::LatestIsLatest => 4,
             PromiseId::ServesAgain => 5,
-            _ => 6,
+            PromiseId::OneLeaderPerTerm
+            | PromiseId::LeaderAppendsOnly
+            | PromiseId::LogsMatch
+            | PromiseId::CommittedStays
+            | PromiseId::SameOrder
+            | PromiseId::ServersKeepCommitted
+            | PromiseId::LeaseIsExclusive
+            | PromiseId::OneVotePerTerm
+            | PromiseId::CommitIndexNeverFalls
+            | PromiseId::OldLeadersAreRefused
+            | PromiseId::RestartsForgetNothing
+            | PromiseId::MajorityHasCommitted
+            | PromiseId::WaitsLonger => 6,
         }
     }
 

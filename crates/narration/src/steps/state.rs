@@ -83,7 +83,49 @@ pub fn is_true(sim: &Sim, fact: &Fact) -> bool {
         Fact::Wins { leader, .. } => sim.leader() == Some(leader),
         Fact::OldLeader { server } => is_old_leader(sim, server),
         Fact::Stuck(why) => sim::stuck(sim) == Some(why),
-        _ => true,
+        // These tell what has happened, or `describe` finds them again after each event.
+        Fact::Orders { .. }
+        | Fact::Resends { .. }
+        | Fact::ResendsAsNew { .. }
+        | Fact::Duplicates { .. }
+        | Fact::Retries { .. }
+        | Fact::RequestLost { .. }
+        | Fact::Redirects { .. }
+        | Fact::Detour { .. }
+        | Fact::FollowersApply { .. }
+        | Fact::Tells { .. }
+        | Fact::Served { .. }
+        | Fact::LosesReply { .. }
+        | Fact::GivesUp { .. }
+        | Fact::ShowsOld { .. }
+        | Fact::FindsInCache { .. }
+        | Fact::AnswersRetry { .. }
+        | Fact::KnowsOrder { .. }
+        | Fact::ChargesAgain { .. }
+        | Fact::ChargesAsNew { .. }
+        | Fact::AccountChanges { .. }
+        | Fact::SaleLost { .. }
+        | Fact::Crashes { .. }
+        | Fact::Restarts { .. }
+        | Fact::CutOff { .. }
+        | Fact::CatchesUp { .. }
+        | Fact::Deletes { .. }
+        | Fact::ArrivesLate { .. }
+        | Fact::CannotCampaign { .. }
+        | Fact::TimeOutTogether { .. }
+        | Fact::Refuses { .. }
+        | Fact::VotesTwice { .. }
+        | Fact::VotesForNewer { .. }
+        | Fact::RefusesOldTerm { .. }
+        | Fact::Deposed { .. }
+        | Fact::PostponesChange { .. }
+        | Fact::Event(_)
+        | Fact::Replying { .. }
+        | Fact::Waiting { .. }
+        | Fact::Silence { .. }
+        | Fact::NoLeader
+        | Fact::Heartbeats { .. }
+        | Fact::Alone { .. } => true,
     }
 }
 

@@ -555,7 +555,19 @@ impl Checker {
             PromiseId::OneLeaderPerTerm => !self.leaders.is_empty(),
             PromiseId::OneVotePerTerm => !self.votes.is_empty() && !is_unclear,
             PromiseId::LeaderAppendsOnly => self.has_log && !self.leaders.is_empty(),
-            _ => !self.commits.is_empty(),
+            PromiseId::LogsMatch
+            | PromiseId::CommittedStays
+            | PromiseId::SameOrder
+            | PromiseId::DoneIsKept
+            | PromiseId::AtMostOnce
+            | PromiseId::MoneyAndGoods
+            | PromiseId::SameAccounts
+            | PromiseId::LatestIsLatest
+            | PromiseId::ServesAgain
+            | PromiseId::ServersKeepCommitted
+            | PromiseId::LeaseIsExclusive
+            | PromiseId::CommitIndexNeverFalls
+            | PromiseId::WaitsLonger => !self.commits.is_empty(),
         };
         let seen = CHECKED.into_iter().filter(has_happened).collect();
         (self.violations, seen)

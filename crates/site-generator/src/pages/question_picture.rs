@@ -41,7 +41,18 @@ pub fn shows_premise(lesson: LessonId, frame: &Frame) -> bool {
         LessonId::NewMachines => frame.servers.iter().filter(|server| server.has_vote).count() == 6,
         LessonId::Cloudflare2020 | LessonId::GitHub2018 => is_cut,
         LessonId::MongoDbW1 => is_cut && copies > 0,
-        _ => true,
+        // These have no question, or their first frame already shows it.
+        LessonId::StatelessWebServers
+        | LessonId::WriteAheadLog
+        | LessonId::LeaderAndFollowers
+        | LessonId::UpdateQueue
+        | LessonId::StaleReads
+        | LessonId::Zeebe5356
+        | LessonId::KafkaKip101
+        | LessonId::Etcd35
+        | LessonId::RobustIrc2022
+        | LessonId::NuRaft185
+        | LessonId::Raft2015 => true,
     }
 }
 
