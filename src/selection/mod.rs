@@ -2,10 +2,11 @@
 //! selects and makes time wait; everything else here is loaded with the first selection.
 //!
 //! In a wide sandbox, the panel has its own place, which otherwise lists the messages in flight. Everywhere else it covers
-//! only captions (`www/css/layout/selection.css`).
+//! only captions (`www/css/layout/selection.css`). It never moves the ring or the logs.
 //!
 //! Time waits while the user chooses a command or points at that list. The run still counts as playing, so a host sees no
 //! change and nothing has to be restored. Over the list, the wait also ends if the mouse stays still for a few seconds.
+//! The wait is no command, and no part of the run.
 
 mod buttons;
 mod closer_look;

@@ -2,6 +2,7 @@
 //! the failure, and the same run with the fix.
 //!
 //! A chapter only suggests moves. The user may make others, and the simulation decides how the run ends.
+//! Playback pauses at a chapter's *cues*, which determine what the main button does (`main_button.rs` in `driver`).
 
 use super::Situation;
 

@@ -2,6 +2,10 @@
 //!
 //! A game recognizes an ending by its outcome alone. From a server's menu, the user can reach the same outcome in a way
 //! that the texts do not describe.
+//!
+//! If a text would be false, or the next move lacks a server that it needs, the game is *off course*: its words are
+//! neutral, and the main button offers another try. A game that only lacks a majority says so, and goes on after a
+//! restart. `tests/it/endings.rs` crashes each server at each stop.
 
 use model::command::Command;
 use model::frame::{self, EpisodeLine, Fact};

@@ -1,4 +1,5 @@
-//! What the page is showing, and what follows from that.
+//! What the page is showing, and what follows from that. Three values say it: the `Source` of the run, the `Mode`,
+//! which is what the user is doing, and the `Hold` of a paused run.
 
 use std::sync::Arc;
 

@@ -14,6 +14,9 @@
 //! A repetition gets no reading time and no flight time: see [`super::repetitions`]. Nor does a *detour*, which is
 //! whatever one of the longer games still does without a word, well after its sentence has been read. A speed that the
 //! user has chosen replaces all these rules.
+//!
+//! Lessons 1 and 2 and recordings have a constant speed instead. `tests/it/watching.rs` measures how long messages
+//! are visible in every lesson.
 
 use model::frame::{Episode, Fact, Frame, Outlook, Packet, Role, Stride};
 use model::ids::Endpoint;

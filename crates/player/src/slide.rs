@@ -1,5 +1,9 @@
 //! Slides that a presenter steps through (`?view=raft&presses=N`). Showing a press loads the slide's run again, so
 //! an action of the presenter never gets the slide's words.
+//!
+//! The picture thus depends only on the number of presses, so the deck can do the counting: `www/slide-element.js`
+//! counts its fragments and sends the command `press`. `src/slides/export.rs` draws the same presses for PowerPoint
+//! and paper.
 
 use model::wire::{Start, ToWorker};
 use scene::slide::presses::Presses;

@@ -1,5 +1,16 @@
 //! Derives a counterexample's chain from its run: the decision that is to blame, the few steps that lead from
 //! there to the violation, and the outcome. Nothing here knows any particular rule.
+//!
+//! With `log-check=length-only`, a chain goes like this:
+//!
+//! | Stop | Under the wrong rule | Chosen as |
+//! |---|---|---|
+//! | The decision | C votes for A, whose log is longer but older | The first different decision on the same input |
+//! | Up to three steps | A leads term 3. E replaces its entry 2 | The violation, and notable steps around it |
+//! | The outcome | Two servers show different accounts | The state shortly after the violation |
+//!
+//! `blame.rs` chooses an event, from which the counterexample and a run under the correct rules are played side by
+//! side. The steps happened in this order, but nothing proves that each caused the next.
 
 use model::chain::{Chain, Input, Stop};
 use model::command::{Command, Timed};

@@ -3,6 +3,8 @@
 //!
 //! "Time out now" is an exception, because it takes effect after the commands of its instant. An action on that server
 //! or on its vote requests therefore comes one millisecond later.
+//!
+//! Other runs do not rest this way, so that older URLs keep their steps. `Start::is_from_paper` tells them apart.
 
 use model::frame::{PassedStep, Stride};
 use model::time::{Span, Time};

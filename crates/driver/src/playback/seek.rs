@@ -1,5 +1,7 @@
 //! Seeking and checkpoints for the driver. A seek in either direction restores the nearest checkpoint before its
 //! target, and simulates forward from there.
+//!
+//! A checkpoint is a copy of the simulation. The driver keeps a limited number, from all over the run.
 
 use lessons::Setup;
 use model::command::Refusal;

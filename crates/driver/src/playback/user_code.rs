@@ -1,6 +1,9 @@
 //! Handles the editor's `RunUserCode` request: compiles the user's code and replays the run with it. If the
 //! request carries an earlier counterexample, that run is replayed instead, to check whether the new
 //! code still breaks a promise.
+//!
+//! Each frame then has the latest call of that code, as an `Evaluation`. Only the worker parses the code; the editor
+//! uses only the lexer.
 
 use dsl::{Diagnostic, Fix, Program, TextRange};
 

@@ -4,6 +4,8 @@
 //! The decision and its inputs come from the server's notes. A reason is chosen by those values, so it is
 //! true under any rules. If the server notes that it has skipped a check, or if its values contradict a
 //! requirement, the explanation states the requirement and marks it as skipped.
+//!
+//! Each reason lists the values that it cites (`Pin`), and the Raft view outlines those.
 
 mod clients;
 mod draft;

@@ -3,6 +3,10 @@
 //! A step lasts until the next one, or until the servers have gone back to heartbeats. Between steps, and as
 //! soon as a step's headline would be false, the headline describes the state. Nothing here counts time: how
 //! long a sentence is shown is up to the page's pacer.
+//!
+//! If several servers react alike to one broadcast, only the first makes a step. What an action causes at the same
+//! instant belongs to the action's step. The Story view stops at fewer steps than the Raft view; `Stride` names these
+//! sets. `tests/it/sentences.rs` checks each headline against its frame.
 
 mod broadcasts;
 pub mod routine;

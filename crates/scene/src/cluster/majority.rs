@@ -1,5 +1,5 @@
-//! The picture of a majority in every view: one socket for each vote or copy that is needed. The sockets fill
-//! with the servers that the candidate or the leader knows of.
+//! The picture of a majority in every view: one *socket*, an empty circle, for each vote or copy that is needed. The
+//! sockets fill with the servers that the candidate or the leader knows of. One is pale while its vote is on the way.
 
 use std::cmp::Reverse;
 use std::fmt::Display;

@@ -1,4 +1,7 @@
 //! Says what each side of a comparison has decided at the wrong decision, in the words of the Raft view.
+//!
+//! That decision, the *turning point*, is the first stop of the chain. The chain forks at the blamed event, whereas the
+//! left side is correct from the start. So the left side shows a decision only if its own run has made it.
 
 use model::frame::{Explanation, Frame};
 use model::words::Words;

@@ -4,6 +4,9 @@
 //! ```text
 //! script ──scenario──▶ runs with stops ──shots──▶ Scenes over time ──Reel::record──▶ keyframes as JSON
 //! ```
+//!
+//! The home page and the prepared slides play films until the app has loaded. The figures of "How Raft works" are
+//! scripts in `crates/site-generator/films/`, and `shots.rs` has their timing.
 
 mod reel;
 mod scenario;
