@@ -1,4 +1,5 @@
-//! One module per kind of page. Each composes the stage, the controls and the panels.
+//! `mounting.rs` mounts the stage, the controls and the panels, which is all that the sandbox needs. The other modules
+//! add the parts of a lesson, the rulebook, the editor and a recording, and the home page's rule.
 
 pub mod editor;
 pub mod home_rule;

@@ -26,16 +26,16 @@ cargo xtask <command>
   serve                 Build the site, open it in a browser, and reload it after each change. Takes
                         --port 9000, --release and --no-open. With any other option, it runs
                         `trunk serve`.
-  test                  Run the main checks: the format, the lints of the libraries, the native tests
-                        except the slowest, and the main browser tests. These use a development build,
-                        which replaces dist/.
-  test --full           Run every lint and every test.
+  test                  Run the main checks: the format, the lints of `replay`, its dependencies and
+                        the JavaScript, the native tests except the slowest, and the main browser
+                        tests. These use a development build, which replaces dist/.
+  test --full           Run every lint, `cargo doc`, and every test that needs no release build.
   test --release        The same as --full with the release build, as before the site is published.
   test --all            The same as --release, with several hours of random runs, every lesson with
                         every input device and language, Safari's engine on Debian, and Firefox,
                         which must be installed (or named in FIREFOX).
-  test --quick          Run only the format check, the Rust lints and the native tests. Needs no
-                        Node.js.
+  test --quick          Run only the format check, the Rust lints, `cargo doc` and the native tests.
+                        Needs no Node.js.
   update                Renew what tests can write themselves: the event lists in tests/scripts/, the
                         transcripts, the state hashes, and tables of docs/contract/rules.md.
   dist [--site URL]     Write the site into dist/ and print its sizes. URL is the address at which it

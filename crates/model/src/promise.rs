@@ -1,4 +1,4 @@
-//! Identifies the promises (checked invariants and liveness properties), and ranks their violations by
+//! Identifies the promises (of safety, liveness and latency), and ranks their violations by
 //! how much they affect customers. The checkers are in `crates/simulation/src/promise` and, for
 //! recordings, in the `recording` crate.
 
@@ -8,7 +8,7 @@ use strum::{Display, IntoStaticStr};
 use crate::time::Span;
 
 /// A promise. Its text key has the form `promise.done-is-kept`. `crates/simulation/src/promise` explains
-/// and checks each one.
+/// and checks each one, except those that are checked only in recordings or in hunts.
 #[derive(
     Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, Display, IntoStaticStr,
 )]

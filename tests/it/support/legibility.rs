@@ -288,8 +288,8 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
         let is_in_front = text.is("letter") && matches!(screen, Screen::Story(..))
             || text.is("note-of-episode")
                 && (matches!(screen, Screen::Story(Form::Narrow)) || scene.notes.iter().any(is_inside_ring));
-        // Routes are fixed for a cast, so they cannot avoid what one frame adds. A phone's world has no way round its
-        // customer, nor has a full ring round every receipt, nor a phone round its second customer.
+        // Routes are fixed for a cast, so they cannot avoid what one frame adds. On a phone, a side has no way round
+        // its customer, nor has a full ring round every receipt, nor a phone round its second customer.
         let is_in_front = is_in_front
             || matches!(screen, Screen::Story(Form::SmallSide))
             || text.is("stock")

@@ -1,5 +1,5 @@
-//! Hand-written counterexamples for wrong rules that the search often needs too long for. They are the
-//! scripts in `prepared/`. A hunt falls back on them, and shrinks them like any other failing run.
+//! Prepared counterexamples for most of the wrong rules that the search often needs too long for. They are the
+//! scripts in `prepared/`. A hunt with one changed rule falls back on them, and shrinks them like any failing run.
 
 use model::promise::PromiseId;
 use model::rules::{Rule, Rules};

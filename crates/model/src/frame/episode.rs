@@ -1,4 +1,4 @@
-//! An episode: what has followed the last press, as a question, a few lines and a takeaway. The driver derives
+//! An episode: what has followed the last press, as a question, a few lines and a takeaway. `narration` derives
 //! it from the run, and `scene` puts it into words. Variant names become text keys.
 
 use serde::{Deserialize, Serialize};

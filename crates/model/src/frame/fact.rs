@@ -1,5 +1,5 @@
-//! What the narrator can say. A headline is one fact, and an episode is a list of them. The driver finds the facts, and
-//! `scene` puts them into words.
+//! What the narrator can say. A headline is one fact, and an episode is a list of them. `narration` finds the facts,
+//! and `scene` puts them into words.
 
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;

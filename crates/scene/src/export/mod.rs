@@ -1,4 +1,4 @@
-//! Standalone SVG pictures, for still pages, downloads and `replay`.
+//! Standalone SVG pictures for still pages, downloads and `replay`, and PowerPoint and zip files.
 
 pub mod poster;
 pub mod pptx;

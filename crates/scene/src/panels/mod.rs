@@ -1,4 +1,4 @@
-//! View models for the "Look inside" panels.
+//! View models for the "Look inside" panels, and for the dialog "Make a slide".
 
 pub mod commit_rule;
 pub mod load_chart;

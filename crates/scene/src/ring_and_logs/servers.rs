@@ -1,5 +1,5 @@
 //! Chooses what each server shows. On the ring, it has its term in its body or, in the Story view, eyes. In front of a
-//! row, it has only its letter. `paint.rs` draws both.
+//! row, it has only its letter. `cluster/server_paint.rs` draws both.
 
 use model::frame::{Pin, Role, Server};
 use model::ids::Endpoint;
