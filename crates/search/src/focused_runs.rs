@@ -1,5 +1,8 @@
 //! Four short kinds of random run, for bugs that the usual mix of faults hides or hardly reaches. A batch plays one of
 //! them beside each of its runs under the correct rules.
+//!
+//! A quarter of these runs are `busy`, where the leader must stay in office and answer every request at the first
+//! attempt. An eighth are `joining` or `leaving`, and the others `contested`.
 
 use model::command::Command;
 use model::ids::{ClientId, ServerId};

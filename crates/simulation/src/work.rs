@@ -1,6 +1,7 @@
 //! Counts the work of simulating, so that a *flood* can be stopped: under a few wrong rules, events cause each other
 //! without end, or multiply. Simulated time is no limit then, because it hardly advances. Under the correct rules,
-//! stale acknowledgements can cause a burst of appends that does end (`follower_matches` in `raft/src/leader.rs`).
+//! stale acknowledgements can cause a burst of appends that does end (`follower_matches` in `raft/src/leader.rs`):
+//! each makes the leader send the rest of its log again. Saved runs depend on that behavior.
 //!
 //! The count is deterministic, and no part of [`Sim`] or its hash. Its unit is one routine event, such as a heartbeat.
 
