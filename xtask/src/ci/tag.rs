@@ -17,8 +17,6 @@ pub fn check(root: &Path, tag: &str) -> Result<()> {
         ("package.json", format!("\"version\": \"{VERSION}\"")),
         ("CITATION.cff", format!("\nversion: {VERSION}\n")),
         ("CITATION.cff", format!("\ndate-released: {date}\n")),
-        ("CONTRIBUTING.md", format!("git tag {tag}\n")),
-        ("CONTRIBUTING.md", format!("git push origin {tag}\n")),
     ] {
         ensure!(files::read_text(root.join(name))?.contains(&text), "{name} must say `{}`", text.trim());
     }
