@@ -1,5 +1,7 @@
 //! The integration tests, built as one binary. Most use the simulation through the driver, as the page does.
 
+#![allow(unreachable_pub, reason = "a binary has no other crate as its user")]
+
 mod acting;
 mod basic_scenarios;
 mod batching;

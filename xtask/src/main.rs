@@ -1,6 +1,8 @@
 //! The commands of this project, run as `cargo xtask <command>`. Cargo, `crates/site-generator` and
 //! Playwright do the work; this program installs what is missing and calls them in the right order.
 
+#![allow(unreachable_pub, reason = "a binary has no other crate as its user")]
+
 mod browsers;
 mod ci;
 mod dist;

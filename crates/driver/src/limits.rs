@@ -70,7 +70,7 @@ pub(crate) struct WorkLimit {
 
 impl WorkLimit {
     /// The limit for one of several passes through a run.
-    pub fn shared_by(passes: u64) -> WorkLimit {
+    pub(crate) fn shared_by(passes: u64) -> WorkLimit {
         WorkLimit {
             events_max: FILE_EVENTS_MAX / passes,
             lines_max: FILE_LINES_MAX / passes,
@@ -82,7 +82,7 @@ impl WorkLimit {
         }
     }
 
-    pub fn see(&mut self, sim: &Sim, event: &TraceEvent, has_line: bool) {
+    pub(crate) fn see(&mut self, sim: &Sim, event: &TraceEvent, has_line: bool) {
         self.budget.spend(work::cost(sim, event));
         if matches!(event.cause, Cause::Command(_)) {
             self.last_command = (event.at, self.lines);
@@ -98,12 +98,12 @@ impl WorkLimit {
     }
 
     /// Why the run has exceeded a limit.
-    pub fn cause(&self) -> Unreadable {
+    pub(crate) fn cause(&self) -> Unreadable {
         if self.budget.suggests_flood() { Unreadable::Flood } else { Unreadable::Endless }
     }
 
     /// Whether the run will have too many lines or events by `next_command`, or too many events by `end`.
-    pub fn is_exceeded(&self, sim: &Sim, next_command: Time, end: Time) -> bool {
+    pub(crate) fn is_exceeded(&self, sim: &Sim, next_command: Time, end: Time) -> bool {
         let will_exceed = |count: u64, most: u64, since: Time, until: Time| {
             let us = |time: Time| u128::from(time.since(since).us());
             u128::from(count) * us(until) > u128::from(most) * us(sim.now())

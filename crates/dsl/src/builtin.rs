@@ -97,7 +97,7 @@ pub(crate) fn builtin(name: &str) -> Option<&'static Builtin> {
 
 impl Parser<'_, '_> {
     /// Parses a call to a built-in function. `first` is the receiver, if it is called as a method.
-    pub fn call(&mut self, begin: TextRange, name: Token, first: Option<Value>) -> ParseResult<Value> {
+    pub(crate) fn call(&mut self, begin: TextRange, name: Token, first: Option<Value>) -> ParseResult<Value> {
         let builtin = builtin(name.text).ok_or_else(|| self.unknown_function(name))?;
         let arguments = self.arguments(name, builtin, first)?;
         for (value, kind) in arguments.iter().zip(builtin.parameters) {

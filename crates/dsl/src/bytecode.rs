@@ -67,13 +67,13 @@ pub(crate) struct Bytecode {
 }
 
 impl Bytecode {
-    pub fn cells(&self) -> usize {
+    pub(crate) fn cells(&self) -> usize {
         self.argument_count + self.steps.len()
     }
 
     /// Executes the function and returns its result. `cells` must be zeroed and have at least
     /// `self.cells()` elements.
-    pub fn run(&self, args: &[Argument], cells: &mut [i64]) -> i64 {
+    pub(crate) fn run(&self, args: &[Argument], cells: &mut [i64]) -> i64 {
         for nth in 0..self.argument_count.min(args.len()) {
             cells[nth] = if let Argument::Number(number) = args[nth] { number } else { nth as i64 };
         }
@@ -125,7 +125,7 @@ impl Bytecode {
     }
 
     /// Which instructions a call executed, reconstructed from the cells that it left behind.
-    pub fn reached(&self, cells: &[i64]) -> Vec<bool> {
+    pub(crate) fn reached(&self, cells: &[i64]) -> Vec<bool> {
         let (mut reached, mut at) = (vec![false; self.steps.len()], 0);
         while let Some(step) = self.steps.get(at) {
             reached[at] = true;

@@ -69,7 +69,7 @@ pub(crate) struct Checker<'a> {
 
 impl<'a> Checker<'a> {
     /// Starts a function with only its parameters in scope, under the names that the source gives them.
-    pub fn new(signature: &'static Signature, names: &[Token<'a>]) -> Checker<'a> {
+    pub(crate) fn new(signature: &'static Signature, names: &[Token<'a>]) -> Checker<'a> {
         let mut checker = Checker {
             signature,
             variables: Vec::new(),
@@ -93,31 +93,31 @@ impl<'a> Checker<'a> {
         checker
     }
 
-    pub fn define(&mut self, name: Token<'a>, binding: Binding) {
+    pub(crate) fn define(&mut self, name: Token<'a>, binding: Binding) {
         self.variables.push(Variable { name: name.text, range: name.range, binding, is_used: false });
     }
 
     /// The index of a variable. Without an exact match, case and underscores are ignored.
-    pub fn variable(&self, name: &str) -> Option<usize> {
+    pub(crate) fn variable(&self, name: &str) -> Option<usize> {
         let exact = self.variables.iter().rposition(|variable| variable.name == name);
         exact.or_else(|| self.variables.iter().rposition(|variable| is_same(variable.name, name)))
     }
 
     /// Looks up a variable and marks it as used.
-    pub fn read(&mut self, name: &str) -> Option<Binding> {
+    pub(crate) fn read(&mut self, name: &str) -> Option<Binding> {
         let nth = self.variable(name)?;
         self.variables[nth].is_used = true;
         Some(self.variables[nth].binding)
     }
 
     /// Returns the argument for `leave_branch`.
-    pub fn enter_branch(&mut self) -> usize {
+    pub(crate) fn enter_branch(&mut self) -> usize {
         std::mem::replace(&mut self.branch_start, self.variables.len())
     }
 
     /// A variable that its branch never uses was probably meant for the code after the branch. A branch
     /// that is not a block does not end the scope, because stored code may rely on that.
-    pub fn leave_branch(&mut self, outer: usize, is_block: bool) {
+    pub(crate) fn leave_branch(&mut self, outer: usize, is_block: bool) {
         let first = std::mem::replace(&mut self.branch_start, outer);
         let is_unused = |variable: &&Variable| !variable.is_used && !variable.name.starts_with('_');
         if let Some(Variable { name, range, .. }) = self.variables[first..].iter().find(is_unused) {
@@ -129,11 +129,11 @@ impl<'a> Checker<'a> {
     }
 
     /// The instruction that computes a cell. `None` for an argument.
-    pub fn step_of(&self, cell: Cell) -> Option<Instruction> {
+    pub(crate) fn step_of(&self, cell: Cell) -> Option<Instruction> {
         self.code.steps.get(usize::from(cell).checked_sub(self.code.argument_count)?).copied()
     }
 
-    pub fn fraction(&self, cell: Cell) -> Fraction {
+    pub(crate) fn fraction(&self, cell: Cell) -> Fraction {
         let step = usize::from(cell).checked_sub(self.code.argument_count);
         step.and_then(|step| self.fractions.get(step).copied()).unwrap_or(Fraction::None)
     }
@@ -158,24 +158,24 @@ impl<'a> Checker<'a> {
     }
 
     /// The index of the next instruction.
-    pub fn next_index(&self) -> u16 {
+    pub(crate) fn next_index(&self) -> u16 {
         self.code.steps.len() as u16
     }
 
-    pub fn step(&mut self, step: Instruction) -> Cell {
+    pub(crate) fn step(&mut self, step: Instruction) -> Cell {
         self.fractions.push(self.fraction_after(step));
         self.code.steps.push(step);
         (self.code.cells() - 1) as Cell
     }
 
     /// Records an expression whose value is already in a cell, so that no instruction is needed.
-    pub fn known(&mut self, cell: Cell, kind: Type, range: TextRange) -> Value {
+    pub(crate) fn known(&mut self, cell: Cell, kind: Type, range: TextRange) -> Value {
         self.expressions.push(ExprInfo { range, cell, kind, step: self.next_index() });
         Value { cell, kind, range }
     }
 
     /// Emits an instruction and records the expression that it computes.
-    pub fn emit_expression(&mut self, step: Instruction, kind: Type, range: TextRange) -> Value {
+    pub(crate) fn emit_expression(&mut self, step: Instruction, kind: Type, range: TextRange) -> Value {
         let cell = self.code.cells() as Cell;
         let value = self.known(cell, kind, range);
         self.step(step);
@@ -184,14 +184,14 @@ impl<'a> Checker<'a> {
 
     /// Emits a conditional jump, whose target `otherwise` sets later. Returns the cell that will hold
     /// the value of the whole `if`.
-    pub fn branch(&mut self, condition: Value) -> ParseResult<Cell> {
+    pub(crate) fn branch(&mut self, condition: Value) -> ParseResult<Cell> {
         check_type(condition, Type::Flag)?;
         Ok(self.step(Instruction::Branch { condition: condition.cell, otherwise: 0 }))
     }
 
     /// Emits the jump at the end of a branch, which copies `value`, if any, to the cell `to`. Returns
     /// the index of the instruction, for `join`.
-    pub fn end_branch(&mut self, value: Option<Value>, to: Cell) -> usize {
+    pub(crate) fn end_branch(&mut self, value: Option<Value>, to: Cell) -> usize {
         let value = value.map_or(to, |value| value.cell);
         self.fractions[usize::from(to) - self.code.argument_count] =
             self.fraction(to).max(self.fraction(value));
@@ -200,7 +200,7 @@ impl<'a> Checker<'a> {
     }
 
     /// Patches a conditional jump so that its `else` branch starts at the next instruction.
-    pub fn otherwise(&mut self, branch: Cell) {
+    pub(crate) fn otherwise(&mut self, branch: Cell) {
         let next_index = self.next_index();
         let step = usize::from(branch) - self.code.argument_count;
         if let Instruction::Branch { otherwise, .. } = &mut self.code.steps[step] {
@@ -209,7 +209,7 @@ impl<'a> Checker<'a> {
     }
 
     /// Patches the jumps at the ends of both branches to continue at the next instruction.
-    pub fn join(&mut self, left: [usize; 2]) {
+    pub(crate) fn join(&mut self, left: [usize; 2]) {
         let next_index = self.next_index();
         for step in left {
             if let Instruction::EndBranch { next, .. } = &mut self.code.steps[step] {
@@ -218,7 +218,7 @@ impl<'a> Checker<'a> {
         }
     }
 
-    pub fn emit_return(&mut self, value: Value) -> ParseResult<()> {
+    pub(crate) fn emit_return(&mut self, value: Value) -> ParseResult<()> {
         check_type(value, self.signature.answer)?;
         self.step(Instruction::Return(value.cell));
         Ok(())
@@ -226,7 +226,7 @@ impl<'a> Checker<'a> {
 
     /// The diagnostic for an unbound name. Suggests a quoted word, a record field or a similar name if
     /// one fits.
-    pub fn unknown(&self, name: &str, range: TextRange) -> Box<Diagnostic> {
+    pub(crate) fn unknown(&self, name: &str, range: TextRange) -> Box<Diagnostic> {
         if self.out_of_scope.contains(&name) {
             return Diagnostic::new("written.scope", range).with("name", name);
         }

@@ -14,52 +14,52 @@ pub(crate) struct Cursor<'a> {
 }
 
 impl<'a> Cursor<'a> {
-    pub fn token(&self) -> Token<'a> {
+    pub(crate) fn token(&self) -> Token<'a> {
         self.tokens[self.next]
     }
 
     /// The token this far after the next one.
-    pub fn peek(&self, ahead: usize) -> Token<'a> {
+    pub(crate) fn peek(&self, ahead: usize) -> Token<'a> {
         self.tokens[(self.next + ahead).min(self.tokens.len() - 1)]
     }
 
     /// The source as it is written. A token's own text is normalized.
-    pub fn text(&self, range: TextRange) -> &'a str {
+    pub(crate) fn text(&self, range: TextRange) -> &'a str {
         &self.source[range.to_range()]
     }
 
     /// The number of binary operators from the token with index `first` to the next token.
-    pub fn operators_since(&self, first: usize) -> usize {
+    pub(crate) fn operators_since(&self, first: usize) -> usize {
         self.tokens[first..self.next].iter().filter(|token| is_operator(token)).count()
     }
 
-    pub fn advance(&mut self) -> Token<'a> {
+    pub(crate) fn advance(&mut self) -> Token<'a> {
         let token = self.token();
         self.next += usize::from(token.kind != Kind::End);
         token
     }
 
     /// The range of the previous token.
-    pub fn previous_range(&self) -> TextRange {
+    pub(crate) fn previous_range(&self) -> TextRange {
         self.tokens[self.next.saturating_sub(1)].range
     }
 
-    pub fn is(&self, symbol: &str) -> bool {
+    pub(crate) fn is(&self, symbol: &str) -> bool {
         let token = self.token();
         token.kind == Kind::Symbol && token.text == symbol
     }
 
-    pub fn eat(&mut self, symbol: &str) -> bool {
+    pub(crate) fn eat(&mut self, symbol: &str) -> bool {
         let is_next = self.is(symbol);
         self.next += usize::from(is_next);
         is_next
     }
 
-    pub fn is_at_end(&self) -> bool {
+    pub(crate) fn is_at_end(&self) -> bool {
         self.token().kind == Kind::End
     }
 
-    pub fn expect_name(&mut self) -> ParseResult<Token<'a>> {
+    pub(crate) fn expect_name(&mut self) -> ParseResult<Token<'a>> {
         match self.token().kind {
             Kind::Name => Ok(self.advance()),
             _ => Err(self.unexpected()),
@@ -67,7 +67,7 @@ impl<'a> Cursor<'a> {
     }
 
     /// Consumes the required symbol and returns its range.
-    pub fn expect(&mut self, symbol: &'static str) -> ParseResult<TextRange> {
+    pub(crate) fn expect(&mut self, symbol: &'static str) -> ParseResult<TextRange> {
         if self.eat(symbol) {
             return Ok(self.previous_range());
         }
@@ -83,7 +83,7 @@ impl<'a> Cursor<'a> {
 
     /// Consumes the closing bracket that matches the one at `open`. If it is missing, a fix is offered
     /// only if `belongs_here`, because a bracket in the wrong place changes the result.
-    pub fn expect_closing(
+    pub(crate) fn expect_closing(
         &mut self,
         open: TextRange,
         symbol: &'static str,
@@ -110,7 +110,7 @@ impl<'a> Cursor<'a> {
     }
 
     /// The diagnostic for a next token that the grammar does not allow here.
-    pub fn unexpected(&self) -> Box<Diagnostic> {
+    pub(crate) fn unexpected(&self) -> Box<Diagnostic> {
         let (Token { kind, text, range, .. }, next) = (self.token(), self.peek(1));
         let about = |key| Diagnostic::new(key, range).with("sign", self.text(range));
         habits::at_next_token(self).unwrap_or_else(|| match (kind, text) {
@@ -129,13 +129,13 @@ impl<'a> Cursor<'a> {
     }
 
     /// The diagnostic for a missing value before the next token.
-    pub fn gap(&self) -> Box<Diagnostic> {
+    pub(crate) fn gap(&self) -> Box<Diagnostic> {
         Diagnostic::new("written.missing", self.previous_range().after())
     }
 
     /// Checks that a statement ends here: at a semicolon, a line break, an `else` or the end of the
     /// block.
-    pub fn end_statement(&mut self) -> ParseResult<()> {
+    pub(crate) fn end_statement(&mut self) -> ParseResult<()> {
         let is_over = self.eat(";") || self.is("}") || self.is("else") || self.token().begins_line;
         if is_over { Ok(()) } else { Err(self.unexpected()) }
     }

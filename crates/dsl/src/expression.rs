@@ -23,7 +23,7 @@ fn unknown_word(word: Token, known: &[&str]) -> Box<Diagnostic> {
 }
 
 impl<'a> Parser<'a, '_> {
-    pub fn value(&mut self) -> ParseResult<Value> {
+    pub(crate) fn value(&mut self) -> ParseResult<Value> {
         let value = self.condition()?;
         if self.cursor.is("if") && !self.cursor.token().begins_line {
             self.parse_trailing_if(value)
@@ -33,7 +33,7 @@ impl<'a> Parser<'a, '_> {
     }
 
     /// Like `value`, but stops at an `if`, which may begin the branch: `if (a) if (b) return c;`.
-    pub fn condition(&mut self) -> ParseResult<Value> {
+    pub(crate) fn condition(&mut self) -> ParseResult<Value> {
         let value = self.parse_binary(0)?;
         // These cannot follow an expression, so they are probably typos for `==`, `&&` and `||`.
         let Token { text, range, .. } = self.cursor.token();

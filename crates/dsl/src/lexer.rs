@@ -31,16 +31,16 @@ pub(crate) struct Token<'a> {
 
 impl Token<'_> {
     /// Whether this is the given symbol or name. A quoted word never matches.
-    pub fn is(&self, text: &str) -> bool {
+    pub(crate) fn is(&self, text: &str) -> bool {
         self.kind != Kind::Quoted && self.text == text
     }
 
-    pub fn is_any(&self, texts: &[&str]) -> bool {
+    pub(crate) fn is_any(&self, texts: &[&str]) -> bool {
         texts.iter().any(|text| self.is(text))
     }
 
     /// Whether an expression can end with this token.
-    pub fn ends_value(&self) -> bool {
+    pub(crate) fn ends_value(&self) -> bool {
         matches!(self.kind, Kind::Name | Kind::Number) || self.is_any(&[")", "]"])
     }
 }
@@ -55,7 +55,7 @@ pub(crate) struct NormalizedSource {
 }
 
 impl NormalizedSource {
-    pub fn new(source: &str) -> NormalizedSource {
+    pub(crate) fn new(source: &str) -> NormalizedSource {
         let (mut text, mut origin) = (String::new(), Vec::new());
         for (at, character) in source.char_indices() {
             text.push(normalize_char(character));
@@ -66,7 +66,7 @@ impl NormalizedSource {
     }
 
     /// Reads words such as `If` and `Return` as names. Stored code may have variables with these names.
-    pub fn without_capitalized_keywords(self) -> NormalizedSource {
+    pub(crate) fn without_capitalized_keywords(self) -> NormalizedSource {
         NormalizedSource { has_capitalized_keywords: false, ..self }
     }
 
@@ -75,7 +75,7 @@ impl NormalizedSource {
     }
 
     /// The tokens, followed by a `Kind::End` token.
-    pub fn tokens(&self) -> Vec<Token<'_>> {
+    pub(crate) fn tokens(&self) -> Vec<Token<'_>> {
         let (mut tokens, mut at) = (Vec::<Token>::new(), 0);
         let (mut begins_line, mut indent) = (true, indentation(&self.text));
         let last_comment_end = self.text.rfind("*/");

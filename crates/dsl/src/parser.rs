@@ -228,7 +228,7 @@ fn plain_parameters(range: TextRange, signature: &Signature) -> Box<Diagnostic> 
 
 impl Parser<'_, '_> {
     /// Increases the nesting depth and enforces its limit. The caller must call `unnest` afterwards.
-    pub fn nest(&mut self) -> ParseResult<()> {
+    pub(crate) fn nest(&mut self) -> ParseResult<()> {
         self.depth += 1;
         match self.depth > DEPTH_MAX {
             true => Err(limit("written.too-deep", self.cursor.token().range, DEPTH_MAX as usize)),
@@ -236,7 +236,7 @@ impl Parser<'_, '_> {
         }
     }
 
-    pub fn unnest(&mut self) {
+    pub(crate) fn unnest(&mut self) {
         self.depth -= 1;
     }
 }

@@ -21,7 +21,7 @@ enum Context {
 impl<'a> Parser<'a, '_> {
     /// Parses a block in braces or, as in Python, after a colon. `indent` is the indentation of the line
     /// that opens it. Returns whether every path through it returns a value.
-    pub fn block(&mut self, indent: u16) -> ParseResult<bool> {
+    pub(crate) fn block(&mut self, indent: u16) -> ParseResult<bool> {
         let has_colon = self.cursor.eat(":");
         if !has_colon || self.cursor.is("{") {
             let open = self.cursor.expect("{")?;

@@ -17,7 +17,7 @@ use super::game::{breaks, good_ending};
 use super::helpers::{A, B, C, CHEOLSU, D, E, buy, client_got_reply, heartbeat_fired};
 use super::{Chapter, Cue, Game, Lesson, LessonStep, Move, Question, Setup, Situation};
 
-pub const LESSON: Lesson = Lesson {
+pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::Boss,
     question: Some(Question { right: 3, walkthrough: "crash-a crash-b wake-e", minutes: 5 }),
     game: Game {

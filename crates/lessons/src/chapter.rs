@@ -21,7 +21,7 @@ pub struct Chapter {
 
 impl Chapter {
     /// The run under the wrong rule with which a game starts.
-    pub const fn failure(endings: &'static [&'static str], cues: &'static [Cue]) -> Chapter {
+    pub(crate) const fn failure(endings: &'static [&'static str], cues: &'static [Cue]) -> Chapter {
         Chapter { name: "failure", is_switched: false, cues, endings }
     }
 

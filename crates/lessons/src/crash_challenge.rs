@@ -13,7 +13,7 @@ use super::goal::task;
 
 /// How far a request has progressed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Stage {
+pub(crate) enum Stage {
     /// The request is on its way or in the leader's log, but not committed.
     Sent,
     /// A server has applied the request, but the client has no reply yet. On a single server, this stage
@@ -28,7 +28,7 @@ impl Stage {
 }
 
 #[derive(Clone, Default)]
-pub struct CrashChallenge {
+pub(crate) struct CrashChallenge {
     stages: SortedMap<OrderId, Stage>,
     /// The leader before the current event. After its crash, the simulation no longer reports it as
     /// leader.
@@ -40,7 +40,7 @@ pub struct CrashChallenge {
 }
 
 impl CrashChallenge {
-    pub fn observe(&mut self, sim: &Sim, event: &TraceEvent) {
+    pub(crate) fn observe(&mut self, sim: &Sim, event: &TraceEvent) {
         let is_alone = sim.options().servers == 1;
         for detail in &event.details {
             match detail {
@@ -87,7 +87,7 @@ impl CrashChallenge {
     }
 
     /// Whether a request that was at this stage during a crash has since been answered.
-    pub fn survived(&self, at: Stage) -> bool {
+    pub(crate) fn survived(&self, at: Stage) -> bool {
         self.crashed_at.iter().any(|(stage, id)| *stage == at && self.is_answered(id))
     }
 
@@ -98,12 +98,12 @@ impl CrashChallenge {
     }
 
     /// Whether a crash was survived at every stage, with no request lost or applied twice.
-    pub fn survived_all(&self) -> bool {
+    pub(crate) fn survived_all(&self) -> bool {
         Stage::ALL.into_iter().all(|stage| self.survived(stage)) && self.sold_once()
     }
 
     /// Returns the task that is done once a crash was survived and no request was lost or applied twice.
-    pub fn sold_once_task(&self) -> ChallengeTask {
+    pub(crate) fn sold_once_task(&self) -> ChallengeTask {
         let is_done = Stage::ALL.into_iter().any(|stage| self.survived(stage)) && self.sold_once();
         let waits = !is_done && self.crashed_at.iter().any(|(_, id)| !self.is_answered(id));
         task(if waits { "sold-once-waits" } else { "sold-once" }, is_done)

@@ -91,7 +91,7 @@ pub struct Move {
 
 impl Move {
     /// The defaults: a button that does nothing, and pauses time until it is pressed.
-    pub const BUTTON: Move = Move {
+    pub(crate) const BUTTON: Move = Move {
         name: "",
         slider_values: &[],
         server: None,
@@ -136,20 +136,20 @@ pub struct Ending {
     pub is_bad: bool,
 }
 
-pub const fn good_ending(name: &'static str, walkthrough: &'static str) -> Ending {
+pub(crate) const fn good_ending(name: &'static str, walkthrough: &'static str) -> Ending {
     Ending { name, walkthrough: Some(walkthrough), breaks: None, is_bad: false }
 }
 
-pub const fn breaks(promise: PromiseId, name: &'static str, walkthrough: &'static str) -> Ending {
+pub(crate) const fn breaks(promise: PromiseId, name: &'static str, walkthrough: &'static str) -> Ending {
     Ending { name, walkthrough: Some(walkthrough), breaks: Some(promise), is_bad: true }
 }
 
 /// A bad ending that breaks no promise. Promises cover clusters and customers, not machines under load.
-pub const fn bad_ending(name: &'static str, walkthrough: &'static str) -> Ending {
+pub(crate) const fn bad_ending(name: &'static str, walkthrough: &'static str) -> Ending {
     Ending { name, walkthrough: Some(walkthrough), breaks: None, is_bad: true }
 }
 
-pub const fn random_ending(name: &'static str) -> Ending {
+pub(crate) const fn random_ending(name: &'static str) -> Ending {
     Ending { name, walkthrough: None, breaks: None, is_bad: false }
 }
 
@@ -166,16 +166,16 @@ pub struct Situation<'a> {
 }
 
 impl Situation<'_> {
-    pub fn did(&self, predicate: fn(&Command) -> bool) -> bool {
+    pub(crate) fn did(&self, predicate: fn(&Command) -> bool) -> bool {
         self.done.iter().any(|timed| predicate(&timed.command))
     }
 
-    pub fn is_broken(&self, promise: PromiseId) -> bool {
+    pub(crate) fn is_broken(&self, promise: PromiseId) -> bool {
         self.promises.broken_at(promise).is_some()
     }
 
     /// Whether the last command was at least this many milliseconds ago.
-    pub fn idle_for(&self, ms: u64) -> bool {
+    pub(crate) fn idle_for(&self, ms: u64) -> bool {
         self.done.last().is_some_and(|last| self.sim.now().since(last.at) >= Span::from_ms(ms))
     }
 
@@ -193,7 +193,7 @@ impl Situation<'_> {
     }
 
     /// Returns how many of a client's requests succeeded, or `None` while any is pending.
-    pub fn bought(&self, id: ClientId) -> Option<usize> {
+    pub(crate) fn bought(&self, id: ClientId) -> Option<usize> {
         let done = Some(Answer::Outcome(Outcome::Done));
         self.answers(id).map(|answers| answers.into_iter().filter(|answer| *answer == done).count())
     }
@@ -206,13 +206,13 @@ impl Situation<'_> {
 
     /// Returns the newest leader once it has committed in its own term, and so knows of all
     /// earlier commits.
-    pub fn settled_leader(&self) -> Option<ServerId> {
+    pub(crate) fn settled_leader(&self) -> Option<ServerId> {
         let leader = self.sim.leader()?;
         self.sim.node(leader)?.has_committed_in_own_term().then_some(leader)
     }
 
     /// The winner of an election, once that may end the game.
-    pub fn winner(&self) -> Option<ServerId> {
+    pub(crate) fn winner(&self) -> Option<ServerId> {
         if self.may_end_early { self.sim.leader() } else { self.settled_leader() }
     }
 
@@ -222,7 +222,7 @@ impl Situation<'_> {
     }
 
     /// Whether a majority of the members is running.
-    pub fn has_majority(&self) -> bool {
+    pub(crate) fn has_majority(&self) -> bool {
         let members = self.sim.members();
         let running = members.iter().filter(|server| self.is_up(*server)).count();
         is_majority(running as i64, members.count().into())

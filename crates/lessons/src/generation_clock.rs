@@ -24,7 +24,7 @@ use super::{Challenge, Chapter, Game, Goal, Lesson, LessonStep, Move, Question, 
 /// The story clock reads 10:00 at time zero. One story minute lasts six simulated seconds.
 pub(super) const CLOCK: StoryClock = StoryClock { start_minute: 10 * 60, minute: Span::from_ms(6_000) };
 
-pub const LESSON: Lesson = Lesson {
+pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::GenerationClock,
     question: Some(Question { right: 2, walkthrough: "switch ask-a", minutes: 5 }),
     game: Game {

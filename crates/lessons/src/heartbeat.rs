@@ -22,7 +22,7 @@ use super::{
     Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, led_by_a,
 };
 
-pub const LESSON: Lesson = Lesson {
+pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::Heartbeat,
     question: Some(Question { right: 2, walkthrough: "crash 2000 b", minutes: 10 }),
     game: Game {

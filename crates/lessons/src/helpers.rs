@@ -10,47 +10,47 @@ use simulation::sim::{Cause, Detail, Sim, TraceEvent};
 
 use super::LessonStep;
 
-pub const CHEOLSU: ClientId = ClientId::of_customer(1);
-pub const YEONGHUI: ClientId = ClientId::of_customer(2);
+pub(crate) const CHEOLSU: ClientId = ClientId::of_customer(1);
+pub(crate) const YEONGHUI: ClientId = ClientId::of_customer(2);
 
 /// The initial leader, or the only server.
-pub const A: ServerId = ServerId::new(0);
-pub const B: ServerId = ServerId::new(1);
-pub const C: ServerId = ServerId::new(2);
-pub const D: ServerId = ServerId::new(3);
-pub const E: ServerId = ServerId::new(4);
+pub(crate) const A: ServerId = ServerId::new(0);
+pub(crate) const B: ServerId = ServerId::new(1);
+pub(crate) const C: ServerId = ServerId::new(2);
+pub(crate) const D: ServerId = ServerId::new(3);
+pub(crate) const E: ServerId = ServerId::new(4);
 
 /// A client has learned the outcome of a request.
-pub fn client_got_reply(_: &Sim, event: &TraceEvent) -> bool {
+pub(crate) fn client_got_reply(_: &Sim, event: &TraceEvent) -> bool {
     event.details.iter().any(|detail| matches!(detail, Detail::Learned { .. }))
 }
 
 /// The leader has appended something to its log.
-pub fn appended(sim: &Sim, event: &TraceEvent) -> bool {
+pub(crate) fn appended(sim: &Sim, event: &TraceEvent) -> bool {
     event.details.iter().any(|detail| {
         matches!(detail, Detail::Noted { server, note: Note::Appends { .. } } if sim.leader() == Some(*server))
     })
 }
 
 /// A leader's heartbeat timer has fired.
-pub fn heartbeat_fired(_: &Sim, event: &TraceEvent) -> bool {
+pub(crate) fn heartbeat_fired(_: &Sim, event: &TraceEvent) -> bool {
     matches!(event.cause, Cause::TimerFired { kind: TimerKind::Heartbeat, .. })
 }
 
 /// Cheolsu buys one item from `server` or, if that is `None`, from the server that he believes to be the
 /// leader.
-pub const fn buy(item: Item, server: Option<ServerId>) -> Command {
+pub(crate) const fn buy(item: Item, server: Option<ServerId>) -> Command {
     Command::Buy { client: CHEOLSU, item, count: None, server }
 }
 
 /// Cheolsu buys `count` of an item and sends the request to this server.
-pub fn buy_at(server: ServerId, item: Item, count: u32) -> Command {
+pub(crate) fn buy_at(server: ServerId, item: Item, count: u32) -> Command {
     Command::Buy { client: CHEOLSU, item, count: Some(count), server: Some(server) }
 }
 
 /// The rack with A and B loses power, and their messages in flight are lost. The quorum rule changes to
 /// majority and E is restarted if necessary, so that the remaining three can elect a leader.
-pub fn rack_fails() -> Vec<LessonStep> {
+pub(crate) fn rack_fails() -> Vec<LessonStep> {
     vec![
         LessonStep::Do(Command::Rule(Rule::Quorum(Quorum::Majority))),
         LessonStep::Do(Command::Partition { groups: vec![vec![A, B], vec![C, D, E]], customers: None }),

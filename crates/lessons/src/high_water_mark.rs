@@ -21,7 +21,7 @@ use super::{
     Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, led_by_a,
 };
 
-pub const LESSON: Lesson = Lesson {
+pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::HighWaterMark,
     question: Some(Question { right: 2, walkthrough: "switch final-4", minutes: 5 }),
     game: Game {

@@ -21,7 +21,7 @@ use super::{
     Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, led_by_a,
 };
 
-pub const LESSON: Lesson = Lesson {
+pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::IdempotentReceiver,
     question: Some(Question { right: 3, walkthrough: "switch catch crash-first", minutes: 10 }),
     game: Game {

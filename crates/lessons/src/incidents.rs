@@ -16,7 +16,7 @@ use super::game::{breaks, good_ending};
 use super::helpers::{A, B, C, CHEOLSU, D, E, YEONGHUI, client_got_reply, heartbeat_fired};
 use super::{Chapter, Ending, Game, Lesson, LessonStep, Question, Setup, Situation, led_by_a};
 
-pub const ALL: &[Lesson] = &[
+pub(crate) const ALL: &[Lesson] = &[
     with_question(3, CLOUDFLARE),
     with_question(2, GITHUB),
     ZEEBE,

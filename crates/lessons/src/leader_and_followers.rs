@@ -20,7 +20,7 @@ use super::goal::task;
 use super::helpers::{A, B, CHEOLSU, D, E, buy, client_got_reply};
 use super::{Challenge, Chapter, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, led_by_a};
 
-pub const LESSON: Lesson = Lesson {
+pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::LeaderAndFollowers,
     question: Some(Question { right: 2, walkthrough: "at-once", minutes: 5 }),
     game: Game {

@@ -20,7 +20,7 @@ const NEW: usize = 3;
 
 const JOIN: Cue = Cue::press("join", |_| true);
 
-pub const LESSON: Lesson = Lesson {
+pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::NewMachines,
     question: Some(Question { right: 3, walkthrough: "join 5000 join 5000 join 5000 scrap", minutes: 5 }),
     game: Game {

@@ -16,7 +16,7 @@ use super::goal::{task, task_with_count};
 use super::helpers::buy;
 use super::{Challenge, Chapter, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation};
 
-pub const LESSON: Lesson = Lesson {
+pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::SingleServer,
     question: Some(Question { right: 3, walkthrough: "more more more more few", minutes: 5 }),
     game: Game {

@@ -19,7 +19,7 @@ use super::game::{breaks, good_ending};
 use super::helpers::{A, B, C, CHEOLSU, YEONGHUI, buy};
 use super::{Chapter, Cue, Game, Lesson, LessonStep, Move, Setup, Situation, led_by_a};
 
-pub const LESSON: Lesson = Lesson {
+pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::StaleReads,
     question: None,
     game: Game {

@@ -15,7 +15,7 @@ use super::goal::task;
 use super::single_server::machines;
 use super::{Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Situation};
 
-pub const LESSON: Lesson = Lesson {
+pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::StatelessWebServers,
     question: Some(Question { right: 3, walkthrough: "add add add", minutes: 5 }),
     game: Game {

@@ -13,7 +13,7 @@ use simulation::work::Budget;
 const WAIT_TIMEOUT: Span = Span::from_ms(60_000);
 
 /// Matches the event that a step waits for.
-pub type Predicate = fn(&Sim, &TraceEvent) -> bool;
+pub(crate) type Predicate = fn(&Sim, &TraceEvent) -> bool;
 
 /// One instruction in a sequence. Each starts when the previous one has finished.
 #[derive(Clone)]

@@ -22,7 +22,7 @@ use super::{
     Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, batching,
 };
 
-pub const LESSON: Lesson = Lesson {
+pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::UpdateQueue,
     question: Some(Question { right: 2, walkthrough: "buy 150 buy", minutes: 5 }),
     game: Game {

@@ -17,7 +17,7 @@ use super::goal::task;
 use super::helpers::{A, CHEOLSU, appended, buy, client_got_reply};
 use super::{Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation};
 
-pub const LESSON: Lesson = Lesson {
+pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::WriteAheadLog,
     question: Some(Question { right: 2, walkthrough: "1600 pull", minutes: 5 }),
     game: Game {

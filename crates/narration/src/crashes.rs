@@ -15,16 +15,16 @@ pub(super) struct Crashes {
 }
 
 impl Crashes {
-    pub fn latest(&self, id: ServerId) -> Option<Crash> {
+    pub(crate) fn latest(&self, id: ServerId) -> Option<Crash> {
         self.latest.get(&id).copied()
     }
 
     /// Whether the server has restarted, and has not begun another request since.
-    pub fn was_recovered(&self, id: ServerId) -> bool {
+    pub(crate) fn was_recovered(&self, id: ServerId) -> bool {
         self.recovered.contains(&id)
     }
 
-    pub fn see(&mut self, event: &TraceEvent) {
+    pub(crate) fn see(&mut self, event: &TraceEvent) {
         for detail in &event.details {
             match *detail {
                 Detail::Crashed { server } => {

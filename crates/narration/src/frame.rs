@@ -287,12 +287,12 @@ fn displayed_account(sim: &Sim, promises: &Promises, ledger: &Ledger, client: Cl
 }
 
 /// A customer's initial account.
-pub fn initial_account(sim: &Sim, client: ClientId) -> ClientAccount {
+pub(crate) fn initial_account(sim: &Sim, client: ClientId) -> ClientAccount {
     let shop = sim.options().shop();
     shop.accounts().get(&client.owner()).map(|account| client_account(account, false)).unwrap_or_default()
 }
 
-pub fn client_account(account: &ShopAccount, is_harmed: bool) -> ClientAccount {
+pub(crate) fn client_account(account: &ShopAccount, is_harmed: bool) -> ClientAccount {
     ClientAccount { money: account.money, items: account.counts(), has_violation: is_harmed }
 }
 
@@ -383,7 +383,7 @@ fn saved_answers(
     by_all.chain(by_leader.map(move |((client, number), outcome)| saved(*client, number, outcome)))
 }
 
-pub fn verdicts(sim: &Sim, promises: &Promises) -> Vec<Promise> {
+pub(crate) fn verdicts(sim: &Sim, promises: &Promises) -> Vec<Promise> {
     let promise = |(name, verdict): (PromiseId, PromiseVerdict)| {
         let (verdict, broken_at) = match verdict {
             PromiseVerdict::Kept => (Verdict::Kept, None),

@@ -20,7 +20,7 @@ use simulation::sim::{Answer, Cause, Detail, Sim, TraceEvent};
 
 /// What applying or acknowledging a purchase means for the customer's money.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Charge {
+pub(crate) enum Charge {
     First,
     Second,
     /// A retry was answered from the reply cache.
@@ -54,7 +54,7 @@ impl Ledger {
 
     /// Each account as displayed to its customer. A customer appears only after the first update from
     /// the shop.
-    pub fn client_accounts(&self) -> &SortedMap<ClientId, ClientAccount> {
+    pub(crate) fn client_accounts(&self) -> &SortedMap<ClientId, ClientAccount> {
         &self.client_accounts
     }
 
@@ -75,7 +75,7 @@ impl Ledger {
     }
 
     /// Whether a client retried this purchase and the server answered from its reply cache.
-    pub fn is_repeated(&self, client: ClientId, number: RequestNumber) -> bool {
+    pub(crate) fn is_repeated(&self, client: ClientId, number: RequestNumber) -> bool {
         self.sale((client, number)).is_some_and(|sale| sale.is_repeated)
     }
 
@@ -119,7 +119,7 @@ impl Ledger {
     }
 
     /// Whether the client has an acknowledged purchase that no server has applied.
-    pub fn has_unapplied_acknowledgment(&self, client: ClientId) -> bool {
+    pub(crate) fn has_unapplied_acknowledgment(&self, client: ClientId) -> bool {
         self.orders_of(client).any(|(_, order)| order.is_acknowledged && order.sale.is_none())
     }
 
@@ -316,7 +316,7 @@ pub fn newest_shop(sim: &Sim) -> Option<&Shop> {
         return None;
     }
     let Some(leader) = sim.leader() else {
-        return super::machine_shops(sim).last().map(|(_, shop)| shop);
+        return super::machines::shops(sim).last().map(|(_, shop)| shop);
     };
     let node = sim.node(leader)?;
     let applied = node.log().id_at(node.last_applied())?;

@@ -26,12 +26,12 @@ fn ledgers(sim: &Sim) -> impl Iterator<Item = (ServerId, &Ledger)> {
 }
 
 /// The shop state of each running machine that has a ledger.
-pub fn shops(sim: &Sim) -> impl Iterator<Item = (ServerId, &Shop)> {
+pub(crate) fn shops(sim: &Sim) -> impl Iterator<Item = (ServerId, &Shop)> {
     ledgers(sim).map(|(id, ledger)| (id, ledger.shop()))
 }
 
 /// The newest cached replies for each client.
-pub fn saved_answers(sim: &Sim) -> impl Iterator<Item = SavedAnswer> {
+pub(crate) fn saved_answers(sim: &Sim) -> impl Iterator<Item = SavedAnswer> {
     ledgers(sim).flat_map(|(server, ledger)| {
         let saved: Vec<SavedAnswer> = ledger
             .saved_replies()
@@ -49,7 +49,7 @@ pub fn saved_answers(sim: &Sim) -> impl Iterator<Item = SavedAnswer> {
     })
 }
 
-pub fn load(sim: &Sim) -> Option<Load> {
+pub(crate) fn load(sim: &Sim) -> Option<Load> {
     let machines = sim.machines()?;
     let reading = machines.reading(sim.now());
     let (p50_us, p99_us) = percentiles(&reading);
@@ -71,7 +71,7 @@ pub fn load(sim: &Sim) -> Option<Load> {
 }
 
 /// The parameters of the queueing model, which describes only a single machine.
-pub fn service(machines: &Machines) -> Option<Service> {
+pub(crate) fn service(machines: &Machines) -> Option<Service> {
     let work = machines.get(ServerId::SINGLE)?.kind.work();
     Some(Service { think_time_us: THINK_TIME.us(), service_time_us: work.slowest().us() })
 }

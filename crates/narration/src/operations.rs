@@ -14,7 +14,7 @@ use raft::shop::{Outcome, Trade};
 use simulation::sim::{Answer, Detail, Sim, TraceEvent};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct OperationTracker {
+pub(crate) struct OperationTracker {
     /// When each pending operation was first sent.
     begins: BTreeMap<(ClientId, Ask), Time>,
     /// The pending reads that a leader has answered from its lease.
@@ -24,7 +24,7 @@ pub struct OperationTracker {
 }
 
 impl OperationTracker {
-    pub fn see(&mut self, event: &TraceEvent) {
+    pub(crate) fn see(&mut self, event: &TraceEvent) {
         let mut uses_lease = false;
         for detail in &event.details {
             match *detail {
@@ -63,7 +63,7 @@ impl OperationTracker {
     }
 
     /// The last two operations, once there are two.
-    pub fn pair(&self, sim: &Sim) -> Option<OperationPair> {
+    pub(crate) fn pair(&self, sim: &Sim) -> Option<OperationPair> {
         let mut operations = [self.last[0]?, self.last[1]?];
         operations.sort_few_by_key(|operation| operation.result != OperationResult::Bought);
         Some(OperationPair { operations, orders: orders(sim, operations) })

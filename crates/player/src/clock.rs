@@ -31,7 +31,7 @@ struct Glide {
 }
 
 #[derive(Default)]
-pub struct Clock {
+pub(crate) struct Clock {
     pub speed: Option<f64>,
     pub is_visible: bool,
     /// The time at which the run opened or was restored.
@@ -50,12 +50,12 @@ pub struct Clock {
 }
 
 impl Clock {
-    pub fn new(speed: Option<f64>) -> Clock {
+    pub(crate) fn new(speed: Option<f64>) -> Clock {
         Clock { speed, is_visible: true, ..Clock::default() }
     }
 
     /// If the worker `has_stopped` elsewhere than playback wanted, playback goes on from there.
-    pub fn reach(&mut self, at: Time, has_stopped: bool) {
+    pub(crate) fn reach(&mut self, at: Time, has_stopped: bool) {
         self.reached = at;
         if has_stopped {
             self.wanted = at;

@@ -320,7 +320,7 @@ fn constant_speed(frame: &Frame, viewer: Viewer) -> Option<f64> {
 }
 
 /// How long "Step forward" takes to reach the next step at `to`.
-pub fn step_duration_ms(frame: &Frame, to: Time) -> f64 {
+pub(crate) fn step_duration_ms(frame: &Frame, to: Time) -> f64 {
     let gap_ms = to.since(frame.at).us() as f64 / 1_000.0;
     let news = flying(frame).filter(|packet| !is_routine(packet, frame));
     flight_speed(news, MESSAGE_MS)

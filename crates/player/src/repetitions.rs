@@ -31,12 +31,12 @@ pub(super) struct Repetitions {
 }
 
 impl Repetitions {
-    pub fn forget(&mut self) {
+    pub(crate) fn forget(&mut self) {
         self.shown.clear();
     }
 
     /// Returns whether a message is a repetition.
-    pub fn see_message(&mut self, packet: &Packet) -> bool {
+    pub(crate) fn see_message(&mut self, packet: &Packet) -> bool {
         let server = |endpoint| if let Endpoint::Server(id) = endpoint { Some(id) } else { None };
         self.see(
             Sight::Message { kind: packet.kind, from: server(packet.from), to: server(packet.to) },
@@ -45,7 +45,7 @@ impl Repetitions {
     }
 
     /// Returns whether the frame's sentence, which came with this event, is a repetition.
-    pub fn see_sentence(&mut self, frame: &Frame, event_number: u64) -> bool {
+    pub(crate) fn see_sentence(&mut self, frame: &Frame, event_number: u64) -> bool {
         let sight = match &frame.step {
             Some(step) => Sight::Step { kind: step.line.kind, server: step.line.server },
             None => Sight::State(frame.headline.as_ref().map(|(fact, _)| fact.name())),

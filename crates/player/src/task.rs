@@ -7,7 +7,7 @@ use scene::text::episode::EpisodeView;
 use crate::worker::Purpose;
 use crate::{Action, Bookmark, Effect, Hold, Notice, Player, Source};
 
-pub enum Task {
+pub(crate) enum Task {
     Do(Action),
     Open(Source),
     /// Later tasks wait for the reply, unless the purpose is in the background.

@@ -38,7 +38,7 @@ pub(super) struct Lease {
 
 /// The duration of a lease on the leader's clock. Even on the slowest clock within the drift bound, it
 /// ends before the election timeout ends on the fastest.
-pub fn lease_duration(election_timeout: Span) -> Span {
+pub(crate) fn lease_duration(election_timeout: Span) -> Span {
     let [slowest, fastest] =
         [ClockRate::SLOWEST_SAFE, ClockRate::FASTEST_SAFE].map(|rate| u64::from(rate.percent()));
     Span::from_us(election_timeout.us() * slowest / fastest)

@@ -33,7 +33,7 @@ pub(super) struct Read {
 
 /// Reads that are waiting for the leader to confirm its leadership.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct PendingReads {
+pub(crate) struct PendingReads {
     /// Each read waits for a majority to answer this round of heartbeats, or a later one.
     waiting: Vec<(Read, Round)>,
     /// The newest round that each follower has answered.

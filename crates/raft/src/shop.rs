@@ -109,7 +109,7 @@ impl Shop {
     }
 
     /// Replaces the given accounts and leaves all others as they are.
-    pub fn overwrite(&mut self, accounts: SortedMap<Owner, Account>) {
+    pub(crate) fn overwrite(&mut self, accounts: SortedMap<Owner, Account>) {
         self.accounts.extend(accounts);
     }
 

@@ -15,6 +15,7 @@
 //! and 2 if the arguments or the script are invalid. A batch hunt also exits with 1 if a cluster did not
 //! recover, or if the runs exercised too little. `replay solve` exits with 3 if it cannot decide.
 
+#![allow(unreachable_pub, reason = "a binary has no other crate as its user")]
 // `println!` and `eprintln!` panic on a closed pipe. Use `print` and `print_stderr` instead.
 #![warn(clippy::print_stdout, clippy::print_stderr)]
 

@@ -114,7 +114,7 @@ pub fn tasks(frame: &Frame, lesson: LessonId, words: &Words) -> Vec<(String, boo
 }
 
 /// The message for a solved challenge: "Solved in 6 actions. It can be done in 4."
-pub fn solved(goal: GoalDone, words: &Words) -> String {
+pub(crate) fn solved(goal: GoalDone, words: &Words) -> String {
     let key = if goal.actions > goal.par { "goal.done" } else { "goal.done-briefly" };
     words.fill(key, &args([("actions", plain(goal.actions)), ("par", plain(goal.par))]))
 }

@@ -10,7 +10,7 @@ use model::sort::SortFew;
 
 /// True under the wrong rule `writes=any-server`. Every server then accepts writes, so none is drawn as
 /// the leader.
-pub fn all_accept_writes(frame: &Frame) -> bool {
+pub(crate) fn all_accept_writes(frame: &Frame) -> bool {
     frame.rules.writes == Writes::AnyServer
 }
 
@@ -47,25 +47,25 @@ pub fn newest(frame: &Frame) -> Option<ServerId> {
 }
 
 /// True if a server is cut off from all others.
-pub fn is_isolated(frame: &Frame, id: ServerId) -> bool {
+pub(crate) fn is_isolated(frame: &Frame, id: ServerId) -> bool {
     let mut others = frame.server_ids().filter(|other| *other != id).peekable();
     others.peek().is_some() && others.all(|other| frame.is_cut(id, other) && frame.is_cut(other, id))
 }
 
 /// True if messages from `from` to `to` are delayed until the link is released.
-pub fn is_held(frame: &Frame, from: ServerId, to: ServerId) -> bool {
+pub(crate) fn is_held(frame: &Frame, from: ServerId, to: ServerId) -> bool {
     let (from, to) = (Endpoint::Server(from), Endpoint::Server(to));
     frame.links.iter().any(|link| link.held && link.from == from && link.to == to)
 }
 
 /// True if a message is held, or is on its way to the gate of a held link.
-pub fn will_wait(frame: &Frame, packet: &frame::Packet) -> bool {
+pub(crate) fn will_wait(frame: &Frame, packet: &frame::Packet) -> bool {
     packet.held
         || frame.links.iter().any(|link| link.held && (link.from, link.to) == (packet.from, packet.to))
 }
 
 /// True if no purchase can succeed in lessons 1 and 2, because the machines that it needs are down.
-pub fn is_closed(frame: &Frame) -> bool {
+pub(crate) fn is_closed(frame: &Frame) -> bool {
     let is_up = |kind| frame.hosts.iter().any(|host| host.kind == kind && host.up);
     let has_data = frame.rules.web_state == WebState::InWebServers || is_up(HostKind::Database);
     let can_sell = is_up(HostKind::Server) || is_up(HostKind::Web) && has_data;
@@ -74,7 +74,7 @@ pub fn is_closed(frame: &Frame) -> bool {
 
 /// True if the server's reply cache shows that this entry's request was refused. If the server has not
 /// applied the entry yet, the caches of all servers are checked.
-pub fn is_refused(frame: &Frame, server: &frame::Server, entry: &frame::Entry) -> bool {
+pub(crate) fn is_refused(frame: &Frame, server: &frame::Server, entry: &frame::Entry) -> bool {
     frame.answers.iter().any(|saved| {
         let counts = saved.server == server.id || server.applied < entry.index;
         let is_same_client = counts && Some(saved.client) == entry.client;
@@ -84,7 +84,7 @@ pub fn is_refused(frame: &Frame, server: &frame::Server, entry: &frame::Entry) -
 
 /// Two lessons make the leader wait for all servers only so that the user can commit in its place. No text may
 /// present that number as Raft's rule.
-pub fn is_commit_manual(frame: &Frame) -> bool {
+pub(crate) fn is_commit_manual(frame: &Frame) -> bool {
     let lesson = frame.game.as_ref().map(|game| game.lesson);
     matches!(lesson, Some(LessonId::MajorityQuorum | LessonId::HighWaterMark))
         && frame.rules.quorum == Quorum::All
@@ -98,7 +98,7 @@ pub fn worst(promises: &[Promise]) -> Option<&Promise> {
 
 /// The groups of servers between which every link is cut in both directions. Without a partition, there is
 /// one.
-pub fn partition_groups(frame: &Frame) -> Vec<Vec<ServerId>> {
+pub(crate) fn partition_groups(frame: &Frame) -> Vec<Vec<ServerId>> {
     groups_among(&Vec::from_iter(frame.server_ids()), &|from, to| frame.is_cut(from, to))
 }
 

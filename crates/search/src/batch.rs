@@ -161,7 +161,7 @@ impl Report {
 
     /// The counters that missed their minimum, meaning that the batch did not exercise those cases
     /// enough.
-    pub fn too_rare(&self) -> Vec<Row> {
+    pub(crate) fn too_rare(&self) -> Vec<Row> {
         self.table().into_iter().filter(|row| row.seen < row.minimum).collect()
     }
 

@@ -21,7 +21,7 @@ pub fn correct_rules(number: u32) -> Rules {
 }
 
 /// Whether these are our own decisions, in one of the [`correct_rules`].
-pub fn are_correct(rules: &Rules) -> bool {
+pub(crate) fn are_correct(rules: &Rules) -> bool {
     (0..8).any(|number| correct_rules(number) == *rules)
 }
 

@@ -17,7 +17,7 @@ use super::rng::Rng;
 use super::world::World;
 
 /// The server whose disk is slower than the others, if any.
-pub fn slow_disk(sim: &Sim) -> Option<ServerId> {
+pub(crate) fn slow_disk(sim: &Sim) -> Option<ServerId> {
     let mut slow = sim.servers().filter(|(_, server)| server.disk.speed != DiskSpeed::Usual);
     slow.next().map(|(id, _)| id)
 }
@@ -25,13 +25,13 @@ pub fn slow_disk(sim: &Sim) -> Option<ServerId> {
 /// How many disks the cluster can lose and still have a majority. This is zero during a membership
 /// change, because the majority is ambiguous then. Switched-off servers are excluded, since `members`
 /// can be out of date while the servers that know of the latest change are down.
-pub fn spare_disks(sim: &Sim) -> usize {
+pub(crate) fn spare_disks(sim: &Sim) -> usize {
     let members = sim.members();
     let there = sim.server_ids().into_iter().filter(|id| members.contains(*id)).count();
     if sim.pending_changes().is_empty() { there.saturating_sub(1) / 2 } else { 0 }
 }
 
-pub struct FaultGenerator {
+pub(crate) struct FaultGenerator {
     rng: Rng,
     /// The percentage of draws that are client requests rather than faults.
     clients_percent: u64,
@@ -48,7 +48,7 @@ pub struct FaultGenerator {
 }
 
 impl FaultGenerator {
-    pub fn new(seed: u32, clients_percent: u64) -> FaultGenerator {
+    pub(crate) fn new(seed: u32, clients_percent: u64) -> FaultGenerator {
         FaultGenerator {
             rng: Rng::new(seed, 2),
             clients_percent,
@@ -61,29 +61,29 @@ impl FaultGenerator {
     }
 
     /// Enables random membership changes.
-    pub fn with_membership_changes(self, seed: u32) -> FaultGenerator {
+    pub(crate) fn with_membership_changes(self, seed: u32) -> FaultGenerator {
         FaultGenerator { membership_rng: Some(Rng::new(seed, 5)), ..self }
     }
 
     /// Also draws leadership transfers.
-    pub fn with_transfers(self, seed: u32) -> FaultGenerator {
+    pub(crate) fn with_transfers(self, seed: u32) -> FaultGenerator {
         FaultGenerator { transfers: Some(Rng::new(seed, 6)), ..self }
     }
 
     /// Also draws reads of the stock.
-    pub fn with_stock_reads(self) -> FaultGenerator {
+    pub(crate) fn with_stock_reads(self) -> FaultGenerator {
         FaultGenerator { reads_stock: true, ..self }
     }
 
     /// Returns how long to pause if the last draw isolated the leader. Logs cannot diverge until the
     /// other servers have had time to elect a new one.
-    pub fn pause_after_isolation(&mut self, sim: &Sim) -> Option<Span> {
+    pub(crate) fn pause_after_isolation(&mut self, sim: &Sim) -> Option<Span> {
         let pause_after_isolation = Span::from_ms(sim.options().election.ms() * 4);
         std::mem::take(&mut self.has_cut_off).then_some(pause_after_isolation)
     }
 
     /// Draws the next command, or several simultaneous ones. The simulator may refuse some of them.
-    pub fn draw(&mut self, world: &World) -> Vec<Command> {
+    pub(crate) fn draw(&mut self, world: &World) -> Vec<Command> {
         let sim = &world.sim;
         if let Some(rng) = &mut self.membership_rng
             && sim.pending_changes().is_empty()
@@ -122,7 +122,7 @@ impl FaultGenerator {
         self.rng.pick(&sim.server_ids())
     }
 
-    pub fn client_commands(&mut self, sim: &Sim) -> Vec<Command> {
+    pub(crate) fn client_commands(&mut self, sim: &Sim) -> Vec<Command> {
         let client = ClientId::of_customer(1 + self.rng.below(u64::from(sim.options().customers)) as u8);
         let (item, count) = (self.rng.pick(&Item::ALL), Some(1 + self.rng.below(3) as u32));
         let server = (self.rng.below(5) == 0).then(|| self.any_server(sim));

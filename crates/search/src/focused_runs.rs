@@ -16,7 +16,7 @@ use crate::random_run::{begin, options, result};
 use crate::world::World;
 use crate::{Rng, RunResult};
 
-pub fn run(seed: u32, rules: Rules) -> RunResult {
+pub(crate) fn run(seed: u32, rules: Rules) -> RunResult {
     // Callers choose the rules by the seed's last bits.
     let mut rng = Rng::new(seed, 23);
     match rng.below(8) {

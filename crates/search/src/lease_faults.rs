@@ -13,7 +13,7 @@ use simulation::sim::Sim;
 use super::rng::Rng;
 
 /// Draws the next commands, or `None` to leave the draw to the other faults.
-pub fn draw(rng: &mut Rng, sim: &Sim) -> Option<Vec<Command>> {
+pub(crate) fn draw(rng: &mut Rng, sim: &Sim) -> Option<Vec<Command>> {
     let (old, _) = sim.leaders().min_by_key(|(_, node)| node.term())?;
     let reader = ClientId::of_customer(sim.options().customers);
     let read = Command::ViewStock { client: reader, server: Some(old) };

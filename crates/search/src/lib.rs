@@ -40,7 +40,7 @@ pub use correct_rules::{correct_rules, search_correct_rules};
 pub use counters::{Counters, Row};
 pub use hunt::{Hunt, Progress, Suggestion};
 pub use plan::{DELAY_THRESHOLD, Delay, FailingRun, Plan, play};
-pub use random_run::{RunResult, options, run};
+pub use random_run::{RunResult, run};
 pub use requested::RequestedOptions;
 pub use rng::Rng;
 pub use shrink::{Shrunk, shrink};

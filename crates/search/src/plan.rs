@@ -65,7 +65,7 @@ impl Plan {
     }
 
     /// The number of commands at or before `time`.
-    pub fn commands_up_to(&self, time: Time) -> usize {
+    pub(crate) fn commands_up_to(&self, time: Time) -> usize {
         self.commands.partition_point(|timed| timed.at <= time)
     }
 
@@ -117,7 +117,7 @@ impl Plan {
 
     /// Looks for a time after the last command at which the plan [delays a
     /// customer](Self::delays_a_customer).
-    pub fn find_delay(&self) -> Option<Time> {
+    pub(crate) fn find_delay(&self) -> Option<Time> {
         // Under the correct rules, the same command may hit another message.
         let targets_a_message = |timed: &Timed| {
             use Command::{Delay, Drop, Duplicate, LoseAnswer};
@@ -237,7 +237,7 @@ mod tests {
     #[test]
     fn a_start_holds_all_options_that_are_drawn() {
         for seed in 0..5_000 {
-            let mut options = crate::options(seed);
+            let mut options = crate::random_run::options(seed);
             options.set("region-DE", seed % 100).expect("a ping within bounds");
             let plan = Plan { seed, options, rules: Rules::default(), commands: Vec::new() };
             assert_eq!(Plan::of(&plan.start(Time::ZERO)), plan);

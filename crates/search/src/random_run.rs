@@ -44,7 +44,7 @@ pub struct RunResult {
 }
 
 /// Generates random options from a seed.
-pub fn options(seed: u32) -> Options {
+pub(crate) fn options(seed: u32) -> Options {
     let mut rng = Rng::new(seed, 1);
     let mut options =
         Options { servers: rng.pick(&[1, 2, 3, 3, 3, 4, 5, 5, 5, 5, 6, 7, 9]), ..Options::default() };
@@ -98,12 +98,12 @@ pub fn run(seed: u32, events: u64, rules: Rules) -> RunResult {
     result(world, stuck)
 }
 
-pub fn begin(seed: u32, options: Options, rules: Rules) -> World {
+pub(crate) fn begin(seed: u32, options: Options, rules: Rules) -> World {
     let world = World::new(Plan { seed, options, rules, commands: Vec::new() });
     World { audit: are_correct(&rules).then(Box::default), ..world }
 }
 
-pub fn result(mut world: World, stuck: Option<String>) -> RunResult {
+pub(crate) fn result(mut world: World, stuck: Option<String>) -> RunResult {
     // The run ends on a whole millisecond. Play the events due at exactly that time too.
     let end = world.sim.now();
     while world.step(end).is_some() {}

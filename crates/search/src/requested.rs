@@ -22,7 +22,7 @@ impl RequestedOptions {
     }
 
     /// Overrides `options` with the explicitly chosen values.
-    pub fn apply_chosen(&self, mut options: Options) -> Options {
+    pub(crate) fn apply_chosen(&self, mut options: Options) -> Options {
         for (name, value) in &self.chosen {
             // Ignore unknown or out-of-range options.
             let _ = options.set(name, *value);

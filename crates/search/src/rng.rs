@@ -22,7 +22,7 @@ impl Rng {
     }
 
     /// A random index into `weights`, each with a probability proportional to its weight.
-    pub fn weighted(&mut self, weights: &[u64]) -> usize {
+    pub(crate) fn weighted(&mut self, weights: &[u64]) -> usize {
         let mut rest = self.below(weights.iter().sum());
         weights
             .iter()
@@ -30,7 +30,7 @@ impl Rng {
             .count()
     }
 
-    pub fn shuffle<T>(&mut self, values: &mut [T]) {
+    pub(crate) fn shuffle<T>(&mut self, values: &mut [T]) {
         for last in (1..values.len()).rev() {
             values.swap(last, self.below(last as u64 + 1) as usize);
         }

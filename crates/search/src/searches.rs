@@ -17,7 +17,7 @@ const SEED_STEP: u32 = 100_003;
 
 type Runs = Box<dyn Iterator<Item = RunReport> + Send>;
 
-pub struct Searches {
+pub(crate) struct Searches {
     seed: u32,
     requested: RequestedOptions,
     rules: Rules,
@@ -32,7 +32,7 @@ pub struct Searches {
 }
 
 impl Searches {
-    pub fn new(seed: u32, requested: RequestedOptions, rules: Rules) -> Searches {
+    pub(crate) fn new(seed: u32, requested: RequestedOptions, rules: Rules) -> Searches {
         Searches {
             seed,
             requested,
@@ -44,7 +44,7 @@ impl Searches {
         }
     }
 
-    pub fn next_run(&mut self) -> RunReport {
+    pub(crate) fn next_run(&mut self) -> RunReport {
         loop {
             while self.running.len() < self.threads {
                 let runs = self.start_search();

@@ -81,7 +81,7 @@ pub fn shrink(run: &RunResult, promise: PromiseId) -> Option<Shrunk> {
 
 /// Shrinks a run, one trial at a time.
 #[derive(Clone, Debug)]
-pub struct Shrinker {
+pub(crate) struct Shrinker {
     smallest: Shrunk,
     /// Promises that a smaller run may break instead of the original one, worst first.
     worse: &'static [PromiseId],
@@ -206,18 +206,18 @@ impl Shrinker {
     }
 
     /// The smallest run so far.
-    pub fn smallest(&self) -> Shrunk {
+    pub(crate) fn smallest(&self) -> Shrunk {
         self.smallest.clone()
     }
 
     /// Shrinks the run as far as possible.
-    pub fn finish(mut self) -> Shrunk {
+    pub(crate) fn finish(mut self) -> Shrunk {
         while self.step() {}
         self.smallest
     }
 
     /// Tries one smaller run. Returns false when shrinking is finished.
-    pub fn step(&mut self) -> bool {
+    pub(crate) fn step(&mut self) -> bool {
         let reductions = self.reductions();
         let seeds = 1 + self.seeds.len();
         if self.failed >= reductions.len() * seeds || self.trials_left() == 0 {

@@ -7,10 +7,10 @@ use model::rules::Rules;
 
 /// Most bugs show with simple moves. Member changes and other elaborate moves take longer to play and make
 /// counterexamples harder to follow, so the first runs of a search have none.
-pub const RUNS_BEFORE_ELABORATE_MOVES: u32 = 200;
+pub(crate) const RUNS_BEFORE_ELABORATE_MOVES: u32 = 200;
 
 /// After the first violation, the hunt plays at least this many more runs, which may find a shorter one.
-pub const RUNS_AFTER_FIRST: u32 = 200;
+pub(crate) const RUNS_AFTER_FIRST: u32 = 200;
 
 /// During these runs, user code is also tried against all prepared counterexamples, one per step.
 pub const RUNS_WITH_ALL_PREPARED: Range<u32> = 200..300;

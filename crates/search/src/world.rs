@@ -17,7 +17,7 @@ use super::counters::Counters;
 use super::plan::{FailingRun, Plan};
 
 #[derive(Clone)]
-pub struct World {
+pub(crate) struct World {
     pub sim: Sim,
     pub promises: Promises,
     pub counters: Counters,
@@ -33,7 +33,7 @@ pub struct World {
 }
 
 impl World {
-    pub fn new(plan: Plan) -> World {
+    pub(crate) fn new(plan: Plan) -> World {
         World {
             sim: plan.sim(),
             promises: Promises::default(),
@@ -48,7 +48,7 @@ impl World {
     }
 
     /// Whether the run has flooded. It then stands still and refuses all commands.
-    pub fn is_abandoned(&self) -> bool {
+    pub(crate) fn is_abandoned(&self) -> bool {
         self.budget.is_exhausted()
     }
 
@@ -74,7 +74,7 @@ impl World {
     }
 
     /// Simulates the next event, if it is due by `end`.
-    pub fn step(&mut self, end: Time) -> Option<TraceEvent> {
+    pub(crate) fn step(&mut self, end: Time) -> Option<TraceEvent> {
         if self.is_abandoned() {
             return None;
         }
@@ -84,7 +84,7 @@ impl World {
 
     /// Advances to `time` without playing the events due at exactly that time, because on replay
     /// commands precede them.
-    pub fn advance_before(&mut self, time: Time) {
+    pub(crate) fn advance_before(&mut self, time: Time) {
         while self.step(time - Span::from_us(1)).is_some() {}
         if !self.is_abandoned() {
             self.sim.advance_to(time);
@@ -92,7 +92,7 @@ impl World {
     }
 
     /// Executes a command and adds it to the plan, unless it is refused.
-    pub fn execute(&mut self, command: Command) -> Option<TraceEvent> {
+    pub(crate) fn execute(&mut self, command: Command) -> Option<TraceEvent> {
         if self.is_abandoned() {
             return None;
         }
@@ -107,7 +107,7 @@ impl World {
     }
 
     /// Executes commands at their times, and plays the events in between.
-    pub fn replay(&mut self, commands: Vec<Timed>) {
+    pub(crate) fn replay(&mut self, commands: Vec<Timed>) {
         for Timed { at, command } in commands {
             self.advance_before(at);
             self.execute(command);
@@ -115,7 +115,7 @@ impl World {
     }
 
     /// The run's violation, if any. Of several, it picks the one that is worst for a customer.
-    pub fn violation(&mut self) -> Option<FailingRun> {
+    pub(crate) fn violation(&mut self) -> Option<FailingRun> {
         if !self.promises.is_any_broken() {
             return None;
         }
@@ -138,7 +138,7 @@ impl Plan {
 }
 
 /// The server that decided something in this event.
-pub fn decider(event: &TraceEvent) -> Option<ServerId> {
+pub(crate) fn decider(event: &TraceEvent) -> Option<ServerId> {
     event.details.iter().find_map(|detail| match detail {
         Detail::Noted {
             server,

@@ -19,9 +19,9 @@ use crate::routes::PageKind::{self, Article, Exercises, Homework, Lecturers, You
 use crate::{Files, ROOT, home_film, read_text, styles, words};
 
 /// Files of `www/` that other sites, browsers, hosts and cached pages look for in the root of the site.
-pub const IN_ROOT: [&str; 5] = ["_headers", "favicon.svg", "preview.png", "embed.d.ts", "recover.js"];
+pub(crate) const IN_ROOT: [&str; 5] = ["_headers", "favicon.svg", "preview.png", "embed.d.ts", "recover.js"];
 
-pub struct Script {
+pub(crate) struct Script {
     /// Its name in `www/` and in the site.
     pub name: &'static str,
     /// The files of `www/` that it uses, which are put before it.
@@ -30,7 +30,7 @@ pub struct Script {
 }
 
 #[derive(Clone, Copy, PartialEq)]
-pub enum LoadedBy {
+pub(crate) enum LoadedBy {
     /// `index.html` names it.
     EveryPage,
     Pages(&'static [PageKind]),
@@ -38,7 +38,7 @@ pub enum LoadedBy {
 }
 
 /// In the order in which they run.
-pub const SCRIPTS: [Script; 12] = [
+pub(crate) const SCRIPTS: [Script; 12] = [
     Script { name: "start.js", uses: &["site.js"], loaded_by: LoadedBy::EveryPage },
     Script {
         name: "launch.js",
@@ -84,19 +84,19 @@ fn build_facts() -> serde_json::Value {
 }
 
 /// The names of the scripts that a page loads in addition to those of every page.
-pub fn scripts_of(kind: PageKind) -> impl Iterator<Item = &'static str> {
+pub(crate) fn scripts_of(kind: PageKind) -> impl Iterator<Item = &'static str> {
     SCRIPTS
         .iter()
         .filter(move |script| matches!(script.loaded_by, LoadedBy::Pages(pages) if pages.contains(&kind)))
         .map(|script| script.name)
 }
 
-pub fn source(name: &str) -> PathBuf {
+pub(crate) fn source(name: &str) -> PathBuf {
     Path::new(ROOT).join("www").join(name)
 }
 
 /// The text files in the site's root that the single file can hand out too.
-pub fn handed_out() -> Result<[(&'static str, String); 2]> {
+pub(crate) fn handed_out() -> Result<[(&'static str, String); 2]> {
     static NOTICES: LazyLock<Result<String>> =
         LazyLock::new(|| notices::generate(&["page", "worker"], "wasm32-unknown-unknown"));
     let notices = NOTICES.as_ref().map_err(|why| anyhow!("{why:#}"))?;
@@ -104,7 +104,7 @@ pub fn handed_out() -> Result<[(&'static str, String); 2]> {
 }
 
 /// Everything in the folder `app-<hash>/`.
-pub fn app_files(wasm_files: Files, languages: &[Language]) -> Result<Files> {
+pub(crate) fn app_files(wasm_files: Files, languages: &[Language]) -> Result<Files> {
     let mut app = wasm_files;
     for script in &SCRIPTS {
         app.insert(script.name.to_string(), script.bundle()?.into_bytes());
@@ -143,15 +143,15 @@ fn film_files(language: &Language) -> Result<Files> {
 }
 
 /// A release has compressed copies of its wasm and JSON files, because some hosts compress nothing.
-pub fn has_compressed_copies(app: &Files) -> bool {
+pub(crate) fn has_compressed_copies(app: &Files) -> bool {
     app.keys().any(|name| is_compressed_copy(name))
 }
 
-pub fn is_compressed_copy(name: &str) -> bool {
+pub(crate) fn is_compressed_copy(name: &str) -> bool {
     name.ends_with(".gzip") || name.ends_with(".brotli")
 }
 
-pub fn gzip(content: &[u8]) -> Result<Vec<u8>> {
+pub(crate) fn gzip(content: &[u8]) -> Result<Vec<u8>> {
     let mut packer = GzEncoder::new(Vec::new(), Compression::default());
     packer.write_all(content)?;
     Ok(packer.finish()?)

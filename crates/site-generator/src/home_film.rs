@@ -62,7 +62,7 @@ struct Told {
 }
 
 /// One file for each size of the picture.
-pub fn files(lang: &str, words: &Words) -> Result<Files> {
+pub(crate) fn files(lang: &str, words: &Words) -> Result<Files> {
     static PLAYED: LazyLock<Result<Vec<Played>>> = LazyLock::new(|| {
         let buttons = std::iter::once(None).chain(EarlyButton::ALL.map(Some));
         buttons.map(|button| Ok(Played { button, shown: play(button)? })).collect()

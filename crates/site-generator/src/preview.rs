@@ -12,18 +12,18 @@ use crate::routes::PageKind;
 /// The default preview image, copied from `www/` to the root of the site.
 const PICTURE: &str = "preview.png";
 
-pub const PICTURE_SIZE: (u32, u32) = (1200, 630);
+pub(crate) const PICTURE_SIZE: (u32, u32) = (1200, 630);
 
 /// The file name of the preview image for a wrong choice of the home page's rule, in the root of the
 /// site.
-pub fn image_name(word: &WrongChoice) -> String {
+pub(crate) fn image_name(word: &WrongChoice) -> String {
     format!("{}.png", word.id)
 }
 
 /// The name of the oEmbed response file in each page's folder.
-pub const OEMBED: &str = "oembed.json";
+pub(crate) const OEMBED: &str = "oembed.json";
 
-pub struct Preview<'a> {
+pub(crate) struct Preview<'a> {
     pub words: &'a Words,
     pub lang: &'a str,
     pub kind: PageKind,
@@ -34,7 +34,7 @@ pub struct Preview<'a> {
 
 impl Preview<'_> {
     /// Elements for `<head>`.
-    pub fn head(&self) -> Markup {
+    pub(crate) fn head(&self) -> Markup {
         html! {
             meta property="og:url" content=(self.url_of(""));
             meta property="og:type" content="website";
@@ -50,7 +50,7 @@ impl Preview<'_> {
     }
 
     /// The oEmbed response. It contains the same iframe as the page's share dialog.
-    pub fn oembed(&self) -> String {
+    pub(crate) fn oembed(&self) -> String {
         let (width, height) = SIZE;
         let autoplays = self.kind == PageKind::Home;
         let html = EmbedCode { autoplays, ..EmbedCode::new(self.url_of(""), self.title()) }

@@ -9,7 +9,7 @@ use scene::rulebook::home_rule::{WRONG_CHOICES, WrongChoice};
 
 /// The pages that every language has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum PageKind {
+pub(crate) enum PageKind {
     Home,
     Sandbox,
     Rulebook,
@@ -40,11 +40,11 @@ pub enum PageKind {
 
 /// Released pages that are now sections of the lecturers' page: the path segment of each, and its anchor
 /// there.
-pub const MOVED: [(&str, &str); 2] = [("step-by-step", "animation"), ("gallery", "gallery")];
+pub(crate) const MOVED: [(&str, &str); 2] = [("step-by-step", "animation"), ("gallery", "gallery")];
 
 impl PageKind {
     /// All kinds of pages, with the lessons in order.
-    pub fn all() -> impl Iterator<Item = PageKind> {
+    pub(crate) fn all() -> impl Iterator<Item = PageKind> {
         let lessons = Lesson::ALL.iter().chain(Lesson::INCIDENTS).map(|lesson| PageKind::Lesson(lesson.id));
         let first = [
             PageKind::Home,
@@ -81,7 +81,7 @@ impl PageKind {
 
     /// The prefix of the page's text keys in `locales/`. Except for the home page, it is also the URL path
     /// segment.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             PageKind::Home => "home",
             PageKind::Sandbox => "sandbox",
@@ -113,7 +113,7 @@ impl PageKind {
         }
     }
 
-    pub fn lesson(self) -> Option<LessonId> {
+    pub(crate) fn lesson(self) -> Option<LessonId> {
         match self {
             PageKind::Lesson(lesson) => Some(lesson),
             _ => None,
@@ -122,14 +122,14 @@ impl PageKind {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Route {
+pub(crate) struct Route {
     pub lang: &'static str,
     pub kind: PageKind,
 }
 
 impl Route {
     /// The path relative to the site's root, with a trailing slash.
-    pub fn path(self) -> String {
+    pub(crate) fn path(self) -> String {
         format!("{}/{}", self.lang, self.kind.path())
     }
 
@@ -141,7 +141,7 @@ impl Route {
 /// A common implementation bug. Its page is named after the symptom, because that is what people search
 /// for.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Bug {
+pub(crate) struct Bug {
     /// The URL path segment of the bug's page, and the prefix of its text keys.
     pub id: &'static str,
     /// The wrong rule that injects this bug into the simulated servers.
@@ -155,7 +155,7 @@ pub(crate) const fn bug(id: &'static str, rule: Rule, seed: u32, breaks: Promise
     Bug { id, rule, seed, breaks }
 }
 
-pub const BUGS: &[Bug] = &[
+pub(crate) const BUGS: &[Bug] = &[
     bug("two-leaders-in-one-term", Rule::Votes(Votes::Many), 1, PromiseId::OneLeaderPerTerm),
     bug("expected-one-leader-got-none", Rule::Bug(rules::Bug::AdoptsTermLate), 6, PromiseId::ServesAgain),
     bug("elections-never-end", Rule::Bug(rules::Bug::FixedElectionTimeout), 2, PromiseId::ServesAgain),

@@ -17,7 +17,7 @@ use crate::routes::Route;
 use crate::template::Page;
 
 /// The file's name in the root of the site.
-pub const NAME: &str = "playground.html";
+pub(crate) const NAME: &str = "playground.html";
 
 /// The content security policy. It allows the file's embedded resources and nothing external.
 const POLICY: &str = "default-src 'none'; script-src 'unsafe-inline' 'wasm-unsafe-eval' blob:; \
@@ -29,7 +29,7 @@ const LEFT_OUT: [&str; 3] = ["grading.js", "grader.js", "grader_bg.wasm"];
 
 /// Builds the file. The first of `pages` is the start page. `texts` are the names and contents of other files in the
 /// site's root, which `site.js` hands out.
-pub fn file(site: &Site, pages: &[(Route, Page)], texts: &[(&str, String)]) -> Result<String> {
+pub(crate) fn file(site: &Site, pages: &[(Route, Page)], texts: &[(&str, String)]) -> Result<String> {
     let template = site.template;
     let mut html = format!(
         "<!DOCTYPE html>\n<html lang=\"en\" data-root=\"./\" data-build=\"{}\" data-single>\n<head>\n\

@@ -7,7 +7,7 @@ use anyhow::Result;
 use crate::{Files, assets, read_text};
 
 /// The styles of a page that is mostly its stage. They are the others without those of single pages.
-pub const STAGE_STYLES: &str = "stage.css";
+pub(crate) const STAGE_STYLES: &str = "stage.css";
 
 /// The `@supports` condition around all styles. Older browsers get no styles, because partial styling
 /// would be worse than plain text. `launch.js` shows their users a notice.
@@ -27,7 +27,7 @@ const NOT_FOR_STAGES: [&str; 10] = [
     "your-raft.css",
 ];
 
-pub fn files() -> Result<Files> {
+pub(crate) fn files() -> Result<Files> {
     let folder = assets::source("css");
     Ok(Files::from([
         ("style.css".to_string(), joined(&folder, &[])?.into_bytes()),

@@ -13,7 +13,7 @@ use crate::styles::STAGE_STYLES;
 use crate::{Files, assets};
 
 /// The parts of a page that fill the template.
-pub struct Page {
+pub(crate) struct Page {
     /// Attributes of `<html>`.
     pub attributes: Vec<(&'static str, String)>,
     /// The relative URL of the site's root, such as `../`.
@@ -24,7 +24,7 @@ pub struct Page {
     pub body: Markup,
 }
 
-pub struct Template {
+pub(crate) struct Template {
     html: String,
     /// A hash of all files in `app`. It also identifies the build in error reports.
     pub build: String,
@@ -37,7 +37,7 @@ const HEAD: &str = "<!--page:head-->";
 const BODY: &str = "<!--page:body-->";
 
 impl Template {
-    pub fn new(html: &str, mut app: Files) -> Result<Template> {
+    pub(crate) fn new(html: &str, mut app: Files) -> Result<Template> {
         let html = without_trunk(html, &mut app)?;
         for placeholder in [HTML, HEAD, BODY] {
             if html.matches(placeholder).count() != 1 {
@@ -53,11 +53,11 @@ impl Template {
 
     /// The folder of the files in `app`. Its name contains their hash, so a cached page never loads
     /// files from another build.
-    pub fn folder(&self) -> String {
+    pub(crate) fn folder(&self) -> String {
         format!("app-{}", self.build)
     }
 
-    pub fn fill(&self, page: &Page) -> String {
+    pub(crate) fn fill(&self, page: &Page) -> String {
         let attribute = |(name, value): &(&str, String)| format!(" {name}=\"{}\"", Escaped(value));
         let mut attributes: String = page.attributes.iter().map(attribute).collect();
         attributes.extend(assets::has_compressed_copies(&self.app).then_some(" data-packed"));
@@ -76,7 +76,7 @@ impl Template {
     }
 
     /// The contents of a text file in `app`, such as a script or the style sheet.
-    pub fn text(&self, name: &str) -> Cow<'_, str> {
+    pub(crate) fn text(&self, name: &str) -> Cow<'_, str> {
         String::from_utf8_lossy(&self.app[name])
     }
 }

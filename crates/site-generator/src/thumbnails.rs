@@ -140,7 +140,7 @@ const SCRIPTS: [&[Shot]; LessonId::ALL.len()] = [
 ];
 
 /// A lesson's thumbnail as an inline `<svg>` element.
-pub fn picture(lesson: LessonId) -> Result<Markup> {
+pub(crate) fn picture(lesson: LessonId) -> Result<Markup> {
     let picture = svg::still("cluster still comic")
         .with("viewBox", format!("0 0 {WIDTH} {HEIGHT}"))
         .with("aria-hidden", "true")
@@ -150,7 +150,7 @@ pub fn picture(lesson: LessonId) -> Result<Markup> {
 
 /// Many pages show the thumbnails, and they are the same in every language, so each lesson is played only
 /// once.
-pub fn shapes(lesson: LessonId) -> Result<Vec<Shape>> {
+pub(crate) fn shapes(lesson: LessonId) -> Result<Vec<Shape>> {
     static PLAYED: [OnceLock<Result<Vec<Shape>>>; SCRIPTS.len()] = [const { OnceLock::new() }; SCRIPTS.len()];
     let shapes = PLAYED[usize::from(lesson.number()) - 1].get_or_init(|| play(lesson));
     shapes.as_ref().cloned().map_err(|why| anyhow!("the thumbnail of {lesson}: {why:#}"))

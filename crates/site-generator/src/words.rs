@@ -14,7 +14,7 @@ use crate::routes::PageKind;
 
 /// The texts to embed in a page. They are needed either on this page only, or before the files from
 /// [`language_files`] have loaded.
-pub fn own(language: &Language, kind: PageKind) -> Result<Markup> {
+pub(crate) fn own(language: &Language, kind: PageKind) -> Result<Markup> {
     let own = match kind {
         PageKind::Editor => "write.".to_string(),
         PageKind::YourRaft => "recording.".to_string(),
@@ -35,14 +35,14 @@ pub fn own(language: &Language, kind: PageKind) -> Result<Markup> {
 }
 
 /// A `<script>` element with texts as JSON. Every `<` is escaped, so that a text cannot close the element.
-pub fn json_script(id: &str, texts: &BTreeMap<&str, &str>) -> Result<Markup> {
+pub(crate) fn json_script(id: &str, texts: &BTreeMap<&str, &str>) -> Result<Markup> {
     let json = serde_json::to_string(texts)?.replace('<', "\\u003c");
     Ok(html! { script type="application/json" id=(id) { (PreEscaped(json)) } })
 }
 
 /// A language's common texts, and those of all lessons' games and prepared slides. A page that opens with its own run
 /// starts without the second file.
-pub fn language_files(language: &Language) -> Result<Files> {
+pub(crate) fn language_files(language: &Language) -> Result<Files> {
     let is_of_run =
         |key: &str| key.contains(".game.") || key.ends_with(".aloud") || key.starts_with("topic.");
     let (of_runs, common): (BTreeMap<_, _>, BTreeMap<_, _>) =
@@ -54,7 +54,7 @@ pub fn language_files(language: &Language) -> Result<Files> {
 }
 
 /// The name and contents of the file with the texts that only the solver's worker needs.
-pub fn solver_file(language: &Language) -> Result<(String, Vec<u8>)> {
+pub(crate) fn solver_file(language: &Language) -> Result<(String, Vec<u8>)> {
     let texts = language.words.iter().filter(|(key, _)| *key == CODE || key.starts_with("solver."));
     Ok((format!("solver-{}.json", language.lang), serde_json::to_vec(&texts.collect::<BTreeMap<_, _>>())?))
 }

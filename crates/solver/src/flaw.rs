@@ -23,13 +23,13 @@ pub enum Flaw {
     MissingVotes { term: Term, holder: usize, base: usize, rivals: Vec<(usize, usize)> },
 }
 
-pub fn find(picture: &Picture) -> Option<Flaw> {
+pub(crate) fn find(picture: &Picture) -> Option<Flaw> {
     let tests = [malformed_log, mismatch, leaders_log, two_beginnings, missing_votes];
     tests.into_iter().find_map(|test| test(picture))
 }
 
 /// If no term has followed the named leader's, the logs that it has not reached are as at its election.
-pub fn refused_leader(picture: &Picture) -> Option<Flaw> {
+pub(crate) fn refused_leader(picture: &Picture) -> Option<Flaw> {
     let (holder, term) = picture.leader?;
     let base = before(picture.servers[holder].log.as_ref()?, term);
     let rivals = picture.known_logs().filter(|(_, log)| rank(log) > rank(base) && rank(log).0 < term);

@@ -82,7 +82,7 @@ pub fn voters(picture: &Picture) -> Option<Vec<Vec<usize>>> {
 }
 
 /// The named leader, if it can win the next election only after it has appended an entry.
-pub fn wins_by_appending(picture: &Picture) -> Option<(usize, Term)> {
+pub(crate) fn wins_by_appending(picture: &Picture) -> Option<(usize, Term)> {
     let (leader, term) = picture.sitting_leader()?;
     let log = picture.servers[leader].log.as_deref()?;
     let wins = |log: &[Term]| voters_for(picture, log).len() >= picture.majority();
@@ -90,7 +90,7 @@ pub fn wins_by_appending(picture: &Picture) -> Option<(usize, Term)> {
 }
 
 /// The servers whose logs a majority would vote for, if all were up. Every majority includes one of them.
-pub fn most_up_to_date(picture: &Picture) -> Vec<usize> {
+pub(crate) fn most_up_to_date(picture: &Picture) -> Vec<usize> {
     let Some(bar) = all_logs(picture).as_deref().map(median) else { return Vec::new() };
     picture.known_logs().filter(|(_, log)| rank(log) >= bar).map(|(server, _)| server).collect()
 }

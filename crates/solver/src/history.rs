@@ -13,7 +13,7 @@ const LATER_TERMS: Term = 3;
 /// The search gives up after it has tried this many leaders and majorities.
 const WORK_MAX: u32 = 200_000;
 
-pub fn search(picture: &Picture) -> Verdict {
+pub(crate) fn search(picture: &Picture) -> Verdict {
     let tree = Tree::of(picture);
     let newest = picture.known_logs().map(|(_, log)| rank(log).0).max().unwrap_or(0);
     let leaders_term = picture.leader.map_or(0, |(_, term)| term);
@@ -33,7 +33,12 @@ pub fn search(picture: &Picture) -> Verdict {
 
 /// Whether a history up to the term `newest` leaves a further leader in office. All calls for a picture share
 /// `work`. Once that is used up, only a proof rules a leader out.
-pub fn may_be_in_office(picture: &Picture, leader: (usize, Term), newest: Term, work: &mut u32) -> bool {
+pub(crate) fn may_be_in_office(
+    picture: &Picture,
+    leader: (usize, Term),
+    newest: Term,
+    work: &mut u32,
+) -> bool {
     let is_taken = picture.leader.is_some_and(|named| named.0 == leader.0 || named.1 == leader.1);
     let has_flaw = || flaw::find(&Picture { leader: Some(leader), ..picture.clone() }).is_some();
     if is_taken || picture.servers[leader.0].is_down || has_flaw() {

@@ -22,7 +22,8 @@ pub mod sentences;
 mod tree;
 
 pub use flaw::Flaw;
-pub use input::{BYTES_MAX, ENTRIES_MAX, Mistake, SERVERS_MAX, TERM_MAX};
+pub(crate) use input::SERVERS_MAX;
+pub use input::{BYTES_MAX, ENTRIES_MAX, Mistake};
 
 /// In a log, 0 stands for a missing entry.
 pub type Term = u8;
@@ -97,7 +98,7 @@ impl Picture {
     }
 
     /// The named leader, unless it is down.
-    pub fn sitting_leader(&self) -> Option<(usize, Term)> {
+    pub(crate) fn sitting_leader(&self) -> Option<(usize, Term)> {
         self.leader.filter(|(server, _)| !self.servers[*server].is_down)
     }
 
@@ -107,7 +108,7 @@ impl Picture {
 }
 
 /// The name of a server that the input does not name.
-pub fn letter(nth: usize) -> String {
+pub(crate) fn letter(nth: usize) -> String {
     char::from(b'A' + nth as u8).to_string()
 }
 

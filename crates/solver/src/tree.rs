@@ -8,26 +8,26 @@ const WORDS: usize = (SERVERS_MAX * ENTRIES_MAX + 1).div_ceil(64);
 
 /// A set of logs, as one bit for each number.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Logs([u64; WORDS]);
+pub(crate) struct Logs([u64; WORDS]);
 
 impl Logs {
-    pub fn only(log: usize) -> Logs {
+    pub(crate) fn only(log: usize) -> Logs {
         [log].into_iter().collect()
     }
 
-    pub fn has(&self, log: usize) -> bool {
+    pub(crate) fn has(&self, log: usize) -> bool {
         self.0[log / 64] >> (log % 64) & 1 == 1
     }
 
-    pub fn is_empty(self) -> bool {
+    pub(crate) fn is_empty(self) -> bool {
         self == Logs::default()
     }
 
-    pub fn is_within(self, other: Logs) -> bool {
+    pub(crate) fn is_within(self, other: Logs) -> bool {
         self & other == self
     }
 
-    pub fn count(self) -> u32 {
+    pub(crate) fn count(self) -> u32 {
         self.0.iter().map(|word| word.count_ones()).sum()
     }
 }
@@ -58,7 +58,7 @@ impl BitOr for Logs {
 
 /// Number 0 is the empty log. The picture must have no [`crate::Flaw`], so that no two logs are equally up to
 /// date.
-pub struct Tree {
+pub(crate) struct Tree {
     pub logs: Vec<Log>,
     parents: Vec<usize>,
     /// For each log, those that do not begin with it.
@@ -68,7 +68,7 @@ pub struct Tree {
 }
 
 impl Tree {
-    pub fn of(picture: &Picture) -> Tree {
+    pub(crate) fn of(picture: &Picture) -> Tree {
         let prefixes =
             picture.known_logs().flat_map(|(_, log)| (1..=log.len()).map(|length| log[..length].to_vec()));
         let mut logs: Vec<Log> = prefixes.chain([Log::new()]).collect();
@@ -83,22 +83,22 @@ impl Tree {
         tree
     }
 
-    pub fn number(&self, log: &[Term]) -> usize {
+    pub(crate) fn number(&self, log: &[Term]) -> usize {
         self.logs.partition_point(|other| rank(other) < rank(log))
     }
 
     /// The logs without an entry of this term or a later one.
-    pub fn older_than(&self, term: Term) -> Logs {
+    pub(crate) fn older_than(&self, term: Term) -> Logs {
         self.voting_for[self.logs.partition_point(|log| rank(log).0 < term).max(1) - 1]
     }
 
     /// The part of a log that is older than `term`.
-    pub fn base(&self, log: usize, term: Term) -> usize {
+    pub(crate) fn base(&self, log: usize, term: Term) -> usize {
         self.number(before(&self.logs[log], term))
     }
 
     /// The prefixes of a log that are not empty, longest first.
-    pub fn prefixes(&self, log: usize) -> impl Iterator<Item = usize> {
+    pub(crate) fn prefixes(&self, log: usize) -> impl Iterator<Item = usize> {
         std::iter::successors(Some(log), |log| Some(self.parents[*log])).take_while(|log| *log > 0)
     }
 }

@@ -15,7 +15,7 @@ thread_local! {
 }
 
 /// Sends `hello`, then responds to each request from the page, in order.
-pub fn serve(
+pub(crate) fn serve(
     port: MessagePort,
     hello: &FromWorker,
     mut answer: impl FnMut(ToWorker) -> FromWorker + 'static,

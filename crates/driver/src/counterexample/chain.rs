@@ -60,7 +60,7 @@ pub fn chain(run: &Shrunk) -> Option<Chain> {
 }
 
 /// The first stop of the chain, beside the run that follows the default rules from its start.
-pub fn turning_point(run: &Shrunk) -> Option<TurningPoint> {
+pub(crate) fn turning_point(run: &Shrunk) -> Option<TurningPoint> {
     let Fork { stop, events: [event, expected], .. } = wrong_decision(run)?;
     let correct = stop.correct.explanation().cloned();
     let is_alike = |made: &Explanation| {

@@ -13,7 +13,8 @@ use model::wire::Start;
 use search::Hunt;
 
 pub use blame::{Blame, blame};
-pub use chain::{chain, decisions_until, turning_point};
+pub(crate) use chain::turning_point;
+pub use chain::{chain, decisions_until};
 pub use verdict::{Judgment, explain, needs_only_verdict_runs, reasons, verdict};
 
 /// A hunt that falls back on a prepared counterexample, so that nobody waits for thousands of runs.

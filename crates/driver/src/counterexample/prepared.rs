@@ -25,7 +25,7 @@ const SCRIPTS: &[&str] = scripts![
 ];
 
 /// The prepared counterexample that is due at the hunt's current run, if any.
-pub fn suggest(hunt: &Hunt) -> Option<Suggestion> {
+pub(super) fn suggest(hunt: &Hunt) -> Option<Suggestion> {
     // The second attempt may succeed because the options that the user chose no longer apply.
     if [RUNS_BEFORE_PREPARED, RUNS_BEFORE_OTHER_OPTIONS].contains(&hunt.runs()) {
         return prepared(hunt.rules(), hunt.requested()).map(Suggestion::Final);

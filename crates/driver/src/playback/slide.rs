@@ -43,7 +43,7 @@ pub fn share(start: Start) -> Option<String> {
 
 /// The newest steps of a shared run. A counterexample has the steps of its chain ticked. Any other run has those
 /// from the first action since `opened_at` to the moment of sharing, or all if it has not been played yet.
-pub fn steps(start: &Start, opened_at: Time, stride: Stride) -> SlideSteps {
+pub(crate) fn steps(start: &Start, opened_at: Time, stride: Stride) -> SlideSteps {
     let acted_at = start.commands.last().map_or(Time::ZERO, |timed| timed.at);
     let is_played = start.at >= acted_at;
     let mut driver = Driver::new();

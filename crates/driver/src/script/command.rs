@@ -8,7 +8,7 @@ use model::ids::ClientId;
 use super::Result;
 use super::lines::Line;
 
-pub fn fields(line: &Line) -> Result<Fields> {
+pub(super) fn fields(line: &Line) -> Result<Fields> {
     if let Some(value) = line.subject().next() {
         return Err(format!("{value:?} has no name: write name=value"));
     }
@@ -17,7 +17,7 @@ pub fn fields(line: &Line) -> Result<Fields> {
     ))
 }
 
-pub fn parse_value(name: &str, value: &str) -> FieldValue {
+pub(super) fn parse_value(name: &str, value: &str) -> FieldValue {
     let text = |value: &str| FieldValue::Text(value.to_string());
     let letters =
         |group: &str| FieldValue::List(group.chars().map(|letter| text(&letter.to_string())).collect());
@@ -33,12 +33,12 @@ pub fn parse_value(name: &str, value: &str) -> FieldValue {
 }
 
 /// Looks up a client ID by customer name.
-pub fn client(name: &str) -> Option<ClientId> {
+pub(super) fn client(name: &str) -> Option<ClientId> {
     (1..=20).map(ClientId::of_customer).find(|client| client.owner().name() == name)
 }
 
 /// Parses an action. Unknown fields are an error in a script, unlike in a message from a host page.
-pub fn command(action: &str, fields: &Fields) -> Result<Command> {
+pub(super) fn command(action: &str, fields: &Fields) -> Result<Command> {
     let command = Command::read(action, fields)?;
     let known: Vec<&str> = command.fields().iter().map(|(name, _)| *name).collect();
     match fields.0.keys().find(|name| !known.contains(&name.as_str())) {
@@ -50,7 +50,7 @@ pub fn command(action: &str, fields: &Fields) -> Result<Command> {
 
 /// Formats a command as a script line. Returns `None` if the line would not parse back to the same
 /// command. That can happen for an invalid command from an untrusted link, which has no effect anyway.
-pub fn write(command: &Command) -> Option<String> {
+pub(super) fn write(command: &Command) -> Option<String> {
     let fields = command.fields().into_iter().filter_map(|(name, value)| Some((name, value?)));
     let text = fields.fold(command.name().to_string(), |text, (name, value)| {
         format!("{text} {name}={}", format_value(&value))

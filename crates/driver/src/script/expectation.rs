@@ -28,14 +28,14 @@ use super::lines::Line;
 use super::{Result, command};
 
 /// The state that expectations are evaluated against.
-pub struct View<'a> {
+pub(super) struct View<'a> {
     pub sim: &'a Sim,
     pub promises: &'a Promises,
     /// The number of lines of each kind in the event list.
     pub line_counts: &'a BTreeMap<&'static str, usize>,
 }
 
-pub struct Expectation {
+pub(super) struct Expectation {
     subject: Subject,
     key: String,
     value: String,
@@ -71,7 +71,7 @@ const ROLES: [&str; 5] = ["follower", "pre-candidate", "candidate", "leader", "d
 
 impl Expectation {
     /// Parses `subject… key=value…` into one expectation per pair.
-    pub fn read(line: &Line) -> Result<Vec<Expectation>> {
+    pub(super) fn read(line: &Line) -> Result<Vec<Expectation>> {
         let subject = Subject::read(&line.subject().collect::<Vec<_>>())?;
         let expectation = |(key, value): (&str, &str)| {
             subject.check_key(key)?;
@@ -85,7 +85,7 @@ impl Expectation {
     }
 
     /// The actual value, as `key=value`, if it differs from the expected one.
-    pub fn mismatch(&self, view: &View) -> Option<String> {
+    pub(super) fn mismatch(&self, view: &View) -> Option<String> {
         let actual = self.subject.value(view, &self.key).unwrap_or("none".to_string());
         (!matches(&self.value, &actual)).then(|| format!("{}={actual}", self.key))
     }
@@ -172,7 +172,7 @@ fn promises() -> impl Iterator<Item = &'static str> {
     Promises::default().verdicts().into_iter().map(|(name, _)| name.into_str())
 }
 
-pub fn promise(name: &str) -> Result<PromiseId> {
+pub(super) fn promise(name: &str) -> Result<PromiseId> {
     let names = || promises().collect::<Vec<_>>().join(", ");
     let known = Promises::default().verdicts().into_iter().find(|(known, _)| known.into_str() == name);
     known.map(|(promise, _)| promise).ok_or_else(|| format!("there is no promise {name:?}, only {}", names()))

@@ -5,7 +5,7 @@ use model::rules::{Rule, WRITTEN};
 use model::text_file;
 
 /// A command with its arguments.
-pub struct Line {
+pub(super) struct Line {
     number: usize,
     /// The line without its parentheses and comment.
     text: String,
@@ -20,7 +20,7 @@ const INDENT: &str = "    ";
 
 /// Splits a script into blocks, each with its source text and its lines. `---` ends a block. The text
 /// from there to the next blank line is the output of a previous run and is skipped.
-pub fn blocks(script: &str) -> Vec<(String, Vec<Line>)> {
+pub(super) fn blocks(script: &str) -> Vec<(String, Vec<Line>)> {
     let (mut blocks, mut in_output) = (vec![(String::new(), Vec::<Line>::new())], false);
     for (nth, text) in text_file::normalize(script.trim_start_matches('\u{feff}').into()).lines().enumerate()
     {
@@ -48,19 +48,19 @@ pub fn blocks(script: &str) -> Vec<(String, Vec<Line>)> {
 
 impl Line {
     /// `None` for a comment or a blank line.
-    pub fn read(number: usize, line: &str) -> Option<Line> {
+    pub(super) fn read(number: usize, line: &str) -> Option<Line> {
         let text = line.split('#').next().unwrap_or_default().trim();
         let inner = text.strip_prefix('(').and_then(|text| text.strip_suffix(')'));
         let (is_silent, text) = (inner.is_some(), inner.unwrap_or(text).trim().to_string());
         (!text.is_empty()).then_some(Line { number, text, is_silent, code_lines: Vec::new() })
     }
 
-    pub fn name(&self) -> &str {
+    pub(super) fn name(&self) -> &str {
         self.text.split_whitespace().next().unwrap_or_default()
     }
 
     /// The rest of a `logs` line.
-    pub fn logs(&self) -> Option<&str> {
+    pub(super) fn logs(&self) -> Option<&str> {
         self.text.strip_prefix("logs ")
     }
 
@@ -69,18 +69,18 @@ impl Line {
     }
 
     /// The arguments without `=`.
-    pub fn subject(&self) -> impl Iterator<Item = &str> {
+    pub(super) fn subject(&self) -> impl Iterator<Item = &str> {
         self.arguments().filter(|word| !word.contains('='))
     }
 
     /// The `name=value` arguments. Quotation marks around a value are removed.
-    pub fn pairs(&self) -> Vec<(&str, &str)> {
+    pub(super) fn pairs(&self) -> Vec<(&str, &str)> {
         let pairs = self.arguments().filter_map(|word| word.split_once('='));
         pairs.map(|(name, value)| (name, value.trim_matches('"'))).collect()
     }
 
     /// Compiles the user code below a `written` line.
-    pub fn code(&self) -> Result<Rule, String> {
+    pub(super) fn code(&self) -> Result<Rule, String> {
         let lines = self.code_lines.iter().map(|line| line.strip_prefix(INDENT).unwrap_or(line));
         let text = lines.collect::<Vec<_>>().join("\n");
         // On failure, compile again with the original line offset and indentation, so that the error
@@ -91,13 +91,13 @@ impl Line {
     }
 
     /// Prefixes an error message with the line number.
-    pub fn error_message(&self, why: &str) -> String {
+    pub(super) fn error_message(&self, why: &str) -> String {
         format!("line {}: {why}", self.number)
     }
 }
 
 /// Formats user code as a `written` block.
-pub fn format_user_code(code: &str) -> String {
+pub(super) fn format_user_code(code: &str) -> String {
     let line = |line: &str| if line.is_empty() { "\n".to_string() } else { format!("{INDENT}{line}\n") };
     "written\n".to_string() + &code.lines().map(line).collect::<String>()
 }

@@ -179,7 +179,7 @@ impl Script {
     }
 
     /// Replaces the script's rules and overrides some of its options.
-    pub fn with_overrides(mut self, rules: &Rules, options: &[(String, u32)]) -> Script {
+    pub(crate) fn with_overrides(mut self, rules: &Rules, options: &[(String, u32)]) -> Script {
         self.start.rules = rules.non_default();
         self.start.options.extend_from_slice(options);
         let servers = options.iter().find(|(name, _)| name == "servers").map(|(_, number)| *number as u8);

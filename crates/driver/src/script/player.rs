@@ -23,7 +23,7 @@ use super::step::{MessagePattern, ScriptStep};
 /// How much simulated time a script waits for a condition or a message.
 const TIMEOUT: Span = Span::from_ms(60_000);
 
-pub struct Player<'a> {
+pub(super) struct Player<'a> {
     script: &'a Script,
     /// Whether commands must precede the events of their timestamp, as they do when a run is replayed.
     commands_first: bool,
@@ -45,7 +45,7 @@ pub struct Player<'a> {
 
 impl<'a> Player<'a> {
     /// Creates a player that applies `rules` on top of the script's own rules.
-    pub fn new(script: &'a Script, rules: &[Rule], commands_first: bool) -> Player<'a> {
+    pub(super) fn new(script: &'a Script, rules: &[Rule], commands_first: bool) -> Player<'a> {
         let mut start = script.start.clone();
         start.rules.extend_from_slice(rules);
         let run = Run::new(&Setup::of(&start), &start);
@@ -64,7 +64,7 @@ impl<'a> Player<'a> {
     }
 
     /// Plays the whole script.
-    pub fn play(mut self) -> Player<'a> {
+    pub(super) fn play(mut self) -> Player<'a> {
         for (line, step) in self.script.blocks.iter().flat_map(|block| &block.lines) {
             // A refused command has no effect, and the script goes on.
             let _ = self.step(line, step);
@@ -73,7 +73,7 @@ impl<'a> Player<'a> {
     }
 
     /// A script can end in the middle of an instant, but its run opens after all events of that time.
-    pub fn finish_instant(&mut self) {
+    pub(super) fn finish_instant(&mut self) {
         let Some((line, _)) = self.script.blocks.iter().flat_map(|block| &block.lines).next_back() else {
             return;
         };
@@ -89,7 +89,7 @@ impl<'a> Player<'a> {
     /// # Errors
     ///
     /// If a command is refused.
-    pub fn step(&mut self, line: &'a Line, step: &ScriptStep) -> Result<(), Refusal> {
+    pub(super) fn step(&mut self, line: &'a Line, step: &ScriptStep) -> Result<(), Refusal> {
         if self.overrun.is_some() {
             return Ok(());
         }
@@ -235,7 +235,7 @@ impl<'a> Player<'a> {
     }
 
     /// Describes the broken promises, earliest first.
-    pub fn broken(&self) -> Vec<String> {
+    pub(super) fn broken(&self) -> Vec<String> {
         let mut broken: Vec<_> = self.run.promises.broken().collect();
         broken.sort_few_by_key(|(_, at)| *at);
         broken.into_iter().map(|(name, at)| format!("{name} breaks at {at}")).collect()

@@ -14,7 +14,7 @@ use super::player::Player;
 use super::step::ScriptStep;
 use super::{Block, Played, Script};
 
-pub fn print(script: &Script, words: &Words) -> Played {
+pub(super) fn print(script: &Script, words: &Words) -> Played {
     let mut player = Player::new(script, &[], false);
     let mut texts = Vec::new();
     for Block { source, lines } in &script.blocks {

@@ -16,7 +16,7 @@ use super::expectation::{Expectation, promise};
 use super::lines::Line;
 use super::{PARTS, Result, command};
 
-pub enum ScriptStep {
+pub(super) enum ScriptStep {
     /// The `world` line or a `written` block of user code. Both only configure the run.
     Begin,
     /// The steps that lead to the logs of a `logs` line.
@@ -39,7 +39,7 @@ pub enum ScriptStep {
 }
 
 /// A pattern for messages in flight. Omitted fields match anything.
-pub struct MessagePattern {
+pub(super) struct MessagePattern {
     kind: Option<MessageKind>,
     from: Option<Endpoint>,
     to: Option<Endpoint>,
@@ -66,7 +66,7 @@ impl MessagePattern {
         })
     }
 
-    pub fn matches(&self, message: &MessageInfo) -> bool {
+    pub(super) fn matches(&self, message: &MessageInfo) -> bool {
         self.kind.is_none_or(|kind| kind == message.kind)
             && self.from.is_none_or(|from| from == message.from)
             && self.to.is_none_or(|to| to == message.to)
@@ -75,7 +75,7 @@ impl MessagePattern {
 
 impl ScriptStep {
     /// Parses any line except the first.
-    pub fn read(line: &Line) -> Result<ScriptStep> {
+    pub(super) fn read(line: &Line) -> Result<ScriptStep> {
         match line.name() {
             "world" => Err("there is a world already; a script has only one".to_string()),
             "logs" => Err("`logs` takes the place of `world`, so it must be the first line".to_string()),
@@ -130,7 +130,7 @@ fn act(line: &Line) -> Result<ScriptStep> {
 }
 
 /// Besides `name=value` pairs, a `world` line may have rules as URLs write them, such as `quorum:one`.
-pub fn is_world(line: &Line) -> bool {
+pub(super) fn is_world(line: &Line) -> bool {
     line.name() == "world" && line.subject().all(|word| url_rule(word).is_some())
 }
 
@@ -139,7 +139,7 @@ fn url_rule(word: &str) -> Option<Rule> {
 }
 
 /// Parses the `world` line. Without a lesson, jitter defaults to zero.
-pub fn world(line: &Line) -> Result<Start> {
+pub(super) fn world(line: &Line) -> Result<Start> {
     if !is_world(line) {
         return Err("a script begins with its world, such as: world seed=7 servers=3".to_string());
     }

@@ -8,7 +8,7 @@ use crate::rust_reference::{Arguments, twins};
 use crate::signatures::{SIGNATURES, nth};
 
 /// The name and source of each function in `right.txt` and `decisions.toml`.
-pub fn sample_solutions() -> Vec<(String, String)> {
+pub(crate) fn sample_solutions() -> Vec<(String, String)> {
     let right = Program::compile(include_str!("../right.txt"), &SIGNATURES).expect("a right program");
     let right = SIGNATURES.iter().enumerate().map(|(nth, signature)| {
         (signature.name.to_string(), right.source(nth).expect(signature.name).to_string())

@@ -9,10 +9,10 @@ use std::ops::Index;
 use dsl::Argument;
 
 /// An iterator over the arguments of a call.
-pub struct Arguments<'a>(std::slice::Iter<'a, Argument<'a>>);
+pub(crate) struct Arguments<'a>(std::slice::Iter<'a, Argument<'a>>);
 
 impl<'a> Arguments<'a> {
-    pub fn new(slots: &'a [Argument<'a>]) -> Arguments<'a> {
+    pub(crate) fn new(slots: &'a [Argument<'a>]) -> Arguments<'a> {
         Arguments(slots.iter())
     }
 
@@ -70,7 +70,7 @@ macro_rules! take {
 
 /// A function's body as text, and its compiled version, which formats its result in the language's
 /// syntax.
-pub type Twin = (&'static str, fn(Arguments) -> String);
+pub(crate) type Twin = (&'static str, fn(Arguments) -> String);
 
 macro_rules! twin {
     (($($parameter:ident: $shape:tt),*) $body:block) => {
@@ -83,7 +83,7 @@ macro_rules! twin {
 
 macro_rules! twins {
     ($($name:ident $parameters:tt { $($body:block)* })*) => {
-        pub fn twins(name: &str) -> Vec<Twin> {
+        pub(crate) fn twins(name: &str) -> Vec<Twin> {
             match name {
                 $(stringify!($name) => vec![$(twin!($parameters $body)),*],)*
                 _ => panic!("{name} has no twins"),

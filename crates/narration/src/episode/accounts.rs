@@ -35,7 +35,7 @@ impl Totals {
 impl Accounts {
     /// Returns the change of the first customer whose account differs. An event has one line, so the change of another
     /// customer waits for the next event.
-    pub fn update(&mut self, sim: &Sim, ledger: &Ledger) -> Option<Totals> {
+    pub(super) fn update(&mut self, sim: &Sim, ledger: &Ledger) -> Option<Totals> {
         for (&client, account) in ledger.client_accounts().iter() {
             let mut now = Totals::without_sales(client, account);
             let shown = self

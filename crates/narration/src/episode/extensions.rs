@@ -6,14 +6,14 @@ use raft::{Node, Note, Role, StepDown, VoteRefusal};
 use simulation::sim::{Detail, Sim, TraceEvent};
 
 #[derive(Clone, Debug, Default)]
-pub struct Extensions {
+pub(super) struct Extensions {
     /// The servers whose pre-vote is under way.
     asking: Vec<ServerId>,
     pub decided_by: Option<(Extension, ServerId)>,
 }
 
 impl Extensions {
-    pub fn see(&mut self, sim: &Sim, event: &TraceEvent) {
+    pub(super) fn see(&mut self, sim: &Sim, event: &TraceEvent) {
         for detail in &event.details {
             let Detail::Noted { server, ref note } = *detail else { continue };
             match *note {
@@ -44,7 +44,7 @@ impl Extensions {
 
     /// Keeps for the next episode only what still matters: a server that has been held back and has no leader yet.
     /// A crash raises another question.
-    pub fn after_press(mut self, sim: &Sim, question: Question) -> Extensions {
+    pub(super) fn after_press(mut self, sim: &Sim, question: Question) -> Extensions {
         let is_crash = matches!(question, Question::Takeover | Question::FollowerCrash);
         self.decided_by
             .take_if(|(_, id)| is_crash || sim.node(*id).is_none_or(|node| node.leader().is_some()));

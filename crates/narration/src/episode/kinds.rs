@@ -6,7 +6,7 @@ use model::lesson::LessonId;
 use model::wire::Part;
 
 /// The kind under which a fact is listed. It is usually that of the event's line.
-pub fn of_fact(fact: &Fact, of_line: EventKind) -> EventKind {
+pub(super) fn of_fact(fact: &Fact, of_line: EventKind) -> EventKind {
     match fact {
         Fact::Copies { .. } => Appends,
         Fact::Commits { .. } | Fact::ChargesAgain { .. } | Fact::ChargesAsNew { .. } => Commits,
@@ -25,11 +25,11 @@ pub fn of_fact(fact: &Fact, of_line: EventKind) -> EventKind {
 }
 
 /// A counterexample also tells each of its actions.
-pub const OF_COUNTEREXAMPLE: &[EventKind] =
+pub(super) const OF_COUNTEREXAMPLE: &[EventKind] =
     &[Appends, Commits, Learns, TriesAgain, AnswersFromCache, GivesUp, Sees, Leads, Truncates];
 
 #[rustfmt::skip]
-pub fn of_lesson(lesson: LessonId, part: Part) -> &'static [EventKind] {
+pub(super) fn of_lesson(lesson: LessonId, part: Part) -> &'static [EventKind] {
     match lesson {
         LessonId::SingleServer | LessonId::StatelessWebServers => &[],
         LessonId::WriteAheadLog => &[Complete, Recovers, Crash, Start, Applies, OverwritesInPlace, Learns, Buy],

@@ -21,7 +21,7 @@ pub(super) struct Replies {
 
 impl Replies {
     /// Returns the order whose reply has left the network since the last call.
-    pub fn update(&mut self, sim: &Sim) -> Option<OrderId> {
+    pub(super) fn update(&mut self, sim: &Sim) -> Option<OrderId> {
         let is_flying = |id: &MessageId| sim.network().flight(*id).is_some();
         let gone = self.flying.iter().find(|(id, _)| !is_flying(id)).map(|(_, order)| *order);
         self.flying.retain(|(id, _)| is_flying(id));

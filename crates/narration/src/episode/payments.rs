@@ -25,7 +25,7 @@ pub(super) struct Payments {
 
 impl Payments {
     /// Returns the fact of a further charge, if the event has made one. The ledger must have seen the event.
-    pub fn see(&mut self, ledger: &Ledger, event: &TraceEvent) -> Option<Fact> {
+    pub(super) fn see(&mut self, ledger: &Ledger, event: &TraceEvent) -> Option<Fact> {
         let mut charge = None;
         for detail in &event.details {
             match detail {
@@ -64,7 +64,7 @@ impl Payments {
     }
 
     /// All order numbers of this order's purchase.
-    pub fn numbers(&self, (client, RequestNumber(number)): OrderId) -> RangeInclusive<u64> {
+    pub(super) fn numbers(&self, (client, RequestNumber(number)): OrderId) -> RangeInclusive<u64> {
         let is_renumbered = |number| self.renumbered.contains(&(client, RequestNumber(number)));
         let mut first = number;
         while is_renumbered(first) {
@@ -78,12 +78,12 @@ impl Payments {
     }
 
     /// The order that was charged again most recently.
-    pub fn newest_overpaid(&self) -> Option<OrderId> {
+    pub(super) fn newest_overpaid(&self) -> Option<OrderId> {
         self.extra_charges.last().map(|(order, _)| *order)
     }
 
     /// `None` unless this order's purchase was charged more than once.
-    pub fn overpayment(&self, ledger: &Ledger, order: OrderId) -> Option<Takeaway> {
+    pub(super) fn overpayment(&self, ledger: &Ledger, order: OrderId) -> Option<Takeaway> {
         let (client, _) = order;
         let numbers = self.numbers(order);
         let extra = self

@@ -10,7 +10,7 @@ use super::takeaway::newest_request;
 use super::{CHEOLSU, orders};
 
 /// `sim` has executed the command. The match has no wildcard, so a new action needs a question.
-pub fn of(sim: &Sim, command: &Command, event: &TraceEvent) -> Question {
+pub(super) fn of(sim: &Sim, command: &Command, event: &TraceEvent) -> Question {
     if let Some((client, _)) = orders::repeated_by(sim, command) {
         return Question::Retry(client);
     }

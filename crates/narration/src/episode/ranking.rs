@@ -9,7 +9,7 @@ use crate::event_list::has_note;
 use crate::steps::state;
 
 /// `None` if the fact gets no line. `kind` comes from [`super::kinds::of_fact`].
-pub fn rank(
+pub(super) fn rank(
     sim: &Sim,
     event: &TraceEvent,
     fact: &Fact,

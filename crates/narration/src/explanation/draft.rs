@@ -65,30 +65,30 @@ values! {
 
 impl Draft {
     /// A decision that is not part of Raft.
-    pub fn new(decision: &'static str) -> Draft {
+    pub(super) fn new(decision: &'static str) -> Draft {
         Draft { decision, section: None, grounds: Vec::new(), values: Vec::new(), functions: Vec::new() }
     }
 
-    pub fn paper(decision: &'static str, sections: &'static str) -> Draft {
+    pub(super) fn paper(decision: &'static str, sections: &'static str) -> Draft {
         Draft { section: Some((Document::Paper, sections)), ..Draft::new(decision) }
     }
 
-    pub fn dissertation(decision: &'static str, sections: &'static str) -> Draft {
+    pub(super) fn dissertation(decision: &'static str, sections: &'static str) -> Draft {
         Draft { section: Some((Document::Dissertation, sections)), ..Draft::new(decision) }
     }
 
-    pub fn with(mut self, name: &'static str, value: impl Into<Value>) -> Draft {
+    pub(super) fn with(mut self, name: &'static str, value: impl Into<Value>) -> Draft {
         self.values.push((name, value.into()));
         self
     }
 
     /// Adds the index and the term of an entry, under these two names.
-    pub fn with_entry(self, [index, term]: [&'static str; 2], entry: EntryId) -> Draft {
+    pub(super) fn with_entry(self, [index, term]: [&'static str; 2], entry: EntryId) -> Draft {
         self.with(index, entry.index).with(term, entry.term)
     }
 
     /// Adds a reason, if there is room for it.
-    pub fn because(mut self, key: &'static str, pins: impl IntoIterator<Item = Pin>) -> Draft {
+    pub(super) fn because(mut self, key: &'static str, pins: impl IntoIterator<Item = Pin>) -> Draft {
         if self.grounds.len() < GROUNDS_MAX {
             self.grounds.push(DraftGround { key, is_skipped: false, pins: pins.into_iter().collect() });
         }
@@ -97,7 +97,7 @@ impl Draft {
 
     /// Adds a requirement that the server did not check. If there is no room, it replaces the last
     /// ordinary reason.
-    pub fn skipping(mut self, key: &'static str, pins: impl IntoIterator<Item = Pin>) -> Draft {
+    pub(super) fn skipping(mut self, key: &'static str, pins: impl IntoIterator<Item = Pin>) -> Draft {
         if self.grounds.iter().any(|ground| ground.is_skipped && ground.key == key) {
             return self;
         }
@@ -110,14 +110,14 @@ impl Draft {
         self
     }
 
-    pub fn decided_by(mut self, function: Decision) -> Draft {
+    pub(super) fn decided_by(mut self, function: Decision) -> Draft {
         self.functions.push(function);
         self
     }
 
     /// If user code has replaced one of the functions, names it in place of one reason. The reason that
     /// stays is a skipped one, or else the one that points at the most values.
-    pub fn naming_user_code(mut self, code: Option<dsl::Program>) -> Draft {
+    pub(super) fn naming_user_code(mut self, code: Option<dsl::Program>) -> Draft {
         self.functions.retain(|function| code.is_some_and(|code| code.source(*function as usize).is_some()));
         if self.functions.is_empty() {
             return self;

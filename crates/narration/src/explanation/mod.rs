@@ -28,7 +28,7 @@ use draft::Draft;
 use simulation::sim::{Cause, Detail, Sim, TraceEvent};
 
 pub use draft::Decided;
-pub use replication::withholds_commit;
+pub(crate) use replication::withholds_commit;
 
 /// The most telling decision of an event, if it has one. `tracker` must not have seen the event yet.
 pub fn decision(sim: &Sim, event: &TraceEvent, tracker: &ChangeTracker) -> Option<Decided> {

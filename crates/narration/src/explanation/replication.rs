@@ -11,7 +11,7 @@ use super::{Context, Draft, entry_pin, requiring_majority};
 const PREV: [&str; 2] = ["prev", "prev-term"];
 
 /// Whether a leader has enough copies of an entry, but does not commit it because it is from an older term.
-pub fn withholds_commit(leader: &Node, index: Index, holders: u8) -> bool {
+pub(crate) fn withholds_commit(leader: &Node, index: Index, holders: u8) -> bool {
     let is_old = leader.log().id_at(index).is_some_and(|id| id.term != leader.term());
     is_old && index > leader.commit_index() && holders >= leader.copies_needed()
 }

@@ -11,7 +11,7 @@ use crate::ChangeTracker;
 use crate::ledger::Ledger;
 use crate::steps::{self, routine, state};
 
-pub fn of(
+pub(super) fn of(
     sim: &Sim,
     event: &TraceEvent,
     line: &Line,

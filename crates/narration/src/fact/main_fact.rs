@@ -17,7 +17,7 @@ use crate::ledger::{Charge, Ledger, purchase_of};
 use crate::steps::{routine, state};
 
 /// Records an event in the ledger, and returns its most important fact.
-pub fn record(sim: &Sim, event: &TraceEvent, ledger: &mut Ledger) -> Option<Fact> {
+pub(super) fn record(sim: &Sim, event: &TraceEvent, ledger: &mut Ledger) -> Option<Fact> {
     // Lessons 1 and 2 have machines instead of a cluster.
     if sim.machines().is_some() {
         return None;

@@ -13,14 +13,14 @@ use crate::event_list::has_note;
 const BROADCASTS_MAX: usize = 8;
 
 #[derive(Clone, Debug, Default)]
-pub struct Broadcasts {
+pub(super) struct Broadcasts {
     /// The line of the first receiver of each recent broadcast, without that server's name. The oldest comes first.
     reactions: Vec<Line>,
 }
 
 impl Broadcasts {
     /// Records a line. If another server has just done the same, returns the number of that event.
-    pub fn record(&mut self, sim: &Sim, event: &TraceEvent, line: &Line) -> Option<u64> {
+    pub(super) fn record(&mut self, sim: &Sim, event: &TraceEvent, line: &Line) -> Option<u64> {
         // After a command, and in each phase of an election, the same reaction is news again.
         let is_new_phase =
             matches!(line.kind, EventKind::StartsPreVote | EventKind::Campaigns | EventKind::Leads);

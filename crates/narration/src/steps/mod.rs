@@ -9,7 +9,7 @@
 //! sets. `tests/it/sentences.rs` checks each headline against its frame.
 
 mod broadcasts;
-pub mod routine;
+pub(crate) mod routine;
 pub mod state;
 
 use model::command::Command;

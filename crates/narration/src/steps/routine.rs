@@ -13,7 +13,7 @@ use crate::event_list::has_note;
 use crate::explanation::withholds_commit;
 
 /// Whether a line without a headline reports something that is no decision, or a decision without effect.
-pub fn is_routine(sim: &Sim, event: &TraceEvent, report: &Report) -> bool {
+pub(crate) fn is_routine(sim: &Sim, event: &TraceEvent, report: &Report) -> bool {
     match report.line.kind {
         EventKind::Synced | EventKind::Waits | EventKind::SendsAgain | EventKind::CountsVote => true,
         EventKind::Arrives => !has_note(&event.details, |note| matches!(note, Note::GoesBack { .. })),
@@ -48,7 +48,7 @@ fn is_late_vote(sim: &Sim, note: &Note) -> bool {
 }
 
 /// Whether the Story view tells a line that is about neither a purchase nor an election.
-pub fn concerns_story(sim: &Sim, event: &TraceEvent, line: &Line) -> bool {
+pub(crate) fn concerns_story(sim: &Sim, event: &TraceEvent, line: &Line) -> bool {
     use EventKind::*;
     match line.kind {
         AsksViewAgain | ConfirmsLead | KnowsRequest | QueueFull | RefusesGivenUp => true,
@@ -71,7 +71,7 @@ fn is_mere_acceptance(detail: &Detail) -> bool {
 }
 
 /// False for the elections and copies that would mean nothing to a viewer.
-pub fn is_worth_telling(sim: &Sim, fact: &Fact) -> bool {
+pub(crate) fn is_worth_telling(sim: &Sim, fact: &Fact) -> bool {
     match *fact {
         // Of several pre-votes at once, only the first is told.
         Fact::PreVote { server } => !has_other_pre_vote(sim, server) && elections_matter(sim),
@@ -96,7 +96,7 @@ fn has_other_pre_vote(sim: &Sim, server: ServerId) -> bool {
 }
 
 /// Whether a fact is about a single customer's request. A crowd causes too many of those to tell.
-pub fn concerns_one_customer(fact: &Fact) -> bool {
+pub(crate) fn concerns_one_customer(fact: &Fact) -> bool {
     use Fact::*;
     match fact {
         Retries { .. } | RequestLost { .. } | Redirects { .. } | Copies { .. } | Commits { .. } => true,

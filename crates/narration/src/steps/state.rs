@@ -11,7 +11,7 @@ use simulation::sim::{self, Content, Sim};
 use crate::ledger::purchase_of;
 
 /// The most important fact about the cluster. `None` if there is no cluster.
-pub fn describe(sim: &Sim) -> Option<Fact> {
+pub(crate) fn describe(sim: &Sim) -> Option<Fact> {
     if sim.servers().count() == 0 {
         return None;
     }
@@ -60,7 +60,7 @@ fn describe_with_leader(sim: &Sim, node: &Node) -> Fact {
 }
 
 /// Replaces `Crashes` with `Stuck` if too few servers are left running, unless the cluster has only one member. Any other fact stays as it is.
-pub fn or_consequence(sim: &Sim, fact: Fact) -> Fact {
+pub(crate) fn or_consequence(sim: &Sim, fact: Fact) -> Fact {
     if matches!(fact, Fact::Crashes { .. })
         && let Some(state) = describe(sim)
         && matches!(state, Fact::Stuck(Stuck::FewRunning { of: 2.., .. }))
@@ -71,7 +71,7 @@ pub fn or_consequence(sim: &Sim, fact: Fact) -> Fact {
 }
 
 /// Whether the fact of a step still fits the state.
-pub fn is_true(sim: &Sim, fact: &Fact) -> bool {
+pub(crate) fn is_true(sim: &Sim, fact: &Fact) -> bool {
     match *fact {
         Fact::Commits { leader, index, .. } => sale(sim, leader, Index(index)).as_ref() == Some(fact),
         Fact::Copies { leader, .. } => as_leader(sim, leader).is_some_and(is_copying),
@@ -130,7 +130,7 @@ pub fn is_true(sim: &Sim, fact: &Fact) -> bool {
 }
 
 /// The fact for the purchase at this index, if `leader` has committed it.
-pub fn sale(sim: &Sim, leader: ServerId, index: Index) -> Option<Fact> {
+pub(crate) fn sale(sim: &Sim, leader: ServerId, index: Index) -> Option<Fact> {
     // A leader that has committed nothing of its own term does not know how many servers have the entry.
     let node = as_leader(sim, leader)?;
     if node.commit_index() < index || !node.has_committed_in_own_term() {
@@ -159,7 +159,7 @@ pub fn sale(sim: &Sim, leader: ServerId, index: Index) -> Option<Fact> {
 }
 
 /// The fact that a leader is replicating a purchase.
-pub fn copies(sim: &Sim, leader: &Node) -> Fact {
+pub(crate) fn copies(sim: &Sim, leader: &Node) -> Fact {
     let receivers = reached(sim, leader).count();
     let reach = if receivers < leader.copies_needed().into() {
         Reach::TooFew
@@ -172,7 +172,7 @@ pub fn copies(sim: &Sim, leader: &Node) -> Fact {
 }
 
 /// The members that are running and get this server's messages, itself included.
-pub fn reached<'a>(sim: &'a Sim, node: &'a Node) -> impl Iterator<Item = &'a Node> {
+pub(crate) fn reached<'a>(sim: &'a Sim, node: &'a Node) -> impl Iterator<Item = &'a Node> {
     sim.nodes()
         .filter(move |(id, _)| {
             node.members().contains(*id) && !sim.server(*id).paused && has_link(sim, node, *id)
@@ -181,13 +181,13 @@ pub fn reached<'a>(sim: &'a Sim, node: &'a Node) -> impl Iterator<Item = &'a Nod
 }
 
 /// The members that get this server's messages and can answer them, itself included.
-pub fn heard<'a>(sim: &'a Sim, node: &'a Node) -> impl Iterator<Item = &'a Node> {
+pub(crate) fn heard<'a>(sim: &'a Sim, node: &'a Node) -> impl Iterator<Item = &'a Node> {
     reached(sim, node)
         .filter(|peer| reached(sim, peer).any(|receiver| receiver.config().id == node.config().id))
 }
 
 /// Why this server would start no election if its timer fired now. Its peers may still refuse the pre-vote.
-pub fn obstacle(sim: &Sim, server: ServerId) -> Option<Obstacle> {
+pub(crate) fn obstacle(sim: &Sim, server: ServerId) -> Option<Obstacle> {
     let node = sim.node(server)?;
     if matches!(node.role(), Role::Leader(_)) {
         Some(Obstacle::Leads)
@@ -203,7 +203,7 @@ pub fn obstacle(sim: &Sim, server: ServerId) -> Option<Obstacle> {
 }
 
 /// The fact that a server asks for votes. `by_timer` says that its election timer has just fired.
-pub fn campaign(sim: &Sim, server: ServerId, by_timer: bool) -> Option<Fact> {
+pub(crate) fn campaign(sim: &Sim, server: ServerId, by_timer: bool) -> Option<Fact> {
     let term = sim.node(server)?.term();
     let rivals =
         candidates(sim).filter(|(id, node)| *id != server && node.term() == term).map(|(id, _)| id).collect();
@@ -211,7 +211,7 @@ pub fn campaign(sim: &Sim, server: ServerId, by_timer: bool) -> Option<Fact> {
 }
 
 /// The fact that a server has won an election.
-pub fn win(sim: &Sim, leader: ServerId, term: Term, votes: u8) -> Option<Fact> {
+pub(crate) fn win(sim: &Sim, leader: ServerId, term: Term, votes: u8) -> Option<Fact> {
     Some(Fact::Wins {
         leader,
         votes,
@@ -222,12 +222,12 @@ pub fn win(sim: &Sim, leader: ServerId, term: Term, votes: u8) -> Option<Fact> {
 }
 
 /// `None` if the server is down.
-pub fn role(sim: &Sim, server: ServerId) -> Option<&Role> {
+pub(crate) fn role(sim: &Sim, server: ServerId) -> Option<&Role> {
     sim.node(server).map(Node::role)
 }
 
 /// The server's node, if it acts as the leader of any term.
-pub fn as_leader(sim: &Sim, server: ServerId) -> Option<&Node> {
+pub(crate) fn as_leader(sim: &Sim, server: ServerId) -> Option<&Node> {
     sim.node(server).filter(|node| matches!(node.role(), Role::Leader(_)))
 }
 

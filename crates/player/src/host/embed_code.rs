@@ -204,7 +204,13 @@ impl EmbedCode {
 
     /// The code for a slide whose presses the deck counts. `script` is the URL of `embed.js`. If that or the page
     /// is missing, the slide shows its title and the sentence `needs`.
-    pub fn counted_slide(&self, target: EmbedTarget, script: &str, presses: u16, needs: &str) -> String {
+    pub(crate) fn counted_slide(
+        &self,
+        target: EmbedTarget,
+        script: &str,
+        presses: u16,
+        needs: &str,
+    ) -> String {
         let url = self.url(EmbedTarget::Html);
         let [script, url, title, needs] = [script, &url, &self.title, needs].map(Escaped);
         let attributes = format!(r#"href="{url}" presses="{presses}" label="{title}""#);

@@ -8,7 +8,7 @@ use model::lesson::LessonId;
 use model::time::{AT_MS_MAX, Time};
 
 /// The maximum size of a message, as JSON.
-pub const BYTES_MAX: usize = 8 * 1024;
+pub(crate) const BYTES_MAX: usize = 8 * 1024;
 
 /// The maximum nesting depth. The deepest valid message is a partition: an object with a list of lists.
 const DEPTH_MAX: usize = 3;

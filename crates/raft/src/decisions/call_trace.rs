@@ -71,7 +71,7 @@ pub fn trace_calls<T>(work: impl FnOnce() -> T) -> (T, Vec<TracedCall>) {
 }
 
 /// Runs `work` with tracing suspended. This is for hypothetical calls, whose results no server acts on.
-pub fn without_tracing<T>(work: impl FnOnce() -> T) -> T {
+pub(crate) fn without_tracing<T>(work: impl FnOnce() -> T) -> T {
     let calls = TRACE.take();
     let result = work();
     TRACE.set(calls);

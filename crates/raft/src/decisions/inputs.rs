@@ -7,32 +7,32 @@ use std::ops;
 use model::ids::{EntryId, ServerId};
 
 /// A server's ID as a number, counted from 1. `None` becomes 0.
-pub fn number(server: Option<ServerId>) -> i64 {
+pub(crate) fn number(server: Option<ServerId>) -> i64 {
     server.map_or(0, |id| i64::from(id.index()) + 1)
 }
 
 /// A server that asks for votes, and the last entry of its log.
-pub struct Candidate {
+pub(crate) struct Candidate {
     pub id: i64,
     pub last_term: i64,
     pub last_index: i64,
 }
 
 #[derive(Clone, Copy)]
-pub struct Voter {
+pub(crate) struct Voter {
     /// The candidate that this server has voted for in this term, or 0.
     pub voted_for: i64,
     pub last_term: i64,
     pub last_index: i64,
 }
 
-pub struct Message {
+pub(crate) struct Message {
     pub term: i64,
     /// Whether the message is for replication rather than an election (`generation=ignored` only).
     pub is_about_log: bool,
 }
 
-pub struct Server {
+pub(crate) struct Server {
     pub term: i64,
     /// Whether this server is the leader (`generation=ignored` only).
     pub leads: bool,
@@ -40,7 +40,7 @@ pub struct Server {
 
 /// The index of a log entry, and the term of the leader that wrote it.
 #[derive(Default)]
-pub struct Entry {
+pub(crate) struct Entry {
     pub index: i64,
     pub term: i64,
 }
@@ -51,7 +51,7 @@ impl From<EntryId> for Entry {
     }
 }
 
-pub struct FollowerLog {
+pub(crate) struct FollowerLog {
     pub last_index: i64,
     /// The term of the follower's own entry at the index being checked, or -1 if it has none.
     pub term_there: i64,
@@ -59,7 +59,7 @@ pub struct FollowerLog {
     pub is_in_snapshot: bool,
 }
 
-pub struct Replica {
+pub(crate) struct Replica {
     pub last_index: i64,
     /// The last index up to which this log is known to match the leader's.
     pub same_upto: i64,
@@ -67,7 +67,7 @@ pub struct Replica {
     pub commit_index: i64,
 }
 
-pub struct Log {
+pub(crate) struct Log {
     pub last_index: i64,
     /// The last index that is durable on disk.
     pub synced_index: i64,
@@ -75,48 +75,47 @@ pub struct Log {
     pub is_leaders: bool,
 }
 
-pub struct Request {
+pub(crate) struct Request {
     pub number: i64,
     /// True if the request is about to be applied from the log, false if it has just arrived.
     pub is_in_log: bool,
 }
 
-pub struct Client {
+pub(crate) struct Client {
     /// The numbers of the client's requests that have been applied. Those whose replies it no longer
     /// needs may be missing.
     pub done: List,
 }
 
-pub struct QueueLength {
+pub(crate) struct QueueLength {
     pub waiting: i64,
     pub limit: i64,
 }
 
-pub struct Customer {
+pub(crate) struct Customer {
     pub money: i64,
 }
 
-pub struct Stock {
+pub(crate) struct Stock {
     /// How many times the seller could supply the requested quantity.
     pub stock: i64,
 }
 
 /// A list of numbers, indexed from 0, with the same methods as lists in user code.
-pub struct List(pub Vec<i64>);
+pub(crate) struct List(pub Vec<i64>);
 
-#[expect(clippy::len_without_is_empty, reason = "no decision asks that")]
 impl List {
-    pub fn len(&self) -> i64 {
+    pub(crate) fn len(&self) -> i64 {
         self.0.len() as i64
     }
 
-    pub fn sorted(&self) -> List {
+    pub(crate) fn sorted(&self) -> List {
         let mut numbers = self.0.clone();
         numbers.sort_unstable();
         List(numbers)
     }
 
-    pub fn contains(&self, number: i64) -> bool {
+    pub(crate) fn contains(&self, number: i64) -> bool {
         self.0.contains(&number)
     }
 }

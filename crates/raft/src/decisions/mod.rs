@@ -18,7 +18,7 @@
 //! results. A wrong rule or the user's own code ([`user_code`]) can give another answer.
 
 mod call_trace;
-pub mod inputs;
+pub(crate) mod inputs;
 mod questions;
 mod timeout_range;
 mod user_code;
@@ -27,15 +27,16 @@ use std::cmp::min;
 
 use inputs::*;
 
-pub use call_trace::{TracedCall, trace_calls, without_tracing};
-pub use questions::*;
+pub(crate) use call_trace::without_tracing;
+pub use call_trace::{TracedCall, trace_calls};
+pub(crate) use questions::*;
 pub(crate) use timeout_range::timer_range;
 pub use timeout_range::{TimeoutFlaw, TimeoutRange};
 
 /// Decides whether this candidate gets the server's vote. A server votes for only one candidate per
 /// term, and only if that candidate's log is at least as up to date as its own (Raft paper, section
 /// 5.4.1).
-pub fn grants_vote(candidate: &Candidate, me: &Voter) -> bool {
+pub(crate) fn grants_vote(candidate: &Candidate, me: &Voter) -> bool {
     if me.voted_for != 0 && me.voted_for != candidate.id {
         return false;
     }
@@ -48,7 +49,7 @@ pub fn grants_vote(candidate: &Candidate, me: &Voter) -> bool {
 /// Decides how to react to the term in a message. If it is newer, the server joins that term before it
 /// handles the message. If it is older, the server refuses the message, which tells the sender that it
 /// is out of date (Raft paper, section 5.1).
-pub fn on_message(message: &Message, me: &Server) -> &'static str {
+pub(crate) fn on_message(message: &Message, me: &Server) -> &'static str {
     if message.term > me.term {
         return "join";
     }
@@ -62,7 +63,7 @@ pub fn on_message(message: &Message, me: &Server) -> &'static str {
 /// for several heartbeats, and for an election with slow messages and disks. `random` is drawn again
 /// each time, from 0 to `shortest`, so that two servers rarely campaign at once (Raft paper, section
 /// 5.2).
-pub fn election_timeout(shortest: i64, random: i64) -> i64 {
+pub(crate) fn election_timeout(shortest: i64, random: i64) -> i64 {
     shortest + random
 }
 
@@ -74,19 +75,19 @@ pub fn is_majority(count: i64, servers: i64) -> bool {
 
 /// Decides whether a follower may append the leader's new entries, which come after `previous`. If the
 /// follower has that entry, the two logs are identical up to it (Raft paper, section 5.3).
-pub fn fits(previous: &Entry, me: &FollowerLog) -> bool {
+pub(crate) fn fits(previous: &Entry, me: &FollowerLog) -> bool {
     me.term_there == previous.term
 }
 
 /// Returns the last index that the server may acknowledge. Entries that are not synced to disk can be
 /// lost in a crash.
-pub fn confirmed(log: &Log) -> i64 {
+pub(crate) fn confirmed(log: &Log) -> i64 {
     log.synced_index
 }
 
 /// Returns the last index that a majority has. `copies` holds the last index that each server has. For
 /// 2, 4, 5, 7 and 7 the result is 5, because three of the five servers have that entry.
-pub fn committed(copies: &List) -> i64 {
+pub(crate) fn committed(copies: &List) -> i64 {
     let sorted = copies.sorted();
     sorted[(copies.len() - 1) / 2]
 }
@@ -94,31 +95,31 @@ pub fn committed(copies: &List) -> i64 {
 /// Decides whether the leader may commit an entry that a majority has. An entry from an earlier term
 /// could still be replaced, so it is committed only together with the first entry of the leader's own
 /// term (Raft paper, section 5.4.2 and figure 8).
-pub fn may_commit(entry: &Entry, me: &Server) -> bool {
+pub(crate) fn may_commit(entry: &Entry, me: &Server) -> bool {
     entry.term == me.term
 }
 
 /// Returns the last index that a follower may apply. The leader has committed up to `leader_commit`, but
 /// the follower's entries after `same_upto` may differ from the leader's and still be replaced.
-pub fn follower_commit(leader_commit: i64, me: &Replica) -> i64 {
+pub(crate) fn follower_commit(leader_commit: i64, me: &Replica) -> i64 {
     min(leader_commit, me.same_upto)
 }
 
 /// Decides what the leader tells a client whose request has just arrived: wait, or busy if the queue is
 /// full. It must not say "done" before the request is committed.
-pub fn on_request(queue: &QueueLength) -> &'static str {
+pub(crate) fn on_request(queue: &QueueLength) -> &'static str {
     if queue.waiting < queue.limit { "wait" } else { "busy" }
 }
 
 /// Decides whether this request has been applied before. If so, the client gets the cached reply and
 /// nothing else happens.
-pub fn already_done(request: &Request, client: &Client) -> bool {
+pub(crate) fn already_done(request: &Request, client: &Client) -> bool {
     client.done.contains(request.number)
 }
 
 /// Decides whether a purchase succeeds: the customer must have enough money, and the item must be in
 /// stock.
-pub fn may_buy(customer: &Customer, price: i64, shop: &Stock) -> bool {
+pub(crate) fn may_buy(customer: &Customer, price: i64, shop: &Stock) -> bool {
     customer.money >= price && shop.stock > 0
 }
 

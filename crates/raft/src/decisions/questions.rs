@@ -9,14 +9,14 @@ use super::user_code::UserDefined;
 use super::*;
 use crate::{Node, wrong_rules};
 
-pub trait Question: UserDefined {
+pub(crate) trait Question: UserDefined {
     /// The built-in result under these rules. It differs from the correct one only under a wrong rule.
     fn answer(&self, rules: &Rules) -> Self::Answer;
 }
 
 /// Makes a decision, using user code if it defines the function and the built-in rules otherwise.
 /// Servers and observers must both call this, so that they get the same results.
-pub fn ask<Q: Question>(rules: &Rules, question: Q) -> Q::Answer {
+pub(crate) fn ask<Q: Question>(rules: &Rules, question: Q) -> Q::Answer {
     let Some(user_result) = rules.written.and_then(|code| question.run_user_code(code)) else {
         return question.answer(rules);
     };
@@ -30,7 +30,7 @@ impl Node {
     }
 }
 
-pub struct GrantsVote(pub Candidate, pub Voter);
+pub(crate) struct GrantsVote(pub Candidate, pub Voter);
 
 impl Question for GrantsVote {
     fn answer(&self, rules: &Rules) -> bool {
@@ -42,7 +42,7 @@ impl Question for GrantsVote {
     }
 }
 
-pub struct OnMessage(pub Message, pub Server);
+pub(crate) struct OnMessage(pub Message, pub Server);
 
 impl Question for OnMessage {
     fn answer(&self, rules: &Rules) -> &'static str {
@@ -54,7 +54,7 @@ impl Question for OnMessage {
     }
 }
 
-pub struct ElectionTimeout {
+pub(crate) struct ElectionTimeout {
     pub shortest: i64,
     pub random: i64,
 }
@@ -68,7 +68,7 @@ impl Question for ElectionTimeout {
     }
 }
 
-pub struct IsMajority {
+pub(crate) struct IsMajority {
     pub count: i64,
     pub servers: i64,
     /// How many servers have replied recently (`quorum=of-the-living` only).
@@ -84,7 +84,7 @@ impl Question for IsMajority {
     }
 }
 
-pub struct Fits(pub Entry, pub FollowerLog);
+pub(crate) struct Fits(pub Entry, pub FollowerLog);
 
 impl Question for Fits {
     fn answer(&self, rules: &Rules) -> bool {
@@ -96,7 +96,7 @@ impl Question for Fits {
     }
 }
 
-pub struct Confirmed(pub Log);
+pub(crate) struct Confirmed(pub Log);
 
 impl Question for Confirmed {
     fn answer(&self, rules: &Rules) -> i64 {
@@ -110,7 +110,7 @@ impl Question for Confirmed {
     }
 }
 
-pub struct Committed {
+pub(crate) struct Committed {
     pub copies: List,
     /// How many servers have answered recently (`quorum=of-the-living` only).
     pub living: i64,
@@ -128,7 +128,7 @@ impl Question for Committed {
     }
 }
 
-pub struct MayCommit(pub Entry, pub Server);
+pub(crate) struct MayCommit(pub Entry, pub Server);
 
 impl Question for MayCommit {
     fn answer(&self, rules: &Rules) -> bool {
@@ -140,7 +140,7 @@ impl Question for MayCommit {
     }
 }
 
-pub struct FollowerCommit(pub i64, pub Replica);
+pub(crate) struct FollowerCommit(pub i64, pub Replica);
 
 impl Question for FollowerCommit {
     fn answer(&self, rules: &Rules) -> i64 {
@@ -152,7 +152,7 @@ impl Question for FollowerCommit {
     }
 }
 
-pub struct OnRequest(pub QueueLength);
+pub(crate) struct OnRequest(pub QueueLength);
 
 impl Question for OnRequest {
     fn answer(&self, rules: &Rules) -> &'static str {
@@ -164,7 +164,7 @@ impl Question for OnRequest {
     }
 }
 
-pub struct AlreadyDone(pub Request, pub Client);
+pub(crate) struct AlreadyDone(pub Request, pub Client);
 
 impl Question for AlreadyDone {
     fn answer(&self, rules: &Rules) -> bool {
@@ -176,7 +176,7 @@ impl Question for AlreadyDone {
     }
 }
 
-pub struct MayBuy(pub Customer, pub i64, pub Stock);
+pub(crate) struct MayBuy(pub Customer, pub i64, pub Stock);
 
 impl Question for MayBuy {
     fn answer(&self, _: &Rules) -> bool {

@@ -15,9 +15,9 @@ use super::*;
 
 /// The longest election timeout that user code can choose, in milliseconds. In a run, this is
 /// effectively forever.
-pub const TIMEOUT_MAX: i64 = 60_000;
+pub(super) const TIMEOUT_MAX: i64 = 60_000;
 
-pub trait UserDefined {
+pub(crate) trait UserDefined {
     type Answer: PartialEq + Debug;
 
     /// Runs the user's function. Returns `None` if the code does not define it.

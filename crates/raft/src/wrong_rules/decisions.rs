@@ -5,7 +5,7 @@ use model::rules::{Bug, Commit, Dedupe, LogCheck, Quorum, Rules, Votes};
 use crate::decisions as correct;
 use crate::decisions::inputs::*;
 
-pub fn grants_vote(candidate: &Candidate, me: &Voter, rules: &Rules) -> bool {
+pub(crate) fn grants_vote(candidate: &Candidate, me: &Voter, rules: &Rules) -> bool {
     let voted_for = if rules.votes == Votes::Many { 0 } else { me.voted_for };
     let has_vote = voted_for == 0 || voted_for == candidate.id;
     match rules.log_check {
@@ -15,11 +15,11 @@ pub fn grants_vote(candidate: &Candidate, me: &Voter, rules: &Rules) -> bool {
     }
 }
 
-pub fn ignore_term(message: &Message, me: &Server) -> &'static str {
+pub(crate) fn ignore_term(message: &Message, me: &Server) -> &'static str {
     if message.term > me.term && !me.leads { "join" } else { "obey" }
 }
 
-pub fn committed(copies: &List, living: i64, rules: &Rules) -> i64 {
+pub(crate) fn committed(copies: &List, living: i64, rules: &Rules) -> i64 {
     let last = copies.len() - 1;
     let index = match (rules.commit, rules.quorum) {
         (Commit::NthAscending, _) => copies.len() / 2,
@@ -31,7 +31,7 @@ pub fn committed(copies: &List, living: i64, rules: &Rules) -> i64 {
     if rules.bug == Bug::UnsortedIndexes { copies[last - index] } else { copies.sorted()[index] }
 }
 
-pub fn already_done(request: &Request, client: &Client, dedupe: Dedupe) -> bool {
+pub(crate) fn already_done(request: &Request, client: &Client, dedupe: Dedupe) -> bool {
     match dedupe {
         Dedupe::Off => false,
         // These rules check for duplicates only when the request arrives.

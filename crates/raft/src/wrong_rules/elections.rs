@@ -9,7 +9,12 @@ use crate::{Body, Message, Node, Note, Outbox, Role};
 
 /// Decides a vote by the vote of the old term, and replies in that term, so the candidate ignores the reply.
 /// Returns whether the message was a vote request from a newer term.
-pub fn answer_before_adopting(node: &mut Node, from: ServerId, message: &Message, out: &mut Outbox) -> bool {
+pub(crate) fn answer_before_adopting(
+    node: &mut Node,
+    from: ServerId,
+    message: &Message,
+    out: &mut Outbox,
+) -> bool {
     let (Body::RequestVote { last } | Body::TransferVote { last }) = message.body else { return false };
     let newer = message.term > node.term && node.should_adopt(from, &message.body);
     if newer {
@@ -23,7 +28,7 @@ pub fn answer_before_adopting(node: &mut Node, from: ServerId, message: &Message
 
 /// Presumes the peers dead that have not replied by now, and wins with a majority of the rest. Returns
 /// whether the server has such a majority.
-pub fn win_among_the_living(node: &mut Node, out: &mut Outbox) -> bool {
+pub(crate) fn win_among_the_living(node: &mut Node, out: &mut Outbox) -> bool {
     match &node.role {
         Role::PreCandidate(it) if node.are_enough_of(it.willing.len() as u8, &it.answered) => {
             node.campaign(out)
@@ -36,7 +41,7 @@ pub fn win_among_the_living(node: &mut Node, out: &mut Outbox) -> bool {
     true
 }
 
-pub fn count_every_copy_of_vote(node: &mut Node, from: ServerId, out: &mut Outbox) {
+pub(crate) fn count_every_copy_of_vote(node: &mut Node, from: ServerId, out: &mut Outbox) {
     skip(Check::CountOnce, out);
     let Role::Candidate(candidate) = &mut node.role else { return };
     candidate.counted_again += u8::from(!candidate.votes.insert(from));
@@ -44,7 +49,7 @@ pub fn count_every_copy_of_vote(node: &mut Node, from: ServerId, out: &mut Outbo
 }
 
 /// Joins the term that a pre-candidate only asks about.
-pub fn raise_term_for_pre_vote(node: &mut Node, from: ServerId, asked: Term, out: &mut Outbox) {
+pub(crate) fn raise_term_for_pre_vote(node: &mut Node, from: ServerId, asked: Term, out: &mut Outbox) {
     if !node.leader_is_alive() {
         skip(Check::PreVoteKeepsTerm, out);
         node.adopt_term(asked.next(), from, out);
@@ -52,7 +57,7 @@ pub fn raise_term_for_pre_vote(node: &mut Node, from: ServerId, asked: Term, out
 }
 
 /// Delays this server's own campaign, although it has refused the vote.
-pub fn reset_timer(node: &Node, out: &mut Outbox) {
+pub(crate) fn reset_timer(node: &Node, out: &mut Outbox) {
     if !node.is_leader() {
         skip(Check::KeepTimer, out);
         node.restart_election_timer(out);
@@ -60,13 +65,13 @@ pub fn reset_timer(node: &Node, out: &mut Outbox) {
 }
 
 /// Lets the server vote again in the same term.
-pub fn forget_vote(node: &mut Node, out: &mut Outbox) {
+pub(crate) fn forget_vote(node: &mut Node, out: &mut Outbox) {
     skip(Check::KeepVote, out);
     node.voted_for = None;
 }
 
 /// Whether the server keeps leading or campaigning, although another one leads.
-pub fn ignores_leader(node: &Node, from: ServerId, out: &mut Outbox) -> bool {
+pub(crate) fn ignores_leader(node: &Node, from: ServerId, out: &mut Outbox) -> bool {
     if node.has_wrong_rule(TermRule::Ignored) && node.is_leader() {
         out.note(Note::IgnoresRival { from });
         return true;

@@ -17,7 +17,7 @@ use crate::shop::{Account, Outcome};
 use crate::{Effect, Node, Note, Outbox, Reply, Write};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct InPlace {
+pub(crate) struct InPlace {
     /// Purchases on their way to the disk, oldest first. Only the first one is being written.
     purchases: VecDeque<Purchase>,
     /// The accounts on disk, once all writes so far are durable.
@@ -34,13 +34,13 @@ struct Purchase {
 }
 
 impl InPlace {
-    pub fn is_writing(&self) -> bool {
+    pub(crate) fn is_writing(&self) -> bool {
         !self.purchases.is_empty()
     }
 }
 
 /// Starts to write a purchase to disk. The client gets its answer after the last write.
-pub fn overwrite(node: &mut Node, client: ClientId, number: RequestNumber, out: &mut Outbox) {
+pub(crate) fn overwrite(node: &mut Node, client: ClientId, number: RequestNumber, out: &mut Outbox) {
     skip(Check::LogFirst, out);
     let account = |owner: Owner| node.shop.accounts().get(&owner).cloned().unwrap_or_default();
     let (customer, shop) = (client.owner(), account(Owner::Shop));
@@ -70,7 +70,7 @@ fn write_next_step(node: &mut Node, out: &mut Outbox) {
 
 /// The disk has completed all writes up to `durable`. If the current step is among them, the
 /// next one follows. After the last step the client gets its answer.
-pub fn continue_writing(node: &mut Node, durable: WriteId, out: &mut Outbox) {
+pub(crate) fn continue_writing(node: &mut Node, durable: WriteId, out: &mut Outbox) {
     let Some(purchase) = node.wrong.in_place.purchases.front_mut() else { return };
     if purchase.writing.is_none_or(|writing| writing > durable) {
         return;

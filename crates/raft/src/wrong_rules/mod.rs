@@ -5,7 +5,7 @@
 
 mod decisions;
 mod elections;
-pub mod in_place;
+pub(crate) mod in_place;
 mod replication;
 mod requests;
 
@@ -14,13 +14,13 @@ use model::ids::Index;
 
 use crate::{Note, Outbox};
 
-pub use decisions::*;
-pub use elections::*;
-pub use replication::*;
-pub use requests::*;
+pub(crate) use decisions::*;
+pub(crate) use elections::*;
+pub(crate) use replication::*;
+pub(crate) use requests::*;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct State {
+pub(crate) struct State {
     /// Under `log=replay-anonymous`, the last entry that was recovered after a restart.
     pub anonymous_upto: Index,
     pub in_place: in_place::InPlace,
@@ -28,12 +28,12 @@ pub struct State {
 
 impl State {
     /// Whether an entry is applied as if its client were unknown, so that a retry looks like a new request.
-    pub fn replays_anonymously(&self, index: Index) -> bool {
+    pub(crate) fn replays_anonymously(&self, index: Index) -> bool {
         index <= self.anonymous_upto
     }
 }
 
 /// Tells observers that the server omits a check, so that the Raft view can strike it out.
-pub fn skip(check: Check, out: &mut Outbox) {
+pub(crate) fn skip(check: Check, out: &mut Outbox) {
     out.note(Note::Skips(check));
 }

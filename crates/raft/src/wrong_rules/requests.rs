@@ -16,7 +16,7 @@ type Replies = SortedMap<RequestNumber, Outcome>;
 
 /// Appends the request to this server's own log, applies it and replies, all without replicating it first.
 /// Then it sends the entry to the others, which may already have another entry at that index.
-pub fn write_without_leading(node: &mut Node, client: ClientId, request: Request, out: &mut Outbox) {
+pub(crate) fn write_without_leading(node: &mut Node, client: ClientId, request: Request, out: &mut Outbox) {
     let Request { number, first_outstanding, trade } = request;
     let dedupe = node.config.rules.dedupe;
     let mut payloads =
@@ -37,7 +37,7 @@ pub fn write_without_leading(node: &mut Node, client: ClientId, request: Request
 }
 
 /// Decides the request by the current accounts, and appends it together with that decision.
-pub fn decide_and_append(node: &mut Node, client: ClientId, request: Request, out: &mut Outbox) {
+pub(crate) fn decide_and_append(node: &mut Node, client: ClientId, request: Request, out: &mut Outbox) {
     let outcome = node.shop.check(client.owner(), request.trade, &node.config.rules);
     out.note(Note::DecidesBeforeWriting { client, number: request.number, outcome });
     node.accept_request(client, request.number, out);
@@ -45,12 +45,12 @@ pub fn decide_and_append(node: &mut Node, client: ClientId, request: Request, ou
 }
 
 /// Whether the entry `last` is committed. Another wrong rule may have removed it, and then it never will be.
-pub fn is_committed(node: &Node, last: Index) -> bool {
+pub(crate) fn is_committed(node: &Node, last: Index) -> bool {
     last.min(node.log.last().index) <= node.commit_index
 }
 
 /// Saves a reply in the replicated state only in part, or not at all.
-pub fn save_reply(replies: &mut Replies, number: RequestNumber, outcome: Outcome, dedupe: Dedupe) {
+pub(crate) fn save_reply(replies: &mut Replies, number: RequestNumber, outcome: Outcome, dedupe: Dedupe) {
     if matches!(dedupe, Dedupe::Off | Dedupe::LeaderMemory) {
         return;
     }
@@ -61,7 +61,7 @@ pub fn save_reply(replies: &mut Replies, number: RequestNumber, outcome: Outcome
 }
 
 /// Saves a reply in the leader's own memory.
-pub fn remember(node: &mut Node, client: ClientId, number: RequestNumber, outcome: Option<Outcome>) {
+pub(crate) fn remember(node: &mut Node, client: ClientId, number: RequestNumber, outcome: Option<Outcome>) {
     if let (Role::Leader(leader), Some(outcome)) = (&mut node.role, outcome)
         && leader.waiting.contains(&(client, number))
     {
@@ -70,20 +70,20 @@ pub fn remember(node: &mut Node, client: ClientId, number: RequestNumber, outcom
 }
 
 /// The replies to a client that only this leader has saved.
-pub fn remembered_replies(node: &Node, client: ClientId) -> Replies {
+pub(crate) fn remembered_replies(node: &Node, client: ClientId) -> Replies {
     let Role::Leader(leader) = &node.role else { return Replies::default() };
     let own = leader.remembered.iter().filter(|((whose, _), _)| *whose == client);
     own.map(|((_, number), outcome)| (*number, *outcome)).collect()
 }
 
 /// The outcome for a retry, whatever the first copy got.
-pub fn always_done(out: &mut Outbox) -> Outcome {
+pub(crate) fn always_done(out: &mut Outbox) -> Outcome {
     skip(Check::SameReply, out);
     Outcome::Done
 }
 
 /// Tells observers which checks a new request will not get.
-pub fn skip_request_checks(node: &Node, out: &mut Outbox) {
+pub(crate) fn skip_request_checks(node: &Node, out: &mut Outbox) {
     match node.config.rules.dedupe {
         Dedupe::Off => skip(Check::LookInCache, out),
         Dedupe::AtPropose => skip(Check::CheckOnApply, out),
@@ -95,7 +95,7 @@ pub fn skip_request_checks(node: &Node, out: &mut Outbox) {
 }
 
 /// Tells all waiting clients that they have succeeded.
-pub fn say_done(leader: &Leader, out: &mut Outbox) {
+pub(crate) fn say_done(leader: &Leader, out: &mut Outbox) {
     skip(Check::NoEarlyReply, out);
     for (client, number) in leader.waiting.iter() {
         let reply = Reply::Outcome(Outcome::Done);
@@ -104,7 +104,7 @@ pub fn say_done(leader: &Leader, out: &mut Outbox) {
 }
 
 /// Lets the next session of a client treat its old requests as new.
-pub fn forget_expiry(sessions: &mut Sessions, just_expired: &[ClientId], out: &mut Outbox) {
+pub(crate) fn forget_expiry(sessions: &mut Sessions, just_expired: &[ClientId], out: &mut Outbox) {
     if !just_expired.is_empty() {
         skip(Check::RememberExpiry, out);
     }

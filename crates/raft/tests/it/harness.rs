@@ -16,19 +16,19 @@ use raft::{
 };
 
 /// The round of all pre-votes, unless the test sets `now`.
-pub const ROUND: PreVoteRound = PreVoteRound(Time::ZERO);
+pub(crate) const ROUND: PreVoteRound = PreVoteRound(Time::ZERO);
 
 /// The shortest election timeout.
-pub const ELECTION: Span = Span::from_ms(1_000);
+pub(crate) const ELECTION: Span = Span::from_ms(1_000);
 
 /// The time between two heartbeats.
-pub const HEARTBEAT: Span = Span::from_ms(200);
+pub(crate) const HEARTBEAT: Span = Span::from_ms(200);
 
 const CUSTOMER: ClientId = ClientId::of_customer(1);
 
 /// The content of a server's disk when it starts.
 #[derive(Clone, Copy, Default)]
-pub struct Disk<'a> {
+pub(crate) struct Disk<'a> {
     pub term: u64,
     pub voted_for: Option<ServerId>,
     /// The term of each entry, in order.
@@ -41,7 +41,7 @@ pub struct Disk<'a> {
 
 /// A server and the effects that the test has not inspected yet. The `take_…` methods return and clear
 /// them.
-pub struct Server {
+pub(crate) struct Server {
     pub node: Node,
     pub now: Time,
     /// Nothing becomes durable before the test calls [`Server::sync`].
@@ -57,15 +57,15 @@ pub struct Server {
 
 impl Server {
     /// Server A of a new cluster.
-    pub fn new(servers: u8) -> Server {
+    pub(crate) fn new(servers: u8) -> Server {
         Server::start('A', servers, Disk::default())
     }
 
-    pub fn start(letter: char, servers: u8, disk: Disk) -> Server {
+    pub(crate) fn start(letter: char, servers: u8, disk: Disk) -> Server {
         Server::start_with(Server::config(letter, servers), disk)
     }
 
-    pub fn config(letter: char, servers: u8) -> Config {
+    pub(crate) fn config(letter: char, servers: u8) -> Config {
         Config {
             id: id(letter),
             servers,
@@ -81,7 +81,7 @@ impl Server {
         }
     }
 
-    pub fn start_with(config: Config, disk: Disk) -> Server {
+    pub(crate) fn start_with(config: Config, disk: Disk) -> Server {
         let mut server = Server {
             node: Node::new(config, Shop::open(1, 100_000, 10)),
             now: Time::ZERO,
@@ -135,32 +135,32 @@ impl Server {
     }
 
     /// Makes all writes durable.
-    pub fn sync(&mut self) {
+    pub(crate) fn sync(&mut self) {
         while !self.unsynced.is_empty() {
             self.sync_oldest();
         }
     }
 
     /// Makes the oldest write durable.
-    pub fn sync_oldest(&mut self) {
+    pub(crate) fn sync_oldest(&mut self) {
         let write = self.unsynced.pop_front().expect("a write is on its way to the disk");
         self.handle_without_sync(Event::Durable(write));
     }
 
-    pub fn receive(&mut self, from: char, term: u64, body: Body) {
+    pub(crate) fn receive(&mut self, from: char, term: u64, body: Body) {
         self.receive_message(id(from), Message { term: Term(term), body });
     }
 
-    pub fn receive_message(&mut self, from: ServerId, message: Message) {
+    pub(crate) fn receive_message(&mut self, from: ServerId, message: Message) {
         self.handle(Event::Receive { from, message });
     }
 
-    pub fn fire(&mut self, timer: TimerKind) {
+    pub(crate) fn fire(&mut self, timer: TimerKind) {
         self.handle(Event::Timer(timer));
     }
 
     /// Fires the election timeout and grants all pre-votes.
-    pub fn campaign(&mut self) {
+    pub(crate) fn campaign(&mut self) {
         self.fire(TimerKind::Election);
         let term = self.node.term();
         for peer in self.peers() {
@@ -172,7 +172,7 @@ impl Server {
     }
 
     /// Starts a campaign and grants all votes.
-    pub fn win_election(&mut self) {
+    pub(crate) fn win_election(&mut self) {
         self.campaign();
         for peer in self.peers() {
             let message = Message { term: self.node.term(), body: Body::RequestVoteReply { granted: true } };
@@ -182,20 +182,20 @@ impl Server {
     }
 
     /// Delivers a follower's acknowledgment of the log up to `upto`.
-    pub fn receive_ack(&mut self, from: char, upto: u64) {
+    pub(crate) fn receive_ack(&mut self, from: char, upto: u64) {
         let body = Body::AppendEntriesReply(AppendResult::Matched { upto: Index(upto) });
         self.receive(from, self.node.term().0, body);
     }
 
     /// Delivers a request to buy a sword.
-    pub fn receive_request(&mut self, number: u64) {
+    pub(crate) fn receive_request(&mut self, number: u64) {
         let trade = Trade::Buy(Goods { item: Item::LegendarySword, count: 1 });
         let request = Request { number: RequestNumber(number), first_outstanding: RequestNumber(1), trade };
         self.handle(Event::Request { client: CUSTOMER, request });
     }
 
     /// Delivers a read request for the latest account value.
-    pub fn receive_read(&mut self) {
+    pub(crate) fn receive_read(&mut self) {
         self.handle(Event::Read {
             client: CUSTOMER,
             number: ReadNumber(1),
@@ -204,66 +204,66 @@ impl Server {
         });
     }
 
-    pub fn peers(&self) -> Vec<ServerId> {
+    pub(crate) fn peers(&self) -> Vec<ServerId> {
         self.node.members().iter().filter(|peer| *peer != self.node.config().id).collect()
     }
 
-    pub fn take_messages(&mut self) -> Vec<(ServerId, Message)> {
+    pub(crate) fn take_messages(&mut self) -> Vec<(ServerId, Message)> {
         std::mem::take(&mut self.sent)
     }
 
     /// Takes the sent messages, each with its receiver's letter.
-    pub fn take_sent(&mut self) -> Vec<(char, Body)> {
+    pub(crate) fn take_sent(&mut self) -> Vec<(char, Body)> {
         self.take_messages().into_iter().map(|(to, message)| (to.letter(), message.body)).collect()
     }
 
     /// Takes the only sent message, as receiver, term and body.
-    pub fn take_only_message(&mut self) -> (char, u64, Body) {
+    pub(crate) fn take_only_message(&mut self) -> (char, u64, Body) {
         let mut sent = self.take_messages();
         assert_eq!(sent.len(), 1, "one message: {sent:?}");
         let (to, message) = sent.remove(0);
         (to.letter(), message.term.0, message.body)
     }
 
-    pub fn take_notes(&mut self) -> Vec<Note> {
+    pub(crate) fn take_notes(&mut self) -> Vec<Note> {
         std::mem::take(&mut self.notes)
     }
 
     /// Returns the applied entries. This clears all notes.
-    pub fn take_applied(&mut self) -> Vec<EntryId> {
+    pub(crate) fn take_applied(&mut self) -> Vec<EntryId> {
         let applied = |note| if let Note::Applies { entry, .. } = note { Some(entry.id) } else { None };
         self.take_notes().into_iter().filter_map(applied).collect()
     }
 
-    pub fn take_writes(&mut self) -> Vec<Write> {
+    pub(crate) fn take_writes(&mut self) -> Vec<Write> {
         std::mem::take(&mut self.writes)
     }
 
     /// Returns the duration ranges of the timers of one kind that were set. This clears the timers of
     /// all kinds.
-    pub fn take_timers(&mut self, wanted: TimerKind) -> Vec<(Span, Span)> {
+    pub(crate) fn take_timers(&mut self, wanted: TimerKind) -> Vec<(Span, Span)> {
         let timers = std::mem::take(&mut self.timers);
         timers.into_iter().filter(|(kind, _)| *kind == wanted).map(|(_, between)| between).collect()
     }
 
-    pub fn take_replies(&mut self) -> Vec<Reply> {
+    pub(crate) fn take_replies(&mut self) -> Vec<Reply> {
         std::mem::take(&mut self.replies)
     }
 
     /// The term of each log entry.
-    pub fn log(&self) -> Vec<u64> {
+    pub(crate) fn log(&self) -> Vec<u64> {
         self.node.log().entries_from(Index(1)).iter().map(|entry| entry.id.term.0).collect()
     }
 
-    pub fn term(&self) -> u64 {
+    pub(crate) fn term(&self) -> u64 {
         self.node.term().0
     }
 
-    pub fn commit_index(&self) -> u64 {
+    pub(crate) fn commit_index(&self) -> u64 {
         self.node.commit_index().0
     }
 
-    pub fn role(&self) -> &'static str {
+    pub(crate) fn role(&self) -> &'static str {
         match self.node.role() {
             Role::Follower(_) => "follower",
             Role::PreCandidate(_) => "pre-candidate",
@@ -273,22 +273,22 @@ impl Server {
     }
 }
 
-pub fn id(letter: char) -> ServerId {
+pub(crate) fn id(letter: char) -> ServerId {
     letter.to_string().parse().expect("servers are A to I")
 }
 
 /// (0, 0) is the start that all logs share.
-pub const fn entry_id(term: u64, index: u64) -> EntryId {
+pub(crate) const fn entry_id(term: u64, index: u64) -> EntryId {
     EntryId { term: Term(term), index: Index(index) }
 }
 
 /// The last entry of a log with these terms.
-pub fn last_of(log: &[u64]) -> EntryId {
+pub(crate) fn last_of(log: &[u64]) -> EntryId {
     entry_id(log.last().copied().unwrap_or(0), log.len() as u64)
 }
 
 /// Builds empty entries of these terms, starting at index `first`.
-pub fn entries(first: u64, terms: &[u64]) -> Vec<Entry> {
+pub(crate) fn entries(first: u64, terms: &[u64]) -> Vec<Entry> {
     let empty = |(term, index): (&u64, u64)| Entry {
         id: entry_id(*term, index),
         stamp: Time::ZERO,
@@ -299,7 +299,7 @@ pub fn entries(first: u64, terms: &[u64]) -> Vec<Entry> {
 
 /// An append of entries with these terms after `prev`, from a leader that has committed up to
 /// `commit_index`.
-pub fn append(prev: EntryId, terms: &[u64], commit_index: u64) -> Body {
+pub(crate) fn append(prev: EntryId, terms: &[u64], commit_index: u64) -> Body {
     Body::AppendEntries {
         prev,
         entries: entries(prev.index.0 + 1, terms),

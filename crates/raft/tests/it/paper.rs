@@ -14,11 +14,11 @@ use crate::harness::{Disk, ELECTION, HEARTBEAT, ROUND, Server, append, entries, 
 
 const START: EntryId = entry_id(0, 0);
 
-pub fn heartbeat(commit_index: u64, matched: EntryId) -> Body {
+pub(crate) fn heartbeat(commit_index: u64, matched: EntryId) -> Body {
     Body::Heartbeat { leader_commit: Index(commit_index), matched, round: Round(0) }
 }
 
-pub fn snapshot(last: EntryId) -> Body {
+pub(crate) fn snapshot(last: EntryId) -> Body {
     let shop = Shop::open(1, 1, 1);
     let snapshot =
         Snapshot { last, stamp: Time::ZERO, shop, sessions: Default::default(), members: Default::default() };
@@ -29,7 +29,7 @@ fn refused(prev: u64, hint: EntryId) -> Body {
     Body::AppendEntriesReply(AppendResult::Refused { prev: Index(prev), hint })
 }
 
-pub fn matched(upto: u64) -> Body {
+pub(crate) fn matched(upto: u64) -> Body {
     Body::AppendEntriesReply(AppendResult::Matched { upto: Index(upto) })
 }
 

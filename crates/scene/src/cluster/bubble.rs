@@ -41,13 +41,13 @@ pub fn bubble(text: &str, tail_offset: f64) -> Vec<Shape> {
 
 /// Draws a speech bubble centred on the origin. `side` is 1 if it stands to the right of its speaker, and -1
 /// if it stands to the left.
-pub fn side_bubble(text: &str, side: f64) -> Vec<Shape> {
+pub(crate) fn side_bubble(text: &str, side: f64) -> Vec<Shape> {
     let transform = format!("scale({side} 1) translate({} 0)", units(-bubble_half_width(text)));
     bubble_with(path_shape("bubble", "M8 -9 L-14 2 L8 9 Z").with("transform", transform), text)
 }
 
 /// Draws a tight bubble without a tail around the origin. Also returns its size.
-pub fn tag(text: &str) -> (Vec<Shape>, Point) {
+pub(crate) fn tag(text: &str) -> (Vec<Shape>, Point) {
     let size = Point::new(bold_width(text, FONT) + 12.0, 24.0);
     let said = Shape::new("text").class("said").with("y", 6).with_text(text);
     (vec![rectangle("bubble", Rect::around(Point::default(), size.x, size.y), 9.0), said], size)
@@ -58,6 +58,6 @@ fn bubble_with(point: Shape, text: &str) -> Vec<Shape> {
     vec![point, rectangle("bubble", body, 14.0), Label::new(text, 0.0, 0.0).bold().class("said").shape()]
 }
 
-pub fn bubble_half_width(text: &str) -> f64 {
+pub(crate) fn bubble_half_width(text: &str) -> f64 {
     bold_width(text, FONT) / 2.0 + 13.0
 }

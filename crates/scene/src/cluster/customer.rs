@@ -157,8 +157,8 @@ fn receipt(edge: Point, facing: f64, words: &Words) -> Shape {
 }
 
 /// The size of a customer's head and shoulders, before scaling.
-pub const FIGURE_WIDTH: f64 = 104.0;
-pub const FIGURE_HEIGHT: f64 = 112.0;
+pub(crate) const FIGURE_WIDTH: f64 = 104.0;
+pub(crate) const FIGURE_HEIGHT: f64 = 112.0;
 
 /// The width and the centre of the head with its hair, within that figure.
 const HEAD_WIDTH: f64 = 76.0;
@@ -173,7 +173,7 @@ pub fn face(id: ClientId, mood: Mood, scale: f64) -> Shape {
 }
 
 /// Draws only the head, to mark something as this customer's.
-pub fn head_icon(id: ClientId, center: Point, width: f64) -> Shape {
+pub(crate) fn head_icon(id: ClientId, center: Point, width: f64) -> Shape {
     let scale = width / HEAD_WIDTH;
     let transform =
         format!("{} scale({scale:.2}) {}", translate(center), translate(HEAD_CENTER.scaled(-1.0)));
@@ -181,7 +181,7 @@ pub fn head_icon(id: ClientId, center: Point, width: f64) -> Shape {
 }
 
 /// Draws the head at its place in the figure. Even-numbered customers have long hair.
-pub fn head(id: ClientId, mood: Mood) -> Vec<Shape> {
+pub(crate) fn head(id: ClientId, mood: Mood) -> Vec<Shape> {
     let eye = |x: f64, radius: f64, look: f64, pupil: f64| {
         let white = circle("white", radius).with("cx", x).with("cy", 46);
         vec![white, circle("pupil", pupil).with("cx", x + look).with("cy", if look > 0.0 { 45 } else { 46 })]

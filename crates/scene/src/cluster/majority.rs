@@ -191,7 +191,7 @@ impl Majority {
 
     /// The caption of a count that stands beside its server, and so need not name it. It leaves out how many are
     /// needed if that would make it wider than `room`.
-    pub fn caption_beside(&self, room: f64, words: &Words) -> String {
+    pub(crate) fn caption_beside(&self, room: f64, words: &Words) -> String {
         let counted = self.counted.name();
         let key = match self.members.len() < self.needed && self.names_need {
             _ if self.is_committed => "count.committed".to_string(),
@@ -215,14 +215,14 @@ impl Majority {
         SocketRow::new(self.members.len(), self.needed, room).paint(&filled, self.term)
     }
 
-    pub fn sockets_width(&self, room: f64) -> f64 {
+    pub(crate) fn sockets_width(&self, room: f64) -> f64 {
         SocketRow::new(self.members.len(), self.needed, room).width
     }
 }
 
 /// Whether another server has granted a vote that the candidate does not know of. It waits for the voter's disk, is
 /// in flight, or was lost. A recording does not reveal what a candidate knows.
-pub fn is_vote_uncounted(frame: &Frame, voter: &Server, candidate: &Server) -> bool {
+pub(crate) fn is_vote_uncounted(frame: &Frame, voter: &Server, candidate: &Server) -> bool {
     if candidate.role != Role::Candidate || voter.id == candidate.id || frame.recorded.is_some() {
         return false;
     }
@@ -290,7 +290,7 @@ fn deciding_copies(frame: &Frame, server: ServerId, entry: u64) -> Option<Vec<Se
 }
 
 /// See [`Majority::sockets`]. A `pending` server takes the first socket, which stays pale.
-pub fn sockets<T: Display>(
+pub(crate) fn sockets<T: Display>(
     members: &[T],
     pending: Option<&T>,
     needed: usize,

@@ -13,13 +13,13 @@ use crate::graphics::tile::Tile;
 pub const RADIUS: f64 = 13.0;
 
 /// The side of the square around a [`receipt`].
-pub const RECEIPT_SIZE: f64 = 30.0;
+pub(crate) const RECEIPT_SIZE: f64 = 30.0;
 
 /// An order shows its item beside its number.
-pub const ORDER_WIDTH: f64 = 54.0;
+pub(crate) const ORDER_WIDTH: f64 = 54.0;
 
-pub const CHECK: &str = "M-5 0 L-1.5 4 L5 -4";
-pub const CROSS: &str = "M-4.5 -4.5 L4.5 4.5 M4.5 -4.5 L-4.5 4.5";
+pub(crate) const CHECK: &str = "M-5 0 L-1.5 4 L5 -4";
+pub(crate) const CROSS: &str = "M-4.5 -4.5 L4.5 4.5 M4.5 -4.5 L-4.5 4.5";
 const QUESTION_MARK: &str = "M-3.5 -3 C-3.5 -8 3.5 -8 3.5 -3.5 C3.5 -1 0 -1 0 2 M0 6 v0.1";
 
 /// The details that a view shows on its messages.
@@ -34,7 +34,7 @@ pub enum Look {
 }
 
 /// Draws a message around the origin. With a `heading` in degrees, it has a tail that shows its direction.
-pub fn symbol(packet: &Packet, heading: Option<f64>, look: Look) -> Vec<Shape> {
+pub(crate) fn symbol(packet: &Packet, heading: Option<f64>, look: Look) -> Vec<Shape> {
     let is_pre_vote = matches!(packet.kind, MessageKind::PreVote | MessageKind::PreVoteAnswer);
     let disc = |sign| {
         vec![
@@ -68,7 +68,7 @@ pub fn symbol(packet: &Packet, heading: Option<f64>, look: Look) -> Vec<Shape> {
 }
 
 /// Crosses out a message that will be lost.
-pub fn cross(packet: &Packet) -> Option<Shape> {
+pub(crate) fn cross(packet: &Packet) -> Option<Shape> {
     packet.cut.then(|| path_shape("cross", "M-10 -10 L10 10 M10 -10 L-10 10"))
 }
 
@@ -119,7 +119,7 @@ fn of_client(packet: &Packet, look: Look) -> Vec<Shape> {
 }
 
 /// A request's number, as far as it fits on a receipt.
-pub fn request_number(number: u64) -> Option<Shape> {
+pub(crate) fn request_number(number: u64) -> Option<Shape> {
     let texts = [format!("#{number}"), number.to_string()];
     Label::fitting(texts, Point::default(), 29.0).map(|label| label.bold().shape())
 }

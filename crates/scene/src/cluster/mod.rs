@@ -15,22 +15,21 @@ pub mod message;
 pub mod motion;
 mod network;
 pub mod partition;
-pub mod request_arrows;
+pub(crate) mod request_arrows;
 mod scissors;
 mod server;
 pub mod server_paint;
 mod speech;
 pub mod symbol_key;
-pub mod twins;
+pub(crate) mod twins;
 
 pub use account_view::ViewShape;
 pub use floor::{Floor, floors};
-pub use network::{
-    LinkKind, LinkShape, LinkStyle, PacketShape, links, packet_path, packet_shape, smooth_path, styled_links,
-    travelled_part,
-};
+pub use network::{LinkKind, LinkShape, PacketShape, links};
+pub(crate) use network::{LinkStyle, packet_path, packet_shape, smooth_path, styled_links, travelled_part};
 pub use scissors::Scissors;
-pub use server::{Face, Gaze, ServerShape, server_shape};
+pub(crate) use server::server_shape;
+pub use server::{Face, Gaze, ServerShape};
 pub use speech::Speech;
 
 #[cfg(test)]

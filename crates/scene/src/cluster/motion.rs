@@ -8,13 +8,13 @@ use super::PacketShape;
 use crate::graphics::geometry::{Point, along};
 
 /// Lost messages stop at the wall, at this fraction of their route.
-pub const WALL: f64 = 0.74;
+pub(crate) const WALL: f64 = 0.74;
 
 /// Held messages wait at the gate, at this fraction of their route.
-pub const GATE: f64 = 0.5;
+pub(crate) const GATE: f64 = 0.5;
 
 /// Where held messages line up, the gate stands here.
-pub const QUEUE_GATE: f64 = 0.97;
+pub(crate) const QUEUE_GATE: f64 = 0.97;
 
 /// With reduced motion, heartbeats stand at this fraction of their route, apart from the other messages.
 const STILL_HEARTBEAT: f64 = 0.26;

@@ -39,7 +39,7 @@ pub enum LinkKind {
 
 impl LinkShape {
     /// One link for both directions between two servers.
-    pub fn undirected(
+    pub(crate) fn undirected(
         kind: LinkKind,
         lower: ServerId,
         higher: ServerId,
@@ -52,7 +52,7 @@ impl LinkShape {
 
 /// How a view draws faulty links.
 #[derive(Clone, Copy, Default)]
-pub struct LinkStyle {
+pub(crate) struct LinkStyle {
     /// A held link is a [`LinkKind::Queue`].
     pub has_queues: bool,
     /// A link that is cut in both directions is [`LinkKind::Severed`].
@@ -80,26 +80,26 @@ impl PacketShape {
 }
 
 /// Adds the route to a message. `None` if the layout does not contain both of its endpoints.
-pub fn packet_shape(packet: &frame::Packet, layout: &Layout, look: Look) -> Option<PacketShape> {
+pub(crate) fn packet_shape(packet: &frame::Packet, layout: &Layout, look: Look) -> Option<PacketShape> {
     let path = packet_path(packet, layout, look)?;
     let heading = path.first()?.heading_to(*path.last()?);
     Some(PacketShape::new(packet, path, message::symbol(packet, Some(heading), look)))
 }
 
-pub fn packet_path(packet: &frame::Packet, layout: &Layout, look: Look) -> Option<Vec<Point>> {
+pub(crate) fn packet_path(packet: &frame::Packet, layout: &Layout, look: Look) -> Option<Vec<Point>> {
     let whole = smooth_path(layout, packet.from, packet.to, lane_of(packet.kind))?;
     Some(travelled_part(whole, packet, look))
 }
 
 /// A customer's path into a large ring consists of two curves, whose joint is rounded here.
-pub fn smooth_path(layout: &Layout, from: Endpoint, to: Endpoint, lane: Lane) -> Option<Vec<Point>> {
+pub(crate) fn smooth_path(layout: &Layout, from: Endpoint, to: Endpoint, lane: Lane) -> Option<Vec<Point>> {
     let path = layout.path(from, to, lane)?;
     let has_customer = matches!(from, Endpoint::Client(_)) || matches!(to, Endpoint::Client(_));
     Some(if has_customer && layout.ring.is_some() { rounded(path) } else { path })
 }
 
 /// An order is wider than other messages, so it stops short, before its number disappears behind the server.
-pub fn travelled_part(mut path: Vec<Point>, packet: &frame::Packet, look: Look) -> Vec<Point> {
+pub(crate) fn travelled_part(mut path: Vec<Point>, packet: &frame::Packet, look: Look) -> Vec<Point> {
     if packet.kind == MessageKind::Request
         && look == Look::Items
         && let [.., before, end] = &mut path[..]
@@ -119,7 +119,7 @@ pub fn links(frame: &Frame, layout: &Layout) -> Vec<LinkShape> {
     styled_links(frame, layout, LinkStyle::default())
 }
 
-pub fn styled_links(frame: &Frame, layout: &Layout, style: LinkStyle) -> Vec<LinkShape> {
+pub(crate) fn styled_links(frame: &Frame, layout: &Layout, style: LinkStyle) -> Vec<LinkShape> {
     let wall = partition::wall(frame, layout);
     let mut links: Vec<LinkShape> = working_links(frame, layout).collect();
 

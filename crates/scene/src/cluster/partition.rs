@@ -18,7 +18,7 @@ pub struct Wall {
 }
 
 impl Wall {
-    pub fn is_between(&self, one: ServerId, other: ServerId) -> bool {
+    pub(crate) fn is_between(&self, one: ServerId, other: ServerId) -> bool {
         self.sides.iter().any(|side| side.contains(&one) != side.contains(&other))
     }
 }

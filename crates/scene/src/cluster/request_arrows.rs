@@ -7,7 +7,7 @@ use super::layout::{Lane, Layout};
 use super::smooth_path;
 use crate::graphics::arrow::{Arrow, ArrowKind};
 
-pub fn arrows(frame: &Frame, layout: &Layout) -> Vec<Arrow> {
+pub(crate) fn arrows(frame: &Frame, layout: &Layout) -> Vec<Arrow> {
     if layout.ring.is_none() || layout.form.is_comparison() || layout.has_crowd() {
         return Vec::new();
     }
@@ -19,7 +19,7 @@ pub fn arrows(frame: &Frame, layout: &Layout) -> Vec<Arrow> {
 }
 
 /// A client that is waiting for a server that is down, and that server.
-pub fn miss(frame: &Frame) -> Option<(Endpoint, Endpoint)> {
+pub(crate) fn miss(frame: &Frame) -> Option<(Endpoint, Endpoint)> {
     let client = frame.clients.iter().find(|client| {
         let is_talking =
             frame.packets.iter().any(|packet| [packet.from, packet.to].contains(&Client(client.id)));

@@ -92,7 +92,7 @@ impl ServerShape {
     }
 
     /// Adds the election timer, the lease, and the signs of a faulty network, disk or clock.
-    pub fn with_status(frame: &Frame, server: &frame::Server, at: Point, scale: f64) -> ServerShape {
+    pub(crate) fn with_status(frame: &Frame, server: &frame::Server, at: Point, scale: f64) -> ServerShape {
         ServerShape {
             timer: if server.role == Role::Down { None } else { server.timer.clone() },
             lease_left: server.lease_left.map(|left| Span::from_ms(left.ms().div_ceil(100) * 100)),
@@ -104,7 +104,7 @@ impl ServerShape {
     }
 
     /// Adds the eyes, a notable term and a disputed balance. `None` if the server is not part of the layout.
-    pub fn with_eyes(frame: &Frame, server: &frame::Server, layout: &Layout) -> Option<ServerShape> {
+    pub(crate) fn with_eyes(frame: &Frame, server: &frame::Server, layout: &Layout) -> Option<ServerShape> {
         let at = layout.at(Endpoint::Server(server.id))?;
         let is_comparison = layout.form.is_comparison();
         let is_lesson = !is_outside_lesson(frame);
@@ -151,7 +151,7 @@ pub enum Gaze {
 }
 
 /// A server of the Story view. It has a pile of purchases, unless the picture shows its log.
-pub fn server_shape(frame: &Frame, server: &frame::Server, layout: &Layout) -> Option<ServerShape> {
+pub(crate) fn server_shape(frame: &Frame, server: &frame::Server, layout: &Layout) -> Option<ServerShape> {
     let shape = ServerShape::with_eyes(frame, server, layout)?;
     if layout.lesson_picture.is_some() || !layout.strips.is_empty() {
         return Some(shape);

@@ -12,10 +12,10 @@ use crate::graphics::shape::{
 };
 
 /// Half the side length of a server.
-pub const SERVER_HALF_SIZE: f64 = 34.0;
+pub(crate) const SERVER_HALF_SIZE: f64 = 34.0;
 
 /// From this scale on, a server or machine gets thinner lines, so that they match those around it.
-pub const LARGE_SCALE: f64 = 1.2;
+pub(crate) const LARGE_SCALE: f64 = 1.2;
 
 /// The distance between a cited value and its outline.
 pub(crate) const CITED_MARGIN: f64 = 2.5;
@@ -101,7 +101,7 @@ fn face(server: &ServerShape) -> Vec<Shape> {
     }
 }
 
-pub fn eyes(gaze: Gaze) -> Vec<Shape> {
+pub(crate) fn eyes(gaze: Gaze) -> Vec<Shape> {
     [-11.5, 11.5]
         .into_iter()
         .flat_map(|x| match gaze {
@@ -153,7 +153,7 @@ pub(crate) const TIMER_CORNER_RADIUS: f64 = 32.0;
 
 /// The ring around a server that shows how much of its election timeout is left. Its `pathLength` is
 /// 100, so dash offsets are percentages.
-pub fn timer_ring() -> Shape {
+pub(crate) fn timer_ring() -> Shape {
     Shape::new("path").with("d", "M-12 -44 h24 a32 32 0 0 1 32 32 v24 a32 32 0 0 1 -32 32 h-24 a32 32 0 0 1 -32 -32 v-24 a32 32 0 0 1 32 -32").with("pathLength", 100)
 }
 

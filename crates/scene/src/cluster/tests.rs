@@ -547,13 +547,13 @@ fn crowd_customer_shows_a_symbol_per_request() {
     assert_eq!(symbols(0), shape::Content::Text(String::new()));
 }
 
-pub fn words(lang: &str) -> Words {
+pub(crate) fn words(lang: &str) -> Words {
     let languages = model::words::toml_loader::load(&model::words::toml_loader::folder()).unwrap();
     let words = languages.into_iter().find(|language| language.lang == lang).unwrap().words;
     words.on_missing(model::words::panic_on_missing)
 }
 
 /// Uses each key as its text, so that a test can see which text was chosen.
-pub fn keys() -> Words {
+pub(crate) fn keys() -> Words {
     Words::default().on_missing(|key| key.to_string().leak())
 }

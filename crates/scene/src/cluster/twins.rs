@@ -25,7 +25,7 @@ impl Twin {
 }
 
 /// Gives each message that has twins its place among them.
-pub fn lined_up(mut shapes: Vec<PacketShape>) -> Vec<PacketShape> {
+pub(crate) fn lined_up(mut shapes: Vec<PacketShape>) -> Vec<PacketShape> {
     for nth in 0..shapes.len() {
         shapes[nth].twin = place_in_line(&shapes[nth], &shapes[..nth], &shapes[nth + 1..]);
     }

@@ -128,7 +128,7 @@ fn round_step(step: f64) -> f64 {
 }
 
 /// Formats a number for the axes and the table, with at most three decimals and no trailing zeros.
-pub fn number(value: f64) -> String {
+pub(crate) fn number(value: f64) -> String {
     let thousandths = (1_000.0 * value.abs()).round() as i64;
     let sign = if value < 0.0 && thousandths > 0 { "−" } else { "" };
     let text = format!("{sign}{}.{:03}", model::words::grouped(thousandths / 1_000), thousandths % 1_000);

@@ -49,7 +49,7 @@ impl Point {
     }
 
     /// The direction towards another point, in degrees clockwise from the x-axis.
-    pub fn heading_to(self, other: Point) -> f64 {
+    pub(crate) fn heading_to(self, other: Point) -> f64 {
         (other.y - self.y).atan2(other.x - self.x).to_degrees()
     }
 
@@ -85,12 +85,12 @@ impl Rect {
         self.at(0.5, 0.5)
     }
 
-    pub fn shorter_side(&self) -> f64 {
+    pub(crate) fn shorter_side(&self) -> f64 {
         self.width.min(self.height)
     }
 
     /// The rectangle with a margin on every side.
-    pub fn grown(&self, margin: f64) -> Rect {
+    pub(crate) fn grown(&self, margin: f64) -> Rect {
         Rect::around(self.center(), self.width + 2.0 * margin, self.height + 2.0 * margin)
     }
 
@@ -99,7 +99,7 @@ impl Rect {
         at.distance(Point::new(at.x.clamp(self.left, self.right()), at.y.clamp(self.top, self.bottom())))
     }
 
-    pub fn overlaps(&self, other: &Rect) -> bool {
+    pub(crate) fn overlaps(&self, other: &Rect) -> bool {
         self.left < other.left + other.width
             && other.left < self.left + self.width
             && self.top < other.top + other.height
@@ -108,7 +108,7 @@ impl Rect {
 
     /// Whether the straight line between two points passes through: their bounding box overlaps this rectangle, and its
     /// corners lie on both sides of the line.
-    pub fn is_crossed(&self, from: Point, to: Point) -> bool {
+    pub(crate) fn is_crossed(&self, from: Point, to: Point) -> bool {
         let bounds = Rect::around(from.middle(to), (to.x - from.x).abs(), (to.y - from.y).abs());
         let is_left = |at: Point| (to.x - from.x) * (at.y - from.y) < (to.y - from.y) * (at.x - from.x);
         let sides = [(0.0, 0.0), (1.0, 0.0), (0.0, 1.0), (1.0, 1.0)].map(|(x, y)| is_left(self.at(x, y)));
@@ -132,16 +132,16 @@ pub struct Route {
 }
 
 impl Route {
-    pub fn straight(start: Point, end: Point) -> Route {
+    pub(crate) fn straight(start: Point, end: Point) -> Route {
         Route { start, control: start.middle(end), end }
     }
 
-    pub fn reversed(&self) -> Route {
+    pub(crate) fn reversed(&self) -> Route {
         Route { start: self.end, control: self.control, end: self.start }
     }
 
     /// A nearly parallel route, at these distances to the right of the direction of travel.
-    pub fn shifted_right(&self, at_start: f64, at_end: f64) -> Route {
+    pub(crate) fn shifted_right(&self, at_start: f64, at_end: f64) -> Route {
         let right_at_start = self.start.direction_to(self.control).perpendicular();
         let right_at_end = self.control.direction_to(self.end).perpendicular();
 
@@ -172,7 +172,7 @@ impl Route {
     }
 
     /// The radius of its tightest bend. It is infinite for a straight route.
-    pub fn tightest_radius(&self) -> f64 {
+    pub(crate) fn tightest_radius(&self) -> f64 {
         let first_leg = self.start.vector_to(self.control);
         let second_leg = self.control.vector_to(self.end);
         let change = first_leg.vector_to(second_leg);
@@ -217,7 +217,7 @@ pub fn along(path: &[Point], fraction: f64) -> Point {
 }
 
 /// Rounds the corners of a path, and keeps its ends. A path without a corner stays as it is.
-pub fn rounded(path: Vec<Point>) -> Vec<Point> {
+pub(crate) fn rounded(path: Vec<Point>) -> Vec<Point> {
     /// The cosine of 20 degrees. A sharper turn is a corner.
     const CORNER_COSINE: f64 = 0.94;
     const PIECES: u8 = 32;

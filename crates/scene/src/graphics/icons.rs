@@ -9,7 +9,7 @@ pub fn entry(name: &str) -> &'static str {
     }
 }
 
-pub const BUTTON_SIZE: f64 = 24.0;
+pub(crate) const BUTTON_SIZE: f64 = 24.0;
 
 /// The icon of a button, in a square of [`BUTTON_SIZE`].
 pub fn button(name: &str) -> &'static str {

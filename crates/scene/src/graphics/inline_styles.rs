@@ -161,7 +161,7 @@ pub fn light(token: &str) -> String {
     light_and_dark(token)[0].to_string()
 }
 
-pub fn light_and_dark(token: &str) -> [&'static str; 2] {
+pub(crate) fn light_and_dark(token: &str) -> [&'static str; 2] {
     let (_, rest) = TOKENS.split_once(&format!(" {token}: ")).expect("tokens.css has every token");
     let value = rest.split(';').next().unwrap_or_default();
     let pair = value.strip_prefix("light-dark(").and_then(|pair| pair.split_once(','));

@@ -8,7 +8,7 @@ use super::shape::{Shape, units};
 pub const FONT: f64 = 16.0;
 
 /// The height of a line of labels.
-pub const LINE: f64 = 19.0;
+pub(crate) const LINE: f64 = 19.0;
 
 /// The distance from the middle of a line to its baseline, relative to the type size.
 const BASELINE: f64 = 0.36;
@@ -19,14 +19,14 @@ const BOLD_FACTOR: f64 = 1.05;
 const REMARK_GAP: f64 = 8.0;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Anchor {
+pub(crate) enum Anchor {
     Start,
     Middle,
     End,
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct Label {
+pub(crate) struct Label {
     text: String,
     /// The anchor point, halfway up the line.
     at: Point,
@@ -39,58 +39,58 @@ pub struct Label {
 }
 
 impl Label {
-    pub fn new(text: impl ToString, x: f64, y: f64) -> Label {
+    pub(crate) fn new(text: impl ToString, x: f64, y: f64) -> Label {
         let (text, at) = (text.to_string(), Point::new(x, y));
         Label { text, at, size: FONT, anchor: Anchor::Middle, is_bold: false, class: "", remark: None }
     }
 
-    pub fn at(text: impl ToString, at: Point) -> Label {
+    pub(crate) fn at(text: impl ToString, at: Point) -> Label {
         Label::new(text, at.x, at.y)
     }
 
     /// The first of these texts that is at most `width` wide in bold type.
-    pub fn fitting(texts: impl IntoIterator<Item = String>, at: Point, width: f64) -> Option<Label> {
+    pub(crate) fn fitting(texts: impl IntoIterator<Item = String>, at: Point, width: f64) -> Option<Label> {
         let text = texts.into_iter().find(|text| bold_width(text, FONT) <= width)?;
         Some(Label::new(text, at.x, at.y))
     }
 
-    pub fn anchor(self, anchor: Anchor) -> Label {
+    pub(crate) fn anchor(self, anchor: Anchor) -> Label {
         Label { anchor, ..self }
     }
 
-    pub fn size(self, size: f64) -> Label {
+    pub(crate) fn size(self, size: f64) -> Label {
         Label { size, ..self }
     }
 
-    pub fn bold(self) -> Label {
+    pub(crate) fn bold(self) -> Label {
         Label { is_bold: true, ..self }
     }
 
     /// Grey, for a text of less importance.
-    pub fn faint(self) -> Label {
+    pub(crate) fn faint(self) -> Label {
         self.class("faint")
     }
 
-    pub fn class(self, class: &'static str) -> Label {
+    pub(crate) fn class(self, class: &'static str) -> Label {
         Label { class, ..self }
     }
 
-    pub fn remark(self, remark: impl ToString) -> Label {
+    pub(crate) fn remark(self, remark: impl ToString) -> Label {
         Label { remark: Some(remark.to_string()), ..self }
     }
 
     /// Bold if `is_important`, and grey otherwise.
-    pub fn bold_or_faint(self, is_important: bool) -> Label {
+    pub(crate) fn bold_or_faint(self, is_important: bool) -> Label {
         if is_important { self.bold() } else { self.faint() }
     }
 
-    pub fn width(&self) -> f64 {
+    pub(crate) fn width(&self) -> f64 {
         let remark = self.remark.as_ref().map_or(0.0, |remark| REMARK_GAP + regular_width(remark, self.size));
         let width_of = if self.is_bold { bold_width } else { regular_width };
         width_of(&self.text, self.size) + remark
     }
 
-    pub fn rect(&self) -> Rect {
+    pub(crate) fn rect(&self) -> Rect {
         let width = self.width();
         let offset = match self.anchor {
             Anchor::Start => width / 2.0,
@@ -100,7 +100,7 @@ impl Label {
         Rect::around(Point::new(self.at.x + offset, self.at.y), width, self.size)
     }
 
-    pub fn shape(self) -> Shape {
+    pub(crate) fn shape(self) -> Shape {
         let anchor = match self.anchor {
             Anchor::Start => "starts",
             Anchor::Middle => "",

@@ -9,6 +9,6 @@ pub mod inline_styles;
 pub mod items;
 pub mod label;
 pub mod qr;
-pub mod ring;
+pub(crate) mod ring;
 pub mod shape;
 pub mod tile;

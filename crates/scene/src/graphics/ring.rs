@@ -6,10 +6,10 @@ use super::geometry::{Point, Rect};
 
 /// The distance from the centre of a server to the edge of its timer, and to the tip of its crown, before
 /// scaling.
-pub const REACH: f64 = 46.0;
+pub(crate) const REACH: f64 = 46.0;
 const CROWN_REACH: f64 = 70.0;
 /// The same for a leader that is no larger than its followers.
-pub const PLAIN_CROWN_REACH: f64 = 59.0;
+pub(crate) const PLAIN_CROWN_REACH: f64 = 59.0;
 
 /// Neighbours are at least this far apart, before scaling. That leaves room for a message between them.
 const SPACING: f64 = 118.0;
@@ -28,7 +28,7 @@ pub struct Ring {
 impl Ring {
     /// The largest ring that fits into an area, with a `margin` on either side. Its servers shrink within
     /// `scales` if they would be too close.
-    pub fn fit(count: usize, area: Rect, margin: f64, scales: (f64, f64)) -> Ring {
+    pub(crate) fn fit(count: usize, area: Rect, margin: f64, scales: (f64, f64)) -> Ring {
         let mut ring = Ring::of_scale(count, area, margin, scales.1);
         // Smaller servers allow a larger ring, and that in turn larger servers.
         for _ in 0..if count > 1 { 3 } else { 0 } {
@@ -61,7 +61,7 @@ impl Ring {
     }
 
     /// The largest ring within an area, at most `stretch_max` times as wide as high. A leader keeps its size.
-    pub fn oval(count: usize, area: Rect, scale: f64, stretch_max: f64) -> Ring {
+    pub(crate) fn oval(count: usize, area: Rect, scale: f64, stretch_max: f64) -> Ring {
         let saving = (CROWN_REACH - PLAIN_CROWN_REACH) * scale;
         let round = Ring::of_scale(
             count,
@@ -79,24 +79,24 @@ impl Ring {
     }
 
     /// The centres of all servers.
-    pub fn seats(&self) -> impl Iterator<Item = Point> {
+    pub(crate) fn seats(&self) -> impl Iterator<Item = Point> {
         (0..self.count).map(|nth| self.seat(nth))
     }
 
     /// The point of the ring that belongs to this point of the unit circle.
-    pub fn edge(&self, Point { x, y }: Point) -> Point {
+    pub(crate) fn edge(&self, Point { x, y }: Point) -> Point {
         self.middle.plus(Point::new(x * self.stretch, y), self.radius)
     }
 
     /// Whether a message has room between all neighbours.
-    pub fn is_spacious(&self) -> bool {
+    pub(crate) fn is_spacious(&self) -> bool {
         self.count < 2
             || (0..self.count).all(|nth| self.seat(nth).distance(self.seat(nth + 1)) >= SPACING * self.scale)
     }
 }
 
 /// The unit vector from the middle of a ring to one of its servers.
-pub fn direction(nth: usize, count: usize) -> Point {
+pub(crate) fn direction(nth: usize, count: usize) -> Point {
     let angle = nth as f64 / count.max(1) as f64 * TAU;
     Point::new(angle.sin(), -angle.cos())
 }

@@ -71,7 +71,7 @@ pub fn translate(at: Point) -> String {
 }
 
 /// The path data of a route.
-pub fn path(route: &Route) -> String {
+pub(crate) fn path(route: &Route) -> String {
     let Route { start, control, end } = route;
     format!(
         "M{} {} Q{} {} {} {}",
@@ -93,7 +93,7 @@ pub fn line(points: &[Point]) -> String {
     steps.map(step).collect()
 }
 
-pub fn circle(class: &str, radius: f64) -> Shape {
+pub(crate) fn circle(class: &str, radius: f64) -> Shape {
     Shape::new("circle").class(class).with("r", units(radius))
 }
 
@@ -109,7 +109,7 @@ pub fn group(class: &str, shapes: Vec<Shape>) -> Shape {
     Shape::new("g").class(class).with_children(shapes)
 }
 
-pub fn rectangle(class: &str, rect: Rect, corner_radius: f64) -> Shape {
+pub(crate) fn rectangle(class: &str, rect: Rect, corner_radius: f64) -> Shape {
     Shape::new("rect")
         .class(class)
         .with("x", units(rect.left))
@@ -134,7 +134,7 @@ pub const TERM_COLOURS: u64 = 8;
 
 /// The colour number of a term: 0 before the first election, then cycling from 1 to
 /// [`TERM_COLOURS`].
-pub fn term_colour(term: u64) -> u64 {
+pub(crate) fn term_colour(term: u64) -> u64 {
     match term {
         0 => 0,
         _ => (term - 1) % TERM_COLOURS + 1,

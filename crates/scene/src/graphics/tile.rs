@@ -46,12 +46,12 @@ impl Tile {
     }
 
     /// A rectangle around the origin.
-    pub fn with_content(self, width: f64, height: f64, mut content: Vec<Shape>) -> Shape {
+    pub(crate) fn with_content(self, width: f64, height: f64, mut content: Vec<Shape>) -> Shape {
         content.extend(self.is_committed.then(|| seal(Rect::around(Point::default(), width, height))));
         self.without_tick(width, height, content)
     }
 
-    pub fn without_tick(self, width: f64, height: f64, mut content: Vec<Shape>) -> Shape {
+    pub(crate) fn without_tick(self, width: f64, height: f64, mut content: Vec<Shape>) -> Shape {
         let paper = Rect::around(Point::default(), width, height);
         content.insert(0, rectangle("paper", paper, corner_radius(paper)));
         let colour = term_class(self.term.unwrap_or(0));
@@ -62,7 +62,7 @@ impl Tile {
 }
 
 /// An empty slot has the same corners as the tile that will fill it.
-pub fn corner_radius(paper: Rect) -> f64 {
+pub(crate) fn corner_radius(paper: Rect) -> f64 {
     0.24 * paper.shorter_side()
 }
 

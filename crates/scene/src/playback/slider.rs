@@ -37,7 +37,7 @@ pub fn length(end: Time) -> Time {
 
 /// A period without a change of leader.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Band {
+pub(crate) struct Band {
     /// The start, in percent of the slider.
     pub from: f64,
     /// The end, in percent of the slider.
@@ -54,7 +54,7 @@ fn percent(at: Time, length: Time) -> f64 {
 }
 
 /// Divides the run into periods with the same leaders.
-pub fn bands(marks: &[Mark], end: Time, length: Time) -> Vec<Band> {
+pub(crate) fn bands(marks: &[Mark], end: Time, length: Time) -> Vec<Band> {
     let (mut bands, mut since, mut leaders) = (Vec::new(), Time::ZERO, Vec::new());
     let mut until = |at: Time, leaders: &[(ServerId, u64)]| {
         let since = std::mem::replace(&mut since, at);
@@ -180,13 +180,13 @@ impl Icon {
     const COMMITS: Icon = Icon { name: "commits", outline: "M0 6 V11" };
     const ANSWERS: Icon = Icon { name: "answers", outline: "M-3 5 H3 V9 H0 L-2 11 V9 H-3 Z" };
     const BREAKS: Icon = Icon { name: "breaks", outline: "M0 0 L5.5 10 H-5.5 Z M0 4 V6.5 M0 8.2 V8.5" };
-    pub const ALL: [Icon; 5] = [Icon::LEADS, Icon::CRASH, Icon::COMMITS, Icon::ANSWERS, Icon::BREAKS];
+    pub(crate) const ALL: [Icon; 5] = [Icon::LEADS, Icon::CRASH, Icon::COMMITS, Icon::ANSWERS, Icon::BREAKS];
 
-    pub fn class(self) -> String {
+    pub(crate) fn class(self) -> String {
         format!("moment {}", self.name)
     }
 
-    pub fn path(self) -> Shape {
+    pub(crate) fn path(self) -> Shape {
         Shape::new("path").with("d", self.outline)
     }
 }

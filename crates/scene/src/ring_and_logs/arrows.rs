@@ -9,14 +9,14 @@ use super::{named_message, paths};
 use crate::cluster::request_arrows;
 use crate::graphics::arrow::{Arrow, ArrowKind};
 
-pub struct NamedArrow {
+pub(super) struct NamedArrow {
     pub from: Endpoint,
     pub to: Endpoint,
     pub arrow: Arrow,
     pub name: Option<String>,
 }
 
-pub fn of_step(canvas: &Canvas) -> Vec<NamedArrow> {
+pub(super) fn of_step(canvas: &Canvas) -> Vec<NamedArrow> {
     let message = canvas.frame.step.as_ref().and_then(named_message::of_step);
 
     let mut arrows = Vec::new();

@@ -32,19 +32,19 @@ pub struct Focus {
 
 /// A place in a server's log, which need not hold an entry.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub struct LogPosition {
+pub(super) struct LogPosition {
     pub server: ServerId,
     pub index: u64,
 }
 
 /// The request that a server has just found in its reply cache.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub struct CacheHit {
+pub(super) struct CacheHit {
     pub client: ClientId,
     pub number: u64,
 }
 
-pub struct Canvas<'a> {
+pub(super) struct Canvas<'a> {
     pub frame: &'a Frame,
     pub layout: &'a RaftLayout,
     pub focus: Focus,
@@ -63,7 +63,12 @@ pub struct Canvas<'a> {
 }
 
 impl<'a> Canvas<'a> {
-    pub fn new(frame: &'a Frame, layout: &'a RaftLayout, focus: Focus, words: &'a Words) -> Canvas<'a> {
+    pub(super) fn new(
+        frame: &'a Frame,
+        layout: &'a RaftLayout,
+        focus: Focus,
+        words: &'a Words,
+    ) -> Canvas<'a> {
         let acting = acting_server(frame);
         let deciding_leader = acting.filter(|server| server.role == Role::Leader).or_else(|| frame.leader());
 
@@ -96,29 +101,29 @@ impl<'a> Canvas<'a> {
     }
 
     /// The text `raft.<name>`.
-    pub fn text(&self, name: &str) -> String {
+    pub(super) fn text(&self, name: &str) -> String {
         self.words.text(&format!("raft.{name}")).to_string()
     }
 
     /// The text `raft.<name>`, with its placeholder `{value}` filled in.
-    pub fn fill(&self, name: &str, value: impl ToString) -> String {
+    pub(super) fn fill(&self, name: &str, value: impl ToString) -> String {
         self.words.fill(&format!("raft.{name}"), &[("value".to_string(), plain(value))].into())
     }
 
-    pub fn is_cited(&self, pin: Pin) -> bool {
+    pub(super) fn is_cited(&self, pin: Pin) -> bool {
         self.pins.contains(&pin)
     }
 
-    pub fn shows_commit_index(&self, id: ServerId) -> bool {
+    pub(super) fn shows_commit_index(&self, id: ServerId) -> bool {
         cites_commit_index(&self.pins, id)
     }
 
-    pub fn selected_server(&self) -> Option<ServerId> {
+    pub(super) fn selected_server(&self) -> Option<ServerId> {
         self.focus.selected?.server()
     }
 
     /// The leader whose matchIndex and nextIndex the rows show. Selecting a leader shows its own.
-    pub fn marked_leader(&self) -> Option<&'a Server> {
+    pub(super) fn marked_leader(&self) -> Option<&'a Server> {
         if let Some(id) = self.selected_server()
             && let Some(selected) = self.frame.server(id)
             && selected.role == Role::Leader
@@ -129,11 +134,11 @@ impl<'a> Canvas<'a> {
     }
 
     /// That leader's matchIndex and nextIndex for a follower.
-    pub fn marked_progress(&self, follower: ServerId) -> Option<&'a Progress> {
+    pub(super) fn marked_progress(&self, follower: ServerId) -> Option<&'a Progress> {
         progress_of(self.marked_leader()?, follower)
     }
 
-    pub fn cache_hit(&self, server: ServerId) -> Option<CacheHit> {
+    pub(super) fn cache_hit(&self, server: ServerId) -> Option<CacheHit> {
         self.frame.changes(server).find_map(|change| match *change {
             ChangeKind::CacheHit { client, number } => Some(CacheHit { client, number }),
             _ => None,
@@ -141,12 +146,12 @@ impl<'a> Canvas<'a> {
     }
 
     /// The episode, while the words give its result.
-    pub fn result(&self) -> Option<&'a Episode> {
+    pub(super) fn result(&self) -> Option<&'a Episode> {
         if self.focus.shows_result { self.frame.episode.as_ref() } else { None }
     }
 
     /// The cache hit of this server that has decided the result.
-    pub fn lasting_cache_hit(&self, id: ServerId) -> Option<CacheHit> {
+    pub(super) fn lasting_cache_hit(&self, id: ServerId) -> Option<CacheHit> {
         match self.result()?.lasting_cache_hit()?.fact {
             Fact::FindsInCache { server, client, number } if server == id => {
                 Some(CacheHit { client, number })
@@ -156,23 +161,23 @@ impl<'a> Canvas<'a> {
     }
 
     /// `None` for a server that has left the cluster. Its last messages may still be in flight.
-    pub fn row_of(&self, id: ServerId) -> Option<usize> {
+    pub(super) fn row_of(&self, id: ServerId) -> Option<usize> {
         self.frame.servers.iter().position(|server| server.id == id)
     }
 
     /// The middle of the tiles in a server's row.
-    pub fn row_y(&self, id: ServerId) -> f64 {
+    pub(super) fn row_y(&self, id: ServerId) -> f64 {
         self.layout.table.row_y(self.row_of(id).unwrap_or(0))
     }
 
     /// The strip that the tiles of a server's log can fill.
-    pub fn log_area(&self, id: ServerId) -> Rect {
+    pub(super) fn log_area(&self, id: ServerId) -> Rect {
         let table = &self.layout.table;
         Rect { top: self.row_y(id) - table.tile_height / 2.0, height: table.tile_height, ..table.logs }
     }
 
     /// The place of an entry, whether or not the server has it.
-    pub fn cell(&self, id: ServerId, index: u64) -> Rect {
+    pub(super) fn cell(&self, id: ServerId, index: u64) -> Rect {
         let center = Point::new(self.columns.x(index), self.row_y(id));
         Rect::around(center, self.columns.tile_width(), self.layout.table.tile_height)
     }

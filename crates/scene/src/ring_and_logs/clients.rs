@@ -48,7 +48,7 @@ struct OwnedItem {
     count: Option<Label>,
 }
 
-pub fn draw(canvas: &Canvas) -> Vec<Shape> {
+pub(super) fn draw(canvas: &Canvas) -> Vec<Shape> {
     let mut shapes = Vec::new();
     for (id, seat) in seated(canvas.frame, canvas.layout) {
         shapes.push(paint(lay_out(canvas, id, seat)));

@@ -31,7 +31,7 @@ const LIVE_COUNT_MAX: usize = 10;
 const SLIDE_COUNT_RESERVED: usize = 4;
 
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Columns {
+pub(super) struct Columns {
     /// From left to right. Only the Story view skips any indexes.
     pub all: Vec<Column>,
     left: f64,
@@ -41,7 +41,12 @@ pub struct Columns {
 
 impl Columns {
     /// The columns of the Raft view.
-    pub fn of_entries(frame: &Frame, layout: &RaftLayout, cited: &[u64], marks: ProgressMarks) -> Columns {
+    pub(super) fn of_entries(
+        frame: &Frame,
+        layout: &RaftLayout,
+        cited: &[u64],
+        marks: ProgressMarks,
+    ) -> Columns {
         let area = layout.table.logs;
         let important = folding::important_indexes(frame, cited, marks);
         let newest = important.iter().copied().fold(1, u64::max);
@@ -63,7 +68,7 @@ impl Columns {
     }
 
     /// The columns of the Story view.
-    pub fn of_orders(frame: &Frame, layout: &RaftLayout) -> Columns {
+    pub(super) fn of_orders(frame: &Frame, layout: &RaftLayout) -> Columns {
         let area = layout.table.logs;
         let count_max = capacity(area, STEP_MIN).min(LIVE_COUNT_MAX);
         Columns::filling(area, folding::fold_orders(frame, count_max), count_max)
@@ -81,33 +86,33 @@ impl Columns {
     }
 
     /// Whether this index has a column to itself.
-    pub fn has_own(&self, index: u64) -> bool {
+    pub(super) fn has_own(&self, index: u64) -> bool {
         self.all.contains(&Column::single(index))
     }
 
     /// Whether a column ends at this index. Index 0 is the start of the log.
-    pub fn has_boundary(&self, index: u64) -> bool {
+    pub(super) fn has_boundary(&self, index: u64) -> bool {
         index == 0 || self.all.iter().any(|column| column.last == index)
     }
 
     /// The centre of the column that holds an index. Later indexes count as the last column.
-    pub fn x(&self, index: u64) -> f64 {
+    pub(super) fn x(&self, index: u64) -> f64 {
         let columns_before = self.all.iter().filter(|column| column.last < index).count();
         let nth = columns_before.min(self.all.len().saturating_sub(1));
         self.left + self.step * (nth as f64 + 0.5)
     }
 
     /// The boundary after the last column that ends at this index or before it.
-    pub fn x_after(&self, index: u64) -> f64 {
+    pub(super) fn x_after(&self, index: u64) -> f64 {
         let columns_before = self.all.iter().filter(|column| column.last <= index).count();
         self.left + self.step * columns_before as f64
     }
 
-    pub fn right(&self) -> f64 {
+    pub(super) fn right(&self) -> f64 {
         self.left + self.step * self.all.len() as f64
     }
 
-    pub fn tile_width(&self) -> f64 {
+    pub(super) fn tile_width(&self) -> f64 {
         self.step - GAP
     }
 }

@@ -33,7 +33,7 @@ const FOOTER_ROOM_MIN: f64 = 48.0;
 /// The space between the sockets and their caption in the footer.
 const CAPTION_GAP: f64 = 10.0;
 
-pub struct Counts {
+pub(super) struct Counts {
     in_corners: Vec<Part>,
     in_footer: Option<Part>,
 }
@@ -57,7 +57,7 @@ struct Sockets {
 }
 
 /// The entry whose copies the leader is counting: the one that it decides on, or else its newest.
-pub fn counted_index(canvas: &Canvas) -> Option<u64> {
+pub(super) fn counted_index(canvas: &Canvas) -> Option<u64> {
     let frame = canvas.frame;
     let leader = canvas.deciding_leader?;
     if frame.changes(leader.id).any(|change| *change == ChangeKind::Committed) {
@@ -83,7 +83,7 @@ pub fn counted_index(canvas: &Canvas) -> Option<u64> {
 
 impl Counts {
     /// A count in the footer leaves `legend_width` free on its left.
-    pub fn new(canvas: &Canvas, legend_width: f64) -> Counts {
+    pub(super) fn new(canvas: &Canvas, legend_width: f64) -> Counts {
         let layout = canvas.layout;
         let votes = Majority::of_votes(canvas.frame);
         let copies = copies(canvas);
@@ -111,14 +111,14 @@ impl Counts {
     }
 
     /// The left edge of the count in the footer.
-    pub fn left_in_footer(&self) -> Option<f64> {
+    pub(super) fn left_in_footer(&self) -> Option<f64> {
         Some(match self.in_footer.as_ref()? {
             Part::Captioned(Captioned { sockets, .. }) | Part::Sockets(sockets) => sockets.left(),
             Part::Tally(label) => label.rect().left,
         })
     }
 
-    pub fn paint(&self) -> Vec<Shape> {
+    pub(super) fn paint(&self) -> Vec<Shape> {
         let mut shapes = Vec::new();
         for part in self.in_corners.iter().chain(&self.in_footer) {
             shapes.push(match part {

@@ -40,13 +40,13 @@ const OTHER_AIM_COST: f64 = 60.0;
 
 /// A rectangle, and the margin that a curve should keep from it.
 #[derive(Clone, Copy)]
-pub struct Zone {
+pub(super) struct Zone {
     pub area: Rect,
     pub margin: f64,
 }
 
 /// The thing at one end of a curve.
-pub struct Terminal {
+pub(super) struct Terminal {
     /// The curve points at one of these, preferably the first.
     pub aims: Vec<Point>,
     /// The curve ends at the edge of these.
@@ -54,12 +54,12 @@ pub struct Terminal {
 }
 
 impl Zone {
-    pub fn widened(&self, extra: f64) -> Zone {
+    pub(super) fn widened(&self, extra: f64) -> Zone {
         Zone { area: self.area, margin: self.margin + extra }
     }
 
     /// How far a point lies within the margin, or 0.
-    pub fn depth(&self, at: Point) -> f64 {
+    pub(super) fn depth(&self, at: Point) -> f64 {
         (self.margin - self.area.distance(at)).max(0.0)
     }
 }
@@ -81,7 +81,7 @@ impl Terminal {
 }
 
 /// The cheapest curve. Leaving the `bounds` costs as much as entering an obstacle.
-pub fn best(from: &Terminal, to: &Terminal, obstacles: &[Zone], bounds: Rect) -> Route {
+pub(super) fn best(from: &Terminal, to: &Terminal, obstacles: &[Zone], bounds: Rect) -> Route {
     // A straight line remains if the terminals overlap so much that no curve is valid.
     let straight = Route::straight(from.aims[0], to.aims[0]);
     let mut search = Search { from, to, obstacles, bounds, best: straight, best_cost: f64::INFINITY };

@@ -15,27 +15,27 @@ use super::entries;
 
 /// The indexes in one column, including both ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Column {
+pub(super) struct Column {
     pub first: u64,
     pub last: u64,
 }
 
 impl Column {
-    pub fn single(index: u64) -> Column {
+    pub(super) fn single(index: u64) -> Column {
         Column { first: index, last: index }
     }
 
-    pub fn is_single(self) -> bool {
+    pub(super) fn is_single(self) -> bool {
         self.first == self.last
     }
 
-    pub fn contains(self, index: u64) -> bool {
+    pub(super) fn contains(self, index: u64) -> bool {
         self.first <= index && index <= self.last
     }
 }
 
 /// The indexes that should not be folded, the most important first.
-pub fn important_indexes(frame: &Frame, cited: &[u64], marks: ProgressMarks) -> Vec<u64> {
+pub(super) fn important_indexes(frame: &Frame, cited: &[u64], marks: ProgressMarks) -> Vec<u64> {
     let servers = &frame.servers;
 
     // The indexes that matter for the current step.
@@ -70,7 +70,7 @@ pub fn important_indexes(frame: &Frame, cited: &[u64], marks: ProgressMarks) -> 
 }
 
 /// Divides the indexes from 1 to `newest` into at most `count_max` columns.
-pub fn fold(newest: u64, important: &[u64], count_max: usize) -> Vec<Column> {
+pub(super) fn fold(newest: u64, important: &[u64], count_max: usize) -> Vec<Column> {
     let recent = (1..=newest).rev().take(count_max);
     let candidates = important.iter().copied().filter(|index| *index > 0).chain(recent);
 
@@ -104,7 +104,7 @@ fn columns_around(singles: &BTreeSet<u64>, newest: u64) -> Vec<Column> {
 }
 
 /// The Story view has one column for each index at which a log holds an order. It folds only the oldest.
-pub fn fold_orders(frame: &Frame, count_max: usize) -> Vec<Column> {
+pub(super) fn fold_orders(frame: &Frame, count_max: usize) -> Vec<Column> {
     let mut indexes = BTreeSet::new();
     for server in &frame.servers {
         for entry in &server.log {

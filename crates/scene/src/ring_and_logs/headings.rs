@@ -16,7 +16,7 @@ const GAP: f64 = 2.0;
 /// Stands for a heading that is too wide, and for folded orders.
 const ELLIPSIS: &str = "…";
 
-pub fn draw(canvas: &Canvas) -> Shape {
+pub(super) fn draw(canvas: &Canvas) -> Shape {
     group("headings", labels(canvas).into_iter().map(Label::shape).collect())
 }
 

@@ -15,7 +15,7 @@ const ROW_RISE_MAX: f64 = 4.0;
 const COLUMN_RISE: f64 = 2.0;
 const COLUMN_OVERHANG: f64 = 1.0;
 
-pub fn draw(canvas: &Canvas) -> Vec<Shape> {
+pub(super) fn draw(canvas: &Canvas) -> Vec<Shape> {
     if !canvas.layout.panels.has_rows() {
         return Vec::new();
     }

@@ -37,13 +37,13 @@ const NAME_ROOM: f64 = 1.5 * LINE;
 const LOW_AIM_DROP: f64 = 0.75 * server_paint::SERVER_HALF_SIZE;
 
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Lanes {
+pub(super) struct Lanes {
     /// For each seat, the way to each server. The customers without a seat use the last list.
     ways: Vec<Vec<Route>>,
 }
 
 impl Lanes {
-    pub fn to_ring(seats: &[Seat], ring: &Ring, count_corner: Rect, ring_area: Rect) -> Lanes {
+    pub(super) fn to_ring(seats: &[Seat], ring: &Ring, count_corner: Rect, ring_area: Rect) -> Lanes {
         let mut customers: Vec<Terminal> = seats.iter().map(customer).collect();
         let servers: Vec<Terminal> = ring.seats().map(|center| server(center, ring.scale)).collect();
 
@@ -68,7 +68,7 @@ impl Lanes {
     }
 
     /// A request ends at the reply cache, because that is the first thing that it meets in a server.
-    pub fn to_caches(frame: &Frame, seats: &[Seat], table: &Table, table_area: Rect) -> Lanes {
+    pub(super) fn to_caches(frame: &Frame, seats: &[Seat], table: &Table, table_area: Rect) -> Lanes {
         if seats.is_empty() {
             return Lanes::default();
         }
@@ -106,11 +106,11 @@ impl Lanes {
     }
 
     /// The lane from a seat to the server of a row. `None` if the picture has no customers.
-    pub fn request(&self, seat: Option<usize>, row: usize) -> Option<Route> {
+    pub(super) fn request(&self, seat: Option<usize>, row: usize) -> Option<Route> {
         Some(self.way(seat, row)?.shifted_right(LANE_OFFSET, LANE_OFFSET_AT_SERVER))
     }
 
-    pub fn reply(&self, seat: Option<usize>, row: usize) -> Option<Route> {
+    pub(super) fn reply(&self, seat: Option<usize>, row: usize) -> Option<Route> {
         Some(self.way(seat, row)?.reversed().shifted_right(LANE_OFFSET_AT_SERVER, LANE_OFFSET))
     }
 
@@ -153,7 +153,7 @@ fn server(center: Point, scale: f64) -> Terminal {
 }
 
 /// A server with its timer, and a margin around that.
-pub fn timer_zone(center: Point, scale: f64, margin: f64) -> Zone {
+pub(super) fn timer_zone(center: Point, scale: f64, margin: f64) -> Zone {
     // A rounded square is a smaller square with its corner radius as a margin.
     let side = server_paint::TIMER_STRAIGHT_SIDE * scale;
     Zone { area: Rect::around(center, side, side), margin: TIMER_CORNER_RADIUS * scale + margin }

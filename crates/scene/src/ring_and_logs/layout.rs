@@ -32,13 +32,13 @@ use crate::slide::panels::Panels;
 /// The space above and below the footer's contents.
 const FOOTER_MARGIN: f64 = 3.0;
 /// The height of a footer with a count and the legend, and of one with only the legend.
-pub const FOOTER_HEIGHT: f64 = majority::HEIGHT + 2.0 * FOOTER_MARGIN;
+pub(super) const FOOTER_HEIGHT: f64 = majority::HEIGHT + 2.0 * FOOTER_MARGIN;
 const LOW_FOOTER_HEIGHT: f64 = LINE + 9.0;
 /// An upright picture with a ring needs this height for a footer. A phone is lower.
 const UPRIGHT_HEIGHT_FOR_FOOTER: f64 = 470.0;
 
 /// The height that the ring needs above the table.
-pub const RING_HEIGHT_MIN: f64 = 170.0;
+pub(super) const RING_HEIGHT_MIN: f64 = 170.0;
 /// The space to the left of the ring area, and between it and the table area.
 const RING_MARGIN: f64 = 2.0;
 const RING_GAP: f64 = 14.0;

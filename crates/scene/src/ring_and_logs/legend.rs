@@ -33,7 +33,7 @@ const MATCH_INDEX: &str = "● matchIndex";
 const NEXT_INDEX: &str = "▲ nextIndex";
 
 #[derive(Default)]
-pub struct Legend {
+pub(super) struct Legend {
     /// The progress key, with one part for each kind of mark. Empty if no row has one.
     progress_parts: Vec<String>,
     /// The wordings of the rows key, the longest first.
@@ -42,7 +42,7 @@ pub struct Legend {
 }
 
 impl Legend {
-    pub fn new(canvas: &Canvas) -> Legend {
+    pub(super) fn new(canvas: &Canvas) -> Legend {
         if canvas.layout.footer.is_none() {
             return Legend::default();
         }
@@ -56,7 +56,7 @@ impl Legend {
     }
 
     /// The width that the keys of all marks need in a high footer.
-    pub fn width_needed(&self) -> f64 {
+    pub(super) fn width_needed(&self) -> f64 {
         // A red key takes the second line, so the progress key cannot wrap.
         let text_width = if self.is_rows_key_red {
             widest(&self.rows_wordings).max(regular_width(&self.progress_parts.join(" "), FONT))
@@ -67,7 +67,7 @@ impl Legend {
     }
 
     /// `count_left` is the left edge of the count that shares the footer.
-    pub fn draw(&self, canvas: &Canvas, count_left: Option<f64>) -> Vec<Shape> {
+    pub(super) fn draw(&self, canvas: &Canvas, count_left: Option<f64>) -> Vec<Shape> {
         let Some(footer) = canvas.layout.footer else { return Vec::new() };
         let left = footer.left + MARGIN;
         let right = count_left.unwrap_or(footer.right()) - MARGIN;

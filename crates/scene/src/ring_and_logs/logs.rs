@@ -24,10 +24,10 @@ use crate::graphics::tile;
 use crate::selection::Selection;
 
 /// The corner radius of a box that is wider than a tile, such as a snapshot, and that of its outline.
-pub const BOX_RADIUS: f64 = 8.0;
-pub const CITED_BOX_RADIUS: f64 = 10.0;
+pub(super) const BOX_RADIUS: f64 = 8.0;
+pub(super) const CITED_BOX_RADIUS: f64 = 10.0;
 /// Such a box keeps this distance from the boundary between two columns.
-pub const BOX_INSET: f64 = 3.0;
+pub(super) const BOX_INSET: f64 = 3.0;
 /// How far the commit bar reaches above and below the tiles.
 const COMMIT_BAR_OVERHANG: f64 = 1.0;
 
@@ -60,7 +60,7 @@ enum Content {
     Blank,
 }
 
-pub fn draw(canvas: &Canvas) -> Vec<Shape> {
+pub(super) fn draw(canvas: &Canvas) -> Vec<Shape> {
     if !canvas.layout.panels.has_rows() {
         return Vec::new();
     }

@@ -39,7 +39,7 @@ struct ProgressLayout {
     symbols: Symbols,
 }
 
-pub fn draw(canvas: &Canvas, server: &Server) -> Vec<Shape> {
+pub(super) fn draw(canvas: &Canvas, server: &Server) -> Vec<Shape> {
     let mut shapes = Vec::new();
     if let Some(progress) = canvas.marked_progress(server.id) {
         shapes.extend(paint_progress(canvas, lay_out_progress(canvas, progress)));

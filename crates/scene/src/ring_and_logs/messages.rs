@@ -20,7 +20,7 @@ const TRAILS_MAX: usize = 10;
 /// How far the label of a delay stands above the centre of its message.
 const DELAY_LABEL_RISE: f64 = message::RADIUS + 11.0;
 
-pub fn packets(canvas: &Canvas, links: &[LinkShape]) -> Vec<PacketShape> {
+pub(super) fn packets(canvas: &Canvas, links: &[LinkShape]) -> Vec<PacketShape> {
     let in_flight = &canvas.frame.packets;
     if canvas.layout.panels.ring {
         return in_flight.iter().filter_map(|packet| on_ring(canvas, links, packet)).collect();
@@ -100,7 +100,7 @@ fn is_routine(canvas: &Canvas, packet: &Packet) -> bool {
 }
 
 /// The dotted paths of the messages. A live run needs none, because its messages move.
-pub fn trails(canvas: &Canvas, packets: &[PacketShape]) -> Vec<Shape> {
+pub(super) fn trails(canvas: &Canvas, packets: &[PacketShape]) -> Vec<Shape> {
     let notable = packets.iter().filter(|shape| !is_routine(canvas, &shape.packet));
     if canvas.layout.playback.is_live() || notable.clone().count() > TRAILS_MAX {
         return Vec::new();

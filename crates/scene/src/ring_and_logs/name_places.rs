@@ -66,7 +66,7 @@ struct Obstacles {
     bounds: Rect,
 }
 
-pub fn draw(canvas: &Canvas, arrows: &[NamedArrow], packets: &[PacketShape]) -> Vec<Shape> {
+pub(super) fn draw(canvas: &Canvas, arrows: &[NamedArrow], packets: &[PacketShape]) -> Vec<Shape> {
     // Most frames have no names, and need not pay for the obstacles.
     if arrows.iter().all(|arrow| arrow.name.is_none()) {
         return Vec::new();

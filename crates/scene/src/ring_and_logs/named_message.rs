@@ -11,7 +11,7 @@ use crate::selection::message::rpc_name;
 use crate::text::labels::reply;
 
 /// Usually this is the message that has arrived. If the sentence says how the server answers, it is the answer.
-pub fn of_step(step: &Step) -> Option<Arrival> {
+pub(super) fn of_step(step: &Step) -> Option<Arrival> {
     let arrival = step.arrival?;
     let Some(decision) = decision_name(step) else {
         // A count without a decision is a split vote or a violation, which no single message explains.
@@ -48,7 +48,7 @@ fn decision_name(step: &Step) -> Option<&str> {
 }
 
 /// Such as "vote granted". Beside the table, an RPC's name is too long, so the message is named for its content.
-pub fn name(canvas: &Canvas, message: Arrival) -> Option<String> {
+pub(super) fn name(canvas: &Canvas, message: Arrival) -> Option<String> {
     let is_beside_table = !canvas.layout.panels.ring;
     Some(match message.kind {
         MessageKind::Request => request_name(canvas, message.from)?,
@@ -80,7 +80,7 @@ fn request_name(canvas: &Canvas, sender: Endpoint) -> Option<String> {
 }
 
 /// The reply that the acting server has found in its cache, such as "bought".
-pub fn cached_reply_name(canvas: &Canvas, receiver: Endpoint) -> Option<String> {
+pub(super) fn cached_reply_name(canvas: &Canvas, receiver: Endpoint) -> Option<String> {
     if !is_listed(canvas, receiver) {
         return None;
     }

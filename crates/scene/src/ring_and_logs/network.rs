@@ -13,7 +13,7 @@ use crate::graphics::shape::{Shape, path, path_shape};
 
 /// Empty in a picture without the ring.
 #[derive(Default)]
-pub struct Network {
+pub(super) struct Network {
     pub floors: Vec<Floor>,
     /// The background layer: the band of a remote region, and the wires of working links.
     pub bands: Vec<Shape>,
@@ -24,7 +24,7 @@ pub struct Network {
 }
 
 impl Network {
-    pub fn new(canvas: &Canvas) -> Network {
+    pub(super) fn new(canvas: &Canvas) -> Network {
         if !canvas.layout.panels.ring {
             return Network::default();
         }

@@ -38,19 +38,19 @@ const EDGE_MARGIN: f64 = 2.0;
 
 const SEPARATOR: &str = ", ";
 
-pub struct Notes {
+pub(super) struct Notes {
     pub unused_slot: Option<UnusedSlot>,
     pub variables: Option<Label>,
 }
 
 /// Where a retry would have been appended, had the reply cache not answered it.
-pub struct UnusedSlot {
+pub(super) struct UnusedSlot {
     pub area: Rect,
     pub label: Label,
 }
 
 impl Notes {
-    pub fn of_row(canvas: &Canvas, server: &Server) -> Notes {
+    pub(super) fn of_row(canvas: &Canvas, server: &Server) -> Notes {
         let mut texts: Vec<String> =
             canvas.pins.iter().filter_map(|pin| variable(canvas, server, *pin)).collect();
         texts.dedup();
@@ -76,7 +76,7 @@ impl Notes {
     }
 
     /// The parts of the row that the notes cover.
-    pub fn areas(&self) -> Vec<Rect> {
+    pub(super) fn areas(&self) -> Vec<Rect> {
         let slot = self.unused_slot.as_ref().map(|slot| slot.area);
         self.variables.iter().map(Label::rect).chain(slot).collect()
     }
@@ -218,7 +218,7 @@ fn voted_for(canvas: &Canvas, server: &Server) -> String {
 }
 
 /// The ring alone has no rows, so a cited vote stands in its lower right corner, unless a server is there.
-pub fn beside_ring(canvas: &Canvas) -> Option<Shape> {
+pub(super) fn beside_ring(canvas: &Canvas) -> Option<Shape> {
     let voter = canvas.acting?;
     if canvas.layout.panels.has_rows() || !canvas.is_cited(Pin::VotedFor(voter.id)) {
         return None;

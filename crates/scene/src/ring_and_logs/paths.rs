@@ -20,7 +20,7 @@ const ARC_MARGIN: f64 = message::RADIUS + 2.0;
 const ARC_WIDTH_MAX: f64 = 44.0;
 
 /// `None` unless the picture shows both ends.
-pub fn between(canvas: &Canvas, from: Endpoint, to: Endpoint) -> Option<Route> {
+pub(super) fn between(canvas: &Canvas, from: Endpoint, to: Endpoint) -> Option<Route> {
     match (from, to) {
         (Endpoint::Server(_), Endpoint::Server(_)) if canvas.layout.panels.ring => {
             canvas.layout.stage.line(from, to)
@@ -31,7 +31,7 @@ pub fn between(canvas: &Canvas, from: Endpoint, to: Endpoint) -> Option<Route> {
 }
 
 /// `None` unless one end is a customer and the other a server.
-pub fn lane(canvas: &Canvas, from: Endpoint, to: Endpoint) -> Option<Route> {
+pub(super) fn lane(canvas: &Canvas, from: Endpoint, to: Endpoint) -> Option<Route> {
     let lanes = &canvas.layout.lanes;
     match (from, to) {
         (Endpoint::Client(client), Endpoint::Server(server)) => {

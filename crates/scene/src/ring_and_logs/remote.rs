@@ -25,7 +25,7 @@ const BAND_WIDTH: f64 = 2.3 * REACH;
 const LABEL_LEFT: f64 = 40.0;
 const LABEL_DROP: f64 = 14.0;
 
-pub fn draw(canvas: &Canvas) -> Vec<Shape> {
+pub(super) fn draw(canvas: &Canvas) -> Vec<Shape> {
     let Some(region) = remote_region(canvas.frame) else { return Vec::new() };
     let band_width = BAND_WIDTH * canvas.layout.stage.scale;
 

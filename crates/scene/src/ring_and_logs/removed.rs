@@ -25,12 +25,12 @@ struct Tag {
 }
 
 /// The removed entries that get a tag. A fold has no place for one, and the Story view shows no terms.
-pub fn tagged<'a>(canvas: &'a Canvas, server: &Server) -> impl Iterator<Item = &'a Entry> + use<'a> {
+pub(super) fn tagged<'a>(canvas: &'a Canvas, server: &Server) -> impl Iterator<Item = &'a Entry> + use<'a> {
     entries::truncated(canvas.frame, server)
         .filter(|entry| canvas.columns.has_own(entry.index) && !canvas.focus.is_story)
 }
 
-pub fn draw(canvas: &Canvas, server: &Server) -> Vec<Shape> {
+pub(super) fn draw(canvas: &Canvas, server: &Server) -> Vec<Shape> {
     tagged(canvas, server).map(|entry| paint(lay_out(canvas, server, entry))).collect()
 }
 

@@ -58,13 +58,13 @@ const CROWN_TIP: f64 = 8.0;
 const LOWERING_STEP: f64 = 4.0;
 
 #[derive(Clone, Copy)]
-pub struct RingPlace {
+pub(super) struct RingPlace {
     pub ring: Ring,
     pub left_corner: Rect,
     pub right_corner: Rect,
 }
 
-pub fn fit(servers: usize, area: Rect, has_customers: bool) -> RingPlace {
+pub(super) fn fit(servers: usize, area: Rect, has_customers: bool) -> RingPlace {
     let width_max = (ASPECT_RATIO_MAX * area.height).max(TRIMMED_WIDTH_MIN);
     let trimmed = Rect::around(area.center(), area.width.min(width_max), area.height);
     let space = RingSpace { servers, area: trimmed, has_customers };

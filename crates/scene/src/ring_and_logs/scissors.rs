@@ -12,17 +12,17 @@ use crate::cluster::{LinkKind, LinkShape, Scissors};
 const SERVERS_MAX: usize = 5;
 
 /// The scissors stand at this fraction of a link.
-pub const ON_LINK: f64 = 0.5;
+pub(super) const ON_LINK: f64 = 0.5;
 /// On a straight wall, they stand at one of these fractions, whichever is farther right.
 const NEAR_WALL_START: f64 = 0.07;
 const NEAR_WALL_END: f64 = 0.93;
 
 /// A slide has scissors only while a server is selected.
-pub fn are_offered(canvas: &Canvas) -> bool {
+pub(super) fn are_offered(canvas: &Canvas) -> bool {
     canvas.focus.can_act && (canvas.layout.playback.is_live() || canvas.selected_server().is_some())
 }
 
-pub fn all<'a>(
+pub(super) fn all<'a>(
     canvas: &Canvas,
     links: impl Iterator<Item = &'a LinkShape>,
     wall: Option<&Wall>,

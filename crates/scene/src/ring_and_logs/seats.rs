@@ -18,8 +18,8 @@ use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::LINE;
 
 /// The size of a seat with the name below the face. Two seats that share a corner may be narrower.
-pub const WIDTH: f64 = 108.0;
-pub const WIDTH_MIN: f64 = 80.0;
+pub(super) const WIDTH: f64 = 108.0;
+pub(super) const WIDTH_MIN: f64 = 80.0;
 const HEIGHT: f64 = 108.0;
 /// The space between the seats of a column.
 const SEAT_GAP: f64 = 4.0;
@@ -102,7 +102,7 @@ impl Seat {
 }
 
 /// A low corner seats one customer, and a high one up to two.
-pub fn in_corner(corner: Rect, customers: usize) -> Vec<Seat> {
+pub(super) fn in_corner(corner: Rect, customers: usize) -> Vec<Seat> {
     if customers == 0 {
         return Vec::new();
     }
@@ -120,7 +120,7 @@ pub fn in_corner(corner: Rect, customers: usize) -> Vec<Seat> {
 }
 
 /// As many seats as fit in a column at the right edge of an area.
-pub fn in_column(area: Rect, customers: usize) -> Vec<Seat> {
+pub(super) fn in_column(area: Rect, customers: usize) -> Vec<Seat> {
     // The column is centred, and needs a line above it for the customers without a seat.
     let capacity = ((area.height - 2.0 * LINE) / HEIGHT) as usize;
     let count = customers.min(capacity.max(1));
@@ -137,7 +137,7 @@ pub fn in_column(area: Rect, customers: usize) -> Vec<Seat> {
 }
 
 /// The line above a column that stands for all customers without a seat.
-pub fn area_of_unseated(column: &[Seat]) -> Rect {
+pub(super) fn area_of_unseated(column: &[Seat]) -> Rect {
     let first = column[0].area;
     Rect { top: first.top - LINE, height: LINE, ..first }
 }

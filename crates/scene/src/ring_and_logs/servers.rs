@@ -13,15 +13,15 @@ use crate::graphics::shape::{Shape, group};
 use crate::queries::is_isolated;
 
 /// From these scales on, a server's body has room for "2", for "term 2", and for "term 12".
-pub const SCALE_FOR_NUMBER: f64 = 0.62;
-pub const SCALE_FOR_TERM: f64 = 0.82;
-pub const SCALE_FOR_LONG_TERM: f64 = 0.96;
+pub(super) const SCALE_FOR_NUMBER: f64 = 0.62;
+pub(super) const SCALE_FOR_TERM: f64 = 0.82;
+pub(super) const SCALE_FOR_LONG_TERM: f64 = 0.96;
 
 /// The space on each side of that caption.
 const CAPTION_PADDING: f64 = 2.5;
 
 /// The servers that can be pressed. Without the ring, they stand in front of their rows.
-pub fn shapes(canvas: &Canvas) -> Vec<ServerShape> {
+pub(super) fn shapes(canvas: &Canvas) -> Vec<ServerShape> {
     let Canvas { frame, layout, .. } = canvas;
     let mut shapes = Vec::new();
     for server in &frame.servers {
@@ -37,7 +37,7 @@ pub fn shapes(canvas: &Canvas) -> Vec<ServerShape> {
 }
 
 /// The outlines around the election timers that the step cites. Only the servers on the ring show their timers.
-pub fn cited_timers(canvas: &Canvas, servers: &[ServerShape]) -> Vec<Shape> {
+pub(super) fn cited_timers(canvas: &Canvas, servers: &[ServerShape]) -> Vec<Shape> {
     if !canvas.layout.panels.ring {
         return Vec::new();
     }
@@ -49,7 +49,7 @@ pub fn cited_timers(canvas: &Canvas, servers: &[ServerShape]) -> Vec<Shape> {
 }
 
 /// The small copy, in front of its row, of a server that stands on the ring.
-pub fn badge(canvas: &Canvas, server: &Server) -> Option<Shape> {
+pub(super) fn badge(canvas: &Canvas, server: &Server) -> Option<Shape> {
     if !canvas.layout.panels.ring {
         return None;
     }

@@ -20,11 +20,11 @@ use crate::rulebook::note::slide_note;
 use crate::text::explanation::{Reason, RuleLine};
 use crate::text::slide::Caption;
 
-pub const SLIDE_WIDTH: f64 = 1_280.0;
-pub const SLIDE_HEIGHT: f64 = 720.0;
+pub(super) const SLIDE_WIDTH: f64 = 1_280.0;
+pub(super) const SLIDE_HEIGHT: f64 = 720.0;
 /// The space at the left and the right edge.
-pub const MARGIN: f64 = 32.0;
-pub const CONTENT_WIDTH: f64 = SLIDE_WIDTH - 2.0 * MARGIN;
+pub(super) const MARGIN: f64 = 32.0;
+pub(super) const CONTENT_WIDTH: f64 = SLIDE_WIDTH - 2.0 * MARGIN;
 
 /// The type sizes. A long decision or reason shrinks to the next smaller size before it wraps.
 const DECISION_SIZE: f64 = 38.0;
@@ -49,7 +49,7 @@ const GAP_ABOVE_FOOTER: f64 = 7.0;
 /// The note always leaves this room for the source, so that it wraps alike in every step.
 const SOURCE_WIDTH: f64 = 280.0;
 
-pub struct Heading<'a> {
+pub(super) struct Heading<'a> {
     decision: Vec<Label>,
     reasons: Vec<ReasonLine<'a>>,
     pub bottom: f64,
@@ -69,7 +69,7 @@ struct Word<'a> {
 }
 
 impl<'a> Heading<'a> {
-    pub fn new(line: &'a RuleLine) -> Heading<'a> {
+    pub(super) fn new(line: &'a RuleLine) -> Heading<'a> {
         let [decision_ems, reason_ems] = line.widths();
         let decision_size = size_for_one_line(decision_ems).clamp(REASON_SIZE, DECISION_SIZE);
         let reason_size = size_for_one_line(reason_ems).clamp(FOOTER_SIZE, REASON_SIZE);
@@ -99,7 +99,7 @@ impl<'a> Heading<'a> {
         Heading { decision, reasons, bottom: (y + GAP_BELOW_HEADING).max(HEADING_BOTTOM_MIN) }
     }
 
-    pub fn paint(self) -> Vec<Shape> {
+    pub(super) fn paint(self) -> Vec<Shape> {
         let mut shapes: Vec<Shape> = self.decision.into_iter().map(Label::shape).collect();
         shapes.extend(self.reasons.iter().map(ReasonLine::paint));
         shapes
@@ -154,13 +154,13 @@ impl ReasonLine<'_> {
     }
 }
 
-pub struct Footer {
+pub(super) struct Footer {
     labels: Vec<Label>,
     pub top: f64,
 }
 
 impl Footer {
-    pub fn new(frame: &Frame, caption: &Caption, words: &Words) -> Footer {
+    pub(super) fn new(frame: &Frame, caption: &Caption, words: &Words) -> Footer {
         let mut labels = Vec::new();
 
         // The note grows upwards from the last line.
@@ -182,7 +182,7 @@ impl Footer {
         Footer { labels, top: highest_y - FOOTER_LINE / 2.0 - GAP_ABOVE_FOOTER }
     }
 
-    pub fn paint(self) -> Vec<Shape> {
+    pub(super) fn paint(self) -> Vec<Shape> {
         self.labels.into_iter().map(Label::shape).collect()
     }
 }

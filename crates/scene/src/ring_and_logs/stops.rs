@@ -26,7 +26,7 @@ const HEARTBEAT_LENGTH: f64 = 20.0;
 const MESSAGE_LENGTH: f64 = 30.0;
 
 /// The fraction of its path at which a message stops. `None` if nothing in the picture stands in its way.
-pub fn fraction(frame: &Frame, links: &[LinkShape], packet: &Packet, path: &[Point]) -> Option<f64> {
+pub(super) fn fraction(frame: &Frame, links: &[LinkShape], packet: &Packet, path: &[Point]) -> Option<f64> {
     if packet.cut && is_on_severed_link(packet, links) {
         Some(before(scissors::ON_LINK, SCISSORS_DISTANCE, path))
     } else if packet.cut {

@@ -49,7 +49,7 @@ const NARROW_GUTTER: f64 = 38.0;
 const WIDE_GUTTER: f64 = 130.0;
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct Table {
+pub(super) struct Table {
     pub rows: Rect,
     pub logs: Rect,
     /// It has no width if the caches are not shown.
@@ -60,12 +60,12 @@ pub struct Table {
 
 impl Table {
     /// The height of the lowest table, with its headings.
-    pub fn height_min(servers: usize) -> f64 {
+    pub(super) fn height_min(servers: usize) -> f64 {
         HEADING_HEIGHT + PITCH_MIN * servers as f64 + 2.0 * PADDING
     }
 
     /// Fits the headings and the rows into an area.
-    pub fn new(frame: &Frame, area: Rect, panels: Panels, viewport: Viewport) -> Table {
+    pub(super) fn new(frame: &Frame, area: Rect, panels: Panels, viewport: Viewport) -> Table {
         let count = frame.servers.len() as f64;
         let height_min = Table::height_min(frame.servers.len());
         let is_roomy = area.height >= height_min + ROOMY_EXTRA_PITCH * count;
@@ -94,41 +94,41 @@ impl Table {
     }
 
     /// The rows with the line of headings above them.
-    pub fn area(&self) -> Rect {
+    pub(super) fn area(&self) -> Rect {
         Rect { top: self.rows.top - HEADING_HEIGHT, height: self.rows.height + HEADING_HEIGHT, ..self.rows }
     }
 
     /// The middle of the tiles of a row.
-    pub fn row_y(&self, nth: usize) -> f64 {
+    pub(super) fn row_y(&self, nth: usize) -> f64 {
         self.rows.top + self.pitch * nth as f64 + PADDING + self.tile_height / 2.0
     }
 
-    pub fn heading_y(&self) -> f64 {
+    pub(super) fn heading_y(&self) -> f64 {
         let space_below = if self.has_low_rows() { 3.0 } else { 7.0 };
         self.rows.top - LINE / 2.0 - space_below
     }
 
-    pub fn badge_x(&self) -> f64 {
+    pub(super) fn badge_x(&self) -> f64 {
         self.rows.left + BADGE_COLUMN_WIDTH / 2.0
     }
 
     /// The size of a badge relative to an ordinary server, rounded down to whole percent.
-    pub fn badge_scale(&self) -> f64 {
+    pub(super) fn badge_scale(&self) -> f64 {
         let size = self.tile_height.clamp(BADGE_SIZE_MIN, BADGE_SIZE_MAX);
         let percent = 100.0 * size / (2.0 * SERVER_HALF_SIZE);
         percent.floor() / 100.0
     }
 
-    pub fn gutter_right(&self) -> f64 {
+    pub(super) fn gutter_right(&self) -> f64 {
         self.caches.left
     }
 
     /// The space between the tiles of two rows.
-    pub fn gap(&self) -> f64 {
+    pub(super) fn gap(&self) -> f64 {
         self.pitch - self.tile_height
     }
 
-    pub fn has_low_rows(&self) -> bool {
+    pub(super) fn has_low_rows(&self) -> bool {
         self.tile_height < TILE_HEIGHT_FOR_DETAILS
     }
 }

@@ -41,7 +41,7 @@ const ITEM_RISE: f64 = 1.0;
 /// Of narrower tiles, only the last committed one has a tick.
 const WIDTH_FOR_TICK: f64 = 40.0;
 
-pub struct TileLayout {
+pub(super) struct TileLayout {
     paper: Rect,
     style: Tile,
     parts: Vec<Part>,
@@ -66,7 +66,7 @@ struct CommandRoom {
 
 impl TileLayout {
     /// The tile for a server's entries in one column. `None` if it has none there or, in the Story view, no order.
-    pub fn new(canvas: &Canvas, server: &Server, column: Column) -> Option<TileLayout> {
+    pub(super) fn new(canvas: &Canvas, server: &Server, column: Column) -> Option<TileLayout> {
         if column.first > server.last_index {
             return None;
         }
@@ -95,7 +95,7 @@ impl TileLayout {
         Some(TileLayout { paper, style, parts, may_have_tick, last_index })
     }
 
-    pub fn paint(self) -> Shape {
+    pub(super) fn paint(self) -> Shape {
         let content = self.parts.into_iter().map(Part::paint).collect();
         let shape = if self.may_have_tick {
             self.style.with_content(self.paper.width, self.paper.height, content)

@@ -167,12 +167,12 @@ pub(crate) mod tests {
     use model::frame::Region;
     use model::time::{Span, Time};
 
-    pub fn id(letter: &str) -> ServerId {
+    pub(crate) fn id(letter: &str) -> ServerId {
         letter.parse().expect("a server")
     }
 
     /// A sandbox frame in which leader A has committed a purchase with copies on `servers`.
-    pub fn sold_by(servers: [&str; 3], far: &[&str], costly: &[Condition]) -> Frame {
+    pub(crate) fn sold_by(servers: [&str; 3], far: &[&str], costly: &[Condition]) -> Frame {
         let purchase = Purchase {
             client: ClientId::of_customer(1),
             requested_at: Time::ZERO,

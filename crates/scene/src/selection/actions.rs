@@ -30,7 +30,7 @@ impl MenuAction {
     }
 
     /// An action that is possible unless there is a reason against it.
-    pub fn unless(key: &'static str, command: Command, disabled_reason: Option<String>) -> MenuAction {
+    pub(crate) fn unless(key: &'static str, command: Command, disabled_reason: Option<String>) -> MenuAction {
         MenuAction { key, commands: vec![command], disabled_reason }
     }
 
@@ -94,7 +94,7 @@ fn of_server(frame: &Frame, server: &Server) -> Vec<MenuAction> {
 }
 
 /// The membership changes for a server: replace it, or remove it from the cluster.
-pub fn membership(frame: &Frame, id: ServerId) -> Vec<MenuAction> {
+pub(crate) fn membership(frame: &Frame, id: ServerId) -> Vec<MenuAction> {
     let Some(server) = frame.server(id) else { return Vec::new() };
     let transfer = MenuAction::new("button.transfer-leadership", Command::TransferLeadership { server: id });
     let last = (frame.servers.len() == 1).then(|| Refusal::LastServer.key());
@@ -110,7 +110,7 @@ pub fn membership(frame: &Frame, id: ServerId) -> Vec<MenuAction> {
 
 /// The requests that a customer can send to a particular server, even if it is not the leader: a
 /// read, which may be stale, and a purchase. Customers cannot reach the database.
-pub fn direct_requests(server: ServerId, client: ClientId, item: shop::Item) -> Vec<MenuAction> {
+pub(crate) fn direct_requests(server: ServerId, client: ClientId, item: shop::Item) -> Vec<MenuAction> {
     if server == ServerId::DATABASE {
         return Vec::new();
     }

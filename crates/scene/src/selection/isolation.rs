@@ -6,7 +6,7 @@ use model::frame::{Frame, Link};
 use model::ids::{Endpoint, ServerId};
 
 /// Empty if the server is cut off already.
-pub fn cut_off(frame: &Frame, id: ServerId) -> Vec<Command> {
+pub(super) fn cut_off(frame: &Frame, id: ServerId) -> Vec<Command> {
     let others = frame.server_ids().filter(|other| *other != id);
     let linked = others.filter(|other| !frame.is_cut(id, *other) || !frame.is_cut(*other, id));
     let cuts: Vec<Command> = linked.map(|to| Command::Cut { from: id, to, both: true }).collect();
@@ -15,7 +15,7 @@ pub fn cut_off(frame: &Frame, id: ServerId) -> Vec<Command> {
 }
 
 /// Joins a server to the largest group. Empty if it has all its links to that.
-pub fn reconnect(frame: &Frame, id: ServerId) -> Vec<Command> {
+pub(super) fn reconnect(frame: &Frame, id: ServerId) -> Vec<Command> {
     let mut groups = groups_without(frame, id);
     let Some(largest) = groups.first_mut() else { return Vec::new() };
     let apart = largest.iter().filter(|other| frame.is_cut(id, **other) || frame.is_cut(**other, id));

@@ -42,7 +42,7 @@ fn faults(message: u64) -> Vec<MenuAction> {
 }
 
 /// The name of a message in the paper or the dissertation.
-pub fn rpc_name(kind: MessageKind, is_trade: bool, words: &Words) -> String {
+pub(crate) fn rpc_name(kind: MessageKind, is_trade: bool, words: &Words) -> String {
     let (name, is_reply) = match kind {
         MessageKind::Heartbeat => ("Heartbeat", false),
         MessageKind::HeartbeatAnswer => ("Heartbeat", true),

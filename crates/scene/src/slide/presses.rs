@@ -20,7 +20,8 @@ pub struct Presses {
 
 impl Presses {
     /// The names of all URL parameters that describe presses.
-    pub const PARAMETERS: [&str; 7] = ["steps", "presses", "stride", "topic", "stops", "title", "point"];
+    pub(crate) const PARAMETERS: [&str; 7] =
+        ["steps", "presses", "stride", "topic", "stops", "title", "point"];
 
     pub fn new(count: u16, stride: Stride) -> Presses {
         Presses { count, stride, stops: Vec::new(), topic: None, title: String::new(), point: String::new() }
@@ -48,7 +49,7 @@ impl Presses {
         self.stops.iter().map(u16::to_string).collect::<Vec<_>>().join("-")
     }
 
-    pub fn shows_point(&self, press: u16) -> bool {
+    pub(crate) fn shows_point(&self, press: u16) -> bool {
         press == self.count && (self.topic.is_some() || !self.point.is_empty())
     }
 

@@ -42,7 +42,7 @@ pub(super) fn center(frame: &Frame, layout: &Layout, packets: &[PacketShape]) ->
     Some(Center::Term { at: layout.middle, term: active.map(|server| server.term).max()?, size })
 }
 
-pub fn paint(center: &Center, words: &Words) -> Shape {
+pub(crate) fn paint(center: &Center, words: &Words) -> Shape {
     match *center {
         Center::Term { at, term, size } => {
             let text = words.fill("center.term", &args([("term", plain(term))]));

@@ -35,7 +35,7 @@ pub(super) struct Emphasis<'a> {
 }
 
 impl<'a> Emphasis<'a> {
-    pub fn new(
+    pub(super) fn new(
         episode: &'a Episode,
         frame: &Frame,
         layout: &'a Layout,
@@ -59,14 +59,14 @@ impl<'a> Emphasis<'a> {
     }
 
     /// The term in the middle gives way to other words, and the first term is not worth naming.
-    pub fn has_room_for(&self, center: &Center, notes: &[Note]) -> bool {
+    pub(super) fn has_room_for(&self, center: &Center, notes: &[Note]) -> bool {
         let is_taken = self.layout.form.is_small() && is_hit(self.episode)
             || notes.iter().any(|note| note.covers(self.layout.middle));
         !self.is_disputed && !is_taken && !matches!(center, Center::Term { term: ..=1, .. })
     }
 
     /// The arrow from a reply cache to the customer.
-    pub fn saved_reply(&self, notes: &[Note]) -> Option<Arrow> {
+    pub(super) fn saved_reply(&self, notes: &[Note]) -> Option<Arrow> {
         let &Fact::FindsInCache { server, client, .. } = self.episode.marked_fact()? else { return None };
         if self.is_disputed || self.layout.form.is_comparison() {
             return None;
@@ -86,12 +86,12 @@ impl<'a> Emphasis<'a> {
         Some(Arrow { kind: ArrowKind::Solid, path })
     }
 
-    pub fn server(&self, server: ServerShape) -> ServerShape {
+    pub(super) fn server(&self, server: ServerShape) -> ServerShape {
         let timer = if self.hides_timers { None } else { server.timer };
         ServerShape { is_dimmed: self.dims(server.id), timer, ..server }
     }
 
-    pub fn message(&self, shape: PacketShape) -> PacketShape {
+    pub(super) fn message(&self, shape: PacketShape) -> PacketShape {
         match (shape.packet.from, shape.packet.to) {
             (Endpoint::Server(from), Endpoint::Server(to)) if self.dims(from) || self.dims(to) => {
                 PacketShape { symbol: vec![group("dimmed", shape.symbol)], ..shape }
@@ -100,7 +100,7 @@ impl<'a> Emphasis<'a> {
         }
     }
 
-    pub fn customer(&self, client: ClientShape) -> ClientShape {
+    pub(super) fn customer(&self, client: ClientShape) -> ClientShape {
         let is_compared = self.layout.form.is_comparison();
         if self.is_disputed || self.layout.has_crowd() && !is_compared {
             client

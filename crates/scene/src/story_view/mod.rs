@@ -1,18 +1,18 @@
 //! The Story view, which shows what happens to the customers. [`draw`] turns a frame and a layout into a
 //! [`Scene`]. The modules here build the parts that only this view has; the rest is in [`crate::cluster`].
 
-pub mod center;
+pub(crate) mod center;
 mod description;
 mod emphasis;
 pub mod episode_notes;
-pub mod evidence;
+pub(crate) mod evidence;
 pub mod goods;
 mod layout;
 pub mod lesson_pictures;
-pub mod operation_timeline;
+pub(crate) mod operation_timeline;
 pub mod piles;
 mod ring;
-pub mod strip;
+pub(crate) mod strip;
 
 use model::frame::Frame;
 

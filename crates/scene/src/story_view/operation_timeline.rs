@@ -33,7 +33,7 @@ pub struct OperationTimeline {
     pub area: Rect,
 }
 
-pub fn paint(OperationTimeline { pair, area }: &OperationTimeline, words: &Words) -> Shape {
+pub(crate) fn paint(OperationTimeline { pair, area }: &OperationTimeline, words: &Words) -> Shape {
     let [first, second] = pair.operations;
     let (begin, end) = (first.begins.min(second.begins), first.ends.max(second.ends));
     let x = |at: Time| {

@@ -19,7 +19,7 @@ const FIRST: f64 = 0.95;
 const LAST: f64 = 0.25;
 
 /// Shifts every message that touches another or its sender, and with it the others on its route.
-pub fn pulled_apart(scene: &Scene) -> Vec<PacketShape> {
+pub(crate) fn pulled_apart(scene: &Scene) -> Vec<PacketShape> {
     let moment = Moment { now: scene.at, reduced_motion: false };
     let movable: Vec<&PacketShape> = scene.packets.iter().filter(|shape| is_movable(shape)).collect();
     let is_fan = scene.lesson_picture.as_ref().is_some_and(|lesson_picture| lesson_picture.is_fan());

@@ -224,7 +224,7 @@ fn deleted(frame: &Frame, server: ServerId) -> Option<Tile> {
     })
 }
 
-pub fn paint(strip: &Strip, words: &Words) -> Shape {
+pub(crate) fn paint(strip: &Strip, words: &Words) -> Shape {
     let cache = strip.receipt.map(|number| {
         let at = strip.cache_at;
         let cache = receipt(request_number(number), strip.is_hit);

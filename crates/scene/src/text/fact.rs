@@ -11,7 +11,7 @@ use super::Wording;
 use super::labels::{args, server_list};
 
 /// `letter` writes a server's name.
-pub fn wording(fact: &Fact, letter: fn(ServerId) -> String, words: &Words) -> Wording {
+pub(crate) fn wording(fact: &Fact, letter: fn(ServerId) -> String, words: &Words) -> Wording {
     let filled = |key: String, values: &Args| words.get(&key).map(|_| words.fill(&key, values));
     if let Fact::Event(line) = fact {
         // Frequent events have shorter words than in the event list, whose lines lack a full stop.

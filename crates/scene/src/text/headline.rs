@@ -11,7 +11,7 @@ pub fn headline(frame: &Frame, words: &Words) -> Option<Wording> {
 }
 
 /// The same for any line of the event list.
-pub fn of_line(line: &Line, words: &Words) -> Wording {
+pub(crate) fn of_line(line: &Line, words: &Words) -> Wording {
     wording(&Fact::Event(Box::new(line.clone())), |id| id.to_string(), words)
 }
 

@@ -29,7 +29,7 @@ pub fn menu(id: ServerId, words: &Words) -> String {
 }
 
 /// Such as "A, B and C". `letter` writes a server's name.
-pub fn server_list(servers: &[ServerId], letter: fn(ServerId) -> String, words: &Words) -> String {
+pub(crate) fn server_list(servers: &[ServerId], letter: fn(ServerId) -> String, words: &Words) -> String {
     let mut letters: Vec<String> = servers.iter().copied().map(letter).collect();
     let last = letters.pop().unwrap_or_default();
     if letters.is_empty() {
@@ -39,7 +39,7 @@ pub fn server_list(servers: &[ServerId], letter: fn(ServerId) -> String, words: 
 }
 
 /// The display name of an endpoint: a server's letter, a machine's name or a customer's name.
-pub fn place(endpoint_name: Endpoint, words: &Words) -> String {
+pub(crate) fn place(endpoint_name: Endpoint, words: &Words) -> String {
     match endpoint_name {
         Endpoint::Server(id) if id.is_in_a_cluster() => id.to_string(),
         Endpoint::Server(id) => words.text(&format!("machine.{id}")).to_string(),
@@ -58,13 +58,13 @@ pub fn packet(packet: &Packet, words: &Words) -> String {
 }
 
 /// Describes a message without its held or cut state: "append, term 2, from A to B".
-pub fn packet_name(packet: &Packet, words: &Words) -> String {
+pub(crate) fn packet_name(packet: &Packet, words: &Words) -> String {
     let key = if packet.term.is_some() { "message.between-servers" } else { "message.with-client" };
     fill_packet(key, packet, words)
 }
 
 /// The text key of a message's kind, which tells a refusal from a consent.
-pub fn kind_key(packet: &Packet) -> String {
+pub(crate) fn kind_key(packet: &Packet) -> String {
     match packet.granted {
         Some(false) => format!("kind.{}-no", packet.kind.name()),
         _ => format!("kind.{}", packet.kind.name()),
@@ -82,7 +82,7 @@ fn fill_packet(key: &str, packet: &Packet, words: &Words) -> String {
 }
 
 /// The subject of a request: "#1 Legendary Sword".
-pub fn request(request: &Request, words: &Words) -> String {
+pub(crate) fn request(request: &Request, words: &Words) -> String {
     let args = args([
         ("number", plain(request.number)),
         ("item", word(format!("item.{}", request.item.name()))),
@@ -93,7 +93,7 @@ pub fn request(request: &Request, words: &Words) -> String {
 }
 
 /// The state of a request: "waiting, attempt 2", "done".
-pub fn request_status(request: &Request, words: &Words) -> String {
+pub(crate) fn request_status(request: &Request, words: &Words) -> String {
     match request.answer {
         Some(Answer::Done) if !request.waiting && request.kind == EntryKind::Sell => {
             words.text("answer.sold").to_string()
@@ -181,7 +181,7 @@ pub(crate) fn record(leader: ServerId, progress: &Progress, words: &Words) -> St
 }
 
 /// The short text of a cached reply, such as "bought".
-pub fn reply(frame: &Frame, saved: &SavedAnswer, words: &Words) -> String {
+pub(crate) fn reply(frame: &Frame, saved: &SavedAnswer, words: &Words) -> String {
     let client = frame.client(saved.client);
     let request =
         client.and_then(|client| client.requests.iter().find(|request| request.number == saved.number));
@@ -190,7 +190,7 @@ pub fn reply(frame: &Frame, saved: &SavedAnswer, words: &Words) -> String {
 }
 
 /// The name of the short text for a reply to a request of this kind.
-pub fn reply_name(answer: Answer, kind: Option<EntryKind>) -> &'static str {
+pub(crate) fn reply_name(answer: Answer, kind: Option<EntryKind>) -> &'static str {
     match (answer, kind) {
         (Answer::Done, Some(EntryKind::Buy)) => "bought",
         (Answer::Done, Some(EntryKind::Sell)) => "sold",

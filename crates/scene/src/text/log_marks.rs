@@ -8,7 +8,7 @@ use model::words::{Words, plain};
 use super::labels::{args, server_list};
 
 /// A further reason below a fact.
-pub fn explain(fact: &Fact, frame: &Frame, words: &Words) -> Option<String> {
+pub(crate) fn explain(fact: &Fact, frame: &Frame, words: &Words) -> Option<String> {
     match fact {
         Fact::Crashes { servers, .. } => {
             let has_log = |id: &ServerId| frame.server(*id).is_some_and(|server| !server.log.is_empty());
@@ -25,7 +25,7 @@ pub fn explain(fact: &Fact, frame: &Frame, words: &Words) -> Option<String> {
 }
 
 /// Why this entry is in the log. `None` if its name says that.
-pub fn purpose(entry: &Entry, words: &Words) -> Option<String> {
+pub(crate) fn purpose(entry: &Entry, words: &Words) -> Option<String> {
     let key = match entry.kind {
         EntryKind::Empty => "explain.marks.no-op",
         EntryKind::Open => "explain.marks.session",
@@ -35,7 +35,7 @@ pub fn purpose(entry: &Entry, words: &Words) -> Option<String> {
     Some(words.text(key).to_string())
 }
 
-pub fn lost_ticks(crashed: &[ServerId], words: &Words) -> Option<String> {
+pub(crate) fn lost_ticks(crashed: &[ServerId], words: &Words) -> Option<String> {
     if crashed.is_empty() {
         return None;
     }

@@ -6,7 +6,7 @@ use model::words::{Words, plain, word};
 use super::labels::{self, args, grouped};
 
 /// The description for screen readers: "Web server 1, running: CPU 20 %, …".
-pub fn name(host: &Host, words: &Words) -> String {
+pub(crate) fn name(host: &Host, words: &Words) -> String {
     let state = if host.up { "machine-state.up" } else { "machine-state.down" };
     let args = args([
         ("machine", plain(labels::title(host.id, words))),
@@ -30,7 +30,7 @@ pub fn latency(p50_us: Option<u64>, p99_us: Option<u64>, words: &Words) -> Strin
 }
 
 /// Formats a duration given in microseconds: "1.5 ms", "230 ms", "1.2 s", "12 s".
-pub fn duration(us: u64, words: &Words) -> String {
+pub(crate) fn duration(us: u64, words: &Words) -> String {
     let (key, number) = match us {
         0..10_000 => ("load.ms", format!("{}.{}", us / 1_000, us % 1_000 / 100)),
         10_000..1_000_000 => ("load.ms", grouped(((us + 500) / 1_000) as i64)),

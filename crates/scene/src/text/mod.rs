@@ -7,7 +7,7 @@ pub mod concepts;
 pub mod description;
 pub mod episode;
 pub mod explanation;
-pub mod fact;
+pub(crate) mod fact;
 pub mod headline;
 pub mod labels;
 pub(crate) mod log_marks;

@@ -10,7 +10,7 @@ pub struct Wording {
 
 impl Wording {
     /// A sentence without an explanation.
-    pub fn alone(sentence: impl Into<String>) -> Wording {
+    pub(crate) fn alone(sentence: impl Into<String>) -> Wording {
         Wording { sentence: sentence.into(), explanation: String::new() }
     }
 

@@ -47,8 +47,8 @@ pub struct Spacing {
 }
 
 impl Spacing {
-    pub const HORIZONTAL: Spacing = Spacing { header: 60.0, margin: 34.0, shade: 56.0 };
-    pub const VERTICAL: Spacing = Spacing { header: 50.0, margin: 21.0, shade: 20.0 };
+    pub(crate) const HORIZONTAL: Spacing = Spacing { header: 60.0, margin: 34.0, shade: 56.0 };
+    pub(crate) const VERTICAL: Spacing = Spacing { header: 50.0, margin: 21.0, shade: 20.0 };
 
     /// For an episode whose folds would leave no room for its events. A shade still holds its duration.
     fn tight(self) -> Spacing {

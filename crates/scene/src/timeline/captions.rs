@@ -157,7 +157,7 @@ fn nearby<T>(items: &[T], index: usize) -> &[T] {
 }
 
 impl Caption {
-    pub fn paint(&self) -> Vec<Shape> {
+    pub(super) fn paint(&self) -> Vec<Shape> {
         let dim = if self.is_dim { " dim" } else { "" };
         let cut = if self.is_hidden { " cut" } else { "" };
         text_with_halo(&format!("label{dim}{cut}"), &self.text, self.area.center(), BASELINE)

@@ -34,12 +34,12 @@ pub(super) enum Emphasis {
 }
 
 impl ListedStep<'_> {
-    pub fn at(timeline: &Timeline, index: usize) -> Option<ListedStep<'_>> {
+    pub(super) fn at(timeline: &Timeline, index: usize) -> Option<ListedStep<'_>> {
         let step = timeline.steps.get(index)?;
         Some(ListedStep { index, step, line: step.line.as_deref()? })
     }
 
-    pub fn all(timeline: &Timeline) -> impl DoubleEndedIterator<Item = ListedStep<'_>> {
+    pub(super) fn all(timeline: &Timeline) -> impl DoubleEndedIterator<Item = ListedStep<'_>> {
         (0..timeline.steps.len()).filter_map(|index| ListedStep::at(timeline, index))
     }
 }

@@ -112,12 +112,12 @@ impl Head {
 
 impl Figures {
     /// Half of the width of a server.
-    pub fn radius(self) -> f64 {
+    pub(super) fn radius(self) -> f64 {
         SERVER_HALF_SIZE * self.scale
     }
 
     /// A simpler version of the Story view's server, around the origin.
-    pub fn paint_server(self, id: ServerId, State { role, term }: State) -> Shape {
+    pub(super) fn paint_server(self, id: ServerId, State { role, term }: State) -> Shape {
         let has_eyes = self.scale >= EYES_SCALE_MIN;
         let letter_y = if has_eyes { LETTER_Y_BELOW_EYES } else { 0.0 };
         // After scaling, the letter must be as legible as the other texts.

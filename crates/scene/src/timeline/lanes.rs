@@ -62,9 +62,9 @@ struct Stroke {
 
 impl State {
     /// A lane without a state is drawn as if it had this one.
-    pub const UNKNOWN: State = State { role: Role::Unknown, term: 0 };
+    pub(super) const UNKNOWN: State = State { role: Role::Unknown, term: 0 };
 
-    pub fn after(step: &LaneStep) -> Option<State> {
+    pub(super) fn after(step: &LaneStep) -> Option<State> {
         step.state.map(|(role, term)| State { role, term })
     }
 }

@@ -120,7 +120,7 @@ fn beside(symbol: Point, symbol_radius: f64) -> Point {
 }
 
 impl Number {
-    pub fn area(&self) -> Rect {
+    pub(super) fn area(&self) -> Rect {
         Rect::around(self.at, 2.0 * RADIUS, 2.0 * RADIUS)
     }
 

@@ -32,7 +32,7 @@ fn ensure(holds: bool, rule: &'static str) -> Checked {
 }
 
 #[derive(Clone, Default)]
-pub struct Audit {
+pub(crate) struct Audit {
     /// The first broken rule, with its server and time.
     pub finding: Option<String>,
     last_message: u64,
@@ -79,7 +79,7 @@ struct ServerRecord {
 
 impl Audit {
     /// A damaged disk has lost what its server wrote, so the disks of `lost_disks` are not compared.
-    pub fn see(&mut self, sim: &Sim, event: &TraceEvent, lost_disks: &SortedSet<ServerId>) {
+    pub(crate) fn see(&mut self, sim: &Sim, event: &TraceEvent, lost_disks: &SortedSet<ServerId>) {
         if self.finding.is_none()
             && let Err((server, rule)) = self.check(sim, event, lost_disks)
         {

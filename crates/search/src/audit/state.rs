@@ -122,6 +122,6 @@ fn check_disk(sim: &Sim, node: &Node, disk: &Disk) -> Checked {
 }
 
 /// `None` if the disk has no such record, or a snapshot has replaced it.
-pub fn stored_id(stored: &Recovered, index: Index) -> Option<EntryId> {
+pub(super) fn stored_id(stored: &Recovered, index: Index) -> Option<EntryId> {
     stored.records.iter().rev().map(|record| record.entry.id).find(|id| id.index == index)
 }

@@ -6,7 +6,7 @@ use model::time::Span;
 use simulation::sim::Options;
 
 /// The number of configurations per search.
-pub const CONFIGURATIONS: usize = 8;
+pub(super) const CONFIGURATIONS: usize = 8;
 
 /// An unusual option, and how many configurations get it.
 type Variation = (usize, fn(&mut Options));
@@ -37,7 +37,11 @@ const LATENCIES: [Variation; 2] = [
 ];
 
 /// Each configuration is `usual` with a random subset of the variations.
-pub fn configurations(usual: &Options, varies_latency: bool, rng: &mut Rng) -> [Options; CONFIGURATIONS] {
+pub(super) fn configurations(
+    usual: &Options,
+    varies_latency: bool,
+    rng: &mut Rng,
+) -> [Options; CONFIGURATIONS] {
     // Small clusters are faster to search, and their faults are more likely to hit the right server.
     let sizes = [3, 3, 3, 3, 3, 4, 4, usual.servers];
     let mut all = sizes.map(|servers| Options { servers, ..usual.clone() });

@@ -13,11 +13,11 @@ use super::features::{Feature, Group, VALUES};
 use super::trial::Divergence;
 
 /// The weight of an ordinary command in [`SavedRun::length`].
-pub const COMMAND_LENGTH: u32 = 4;
+pub(super) const COMMAND_LENGTH: u32 = 4;
 
 /// A run that the search can continue.
 #[derive(Clone)]
-pub struct SavedRun {
+pub(super) struct SavedRun {
     pub world: World,
     /// The number of the configuration in which it started.
     pub configuration: usize,
@@ -29,12 +29,12 @@ pub struct SavedRun {
 }
 
 impl SavedRun {
-    pub fn new(plan: Plan, configuration: usize) -> SavedRun {
+    pub(super) fn new(plan: Plan, configuration: usize) -> SavedRun {
         SavedRun { world: World::new(plan), configuration, length: 0, divergence: None }
     }
 }
 
-pub struct Corpus {
+pub(super) struct Corpus {
     groups: [Vec<Slot>; Group::COUNT],
     /// For each group and value, the position of the feature's slot.
     positions: Vec<Option<u16>>,
@@ -88,18 +88,18 @@ impl Bookmark {
 }
 
 impl Corpus {
-    pub fn new() -> Corpus {
+    pub(super) fn new() -> Corpus {
         Corpus { groups: Default::default(), positions: vec![None; Group::COUNT * VALUES] }
     }
 
     /// Saves a run that consists only of the opening.
-    pub fn add_start(&mut self, run: SavedRun) {
+    pub(super) fn add_start(&mut self, run: SavedRun) {
         let run = Arc::new(run);
         self.offer(Feature { group: Group::Start, value: 0 }, &run, &run);
     }
 
     /// Saves `run`, which continues `base`, unless a shorter run has the feature already.
-    pub fn offer(&mut self, Feature { group, value }: Feature, base: &Arc<SavedRun>, run: &SavedRun) {
+    pub(super) fn offer(&mut self, Feature { group, value }: Feature, base: &Arc<SavedRun>, run: &SavedRun) {
         let slots = &mut self.groups[group as usize];
         let position = *self.positions[group as usize * VALUES + value].get_or_insert_with(|| {
             slots.push(Slot::default());
@@ -117,7 +117,7 @@ impl Corpus {
 
     /// Picks a run to continue. Short runs with a feature that was seldom reached and seldom continued are
     /// preferred.
-    pub fn choose(&mut self, rng: &mut Rng) -> Arc<SavedRun> {
+    pub(super) fn choose(&mut self, rng: &mut Rng) -> Arc<SavedRun> {
         let weights: [u64; Group::COUNT] =
             std::array::from_fn(
                 |group| if self.groups[group].is_empty() { 0 } else { Group::WEIGHTS[group] },

@@ -13,7 +13,7 @@ use super::corpus::SavedRun;
 use super::threat::{Threat, last_on_disk};
 
 /// The number of features that a group can tell apart.
-pub const VALUES: usize = 4_096;
+pub(super) const VALUES: usize = 4_096;
 
 /// A divergence counts as recent for this many moves.
 const RECENT_MOVES: u32 = 2;
@@ -21,7 +21,7 @@ const RECENT_MOVES: u32 = 2;
 /// A follower that lacks more entries than this needs many appends.
 const LONG_LAG: u64 = 20;
 
-pub struct Feature {
+pub(super) struct Feature {
     pub group: Group,
     /// Below [`VALUES`].
     pub value: usize,
@@ -29,7 +29,7 @@ pub struct Feature {
 
 /// The kinds of features. Each gets a fixed share of the runs, however many features it has.
 #[derive(Clone, Copy)]
-pub enum Group {
+pub(super) enum Group {
     /// No fault has been injected yet.
     Start,
     /// A decision in the last event, or the kind of a message that is late.
@@ -51,14 +51,14 @@ pub enum Group {
 }
 
 impl Group {
-    pub const COUNT: usize = Group::Threat as usize + 1;
+    pub(super) const COUNT: usize = Group::Threat as usize + 1;
 
     /// The share of each group, in the order above.
-    pub const WEIGHTS: [u64; Group::COUNT] = [6, 5, 4, 2, 2, 4, 5, 4, 4];
+    pub(super) const WEIGHTS: [u64; Group::COUNT] = [6, 5, 4, 2, 2, 4, 5, 4, 4];
 }
 
 /// Reports the features of `run` after `event`.
-pub fn features(run: &SavedRun, event: &TraceEvent, diverges: bool, mut report: impl FnMut(Feature)) {
+pub(super) fn features(run: &SavedRun, event: &TraceEvent, diverges: bool, mut report: impl FnMut(Feature)) {
     let sim = &run.world.sim;
     let mut add = |group, digest: u64| report(Feature { group, value: (digest >> 32) as usize % VALUES });
     let decisions = || event.details.iter().map(decision);

@@ -42,13 +42,13 @@ use moves::Mover;
 use trial::Trial;
 
 /// The first command of every run. It makes A the leader, as on the home page.
-pub const OPENING: Command = Command::TimeOut { server: ServerId::new(0) };
+pub(crate) const OPENING: Command = Command::TimeOut { server: ServerId::new(0) };
 
 /// When Cheolsu requests his first sword.
 const FIRST_PURCHASE: Time = Time::from_ms(1_000);
 
 /// The result of one run of a search.
-pub struct RunReport {
+pub(crate) struct RunReport {
     pub violation: Option<FailingRun>,
     /// Counts only the events that this run added to the saved one.
     pub counters: Counters,
@@ -59,7 +59,7 @@ pub struct RunReport {
 }
 
 /// An endless sequence of runs, determined by the seed, the options and the rules.
-pub struct Search {
+pub(crate) struct Search {
     corpus: Corpus,
     faults: FaultGenerator,
     rng: Rng,
@@ -72,7 +72,7 @@ pub struct Search {
 }
 
 impl Search {
-    pub fn new(seed: u32, requested: &RequestedOptions, rules: Rules, varies_latency: bool) -> Search {
+    pub(crate) fn new(seed: u32, requested: &RequestedOptions, rules: Rules, varies_latency: bool) -> Search {
         let mut rng = Rng::new(seed, 3);
         let mut corpus = Corpus::new();
         let mut reference = None;
@@ -99,7 +99,7 @@ impl Search {
     }
 
     /// Treats the rules under test as correct, so that no delay counts as a violation.
-    pub fn without_reference(self) -> Search {
+    pub(crate) fn without_reference(self) -> Search {
         Search { reference: None, ..self }
     }
 }

@@ -8,14 +8,14 @@ use raft::Node;
 use raft::decisions::is_majority;
 use simulation::sim::{Server, Sim};
 
-pub struct Threat {
+pub(super) struct Threat {
     pub candidate: ServerId,
     /// The members that would vote for it after losing their unsynced writes, including the candidate.
     pub voters: Vec<ServerId>,
 }
 
 impl Threat {
-    pub fn find(World { sim, lost_disks, .. }: &World) -> Option<Threat> {
+    pub(super) fn find(World { sim, lost_disks, .. }: &World) -> Option<Threat> {
         let committed = last_committed(sim)?;
         let servers =
             || sim.servers().filter(|(id, server)| server.node.is_some() || !lost_disks.contains(id));
@@ -43,7 +43,7 @@ fn has_on_disk(server: &Server, entry: EntryId) -> bool {
         || stored.records.iter().rev().any(|record| record.entry.id == entry)
 }
 
-pub fn last_on_disk(server: &Server) -> EntryId {
+pub(super) fn last_on_disk(server: &Server) -> EntryId {
     let stored = server.disk.stored();
     let of_snapshot = || stored.snapshot.as_ref().map(|snapshot| snapshot.last);
     stored.records.last().map(|record| record.entry.id).or_else(of_snapshot).unwrap_or_default()

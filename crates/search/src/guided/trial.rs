@@ -19,14 +19,14 @@ use super::corpus::{COMMAND_LENGTH, Corpus, SavedRun};
 use super::features::features;
 
 #[derive(Clone, Copy)]
-pub struct Divergence {
+pub(super) struct Divergence {
     /// The number of moves that have begun since the divergence.
     pub age: u32,
     /// The servers that took part in the event.
     pub servers: Members,
 }
 
-pub struct Trial<'a> {
+pub(super) struct Trial<'a> {
     pub run: SavedRun,
     /// The saved run that `run` continues.
     base: Arc<SavedRun>,
@@ -37,18 +37,18 @@ pub struct Trial<'a> {
 }
 
 impl Trial<'_> {
-    pub fn new(base: Arc<SavedRun>, reference: Option<Rules>, corpus: &mut Corpus) -> Trial<'_> {
+    pub(super) fn new(base: Arc<SavedRun>, reference: Option<Rules>, corpus: &mut Corpus) -> Trial<'_> {
         let mut run = SavedRun::clone(&base);
         run.world.counters = Counters::default();
         Trial { run, base, reference, twin: None, corpus }
     }
 
-    pub fn sim(&self) -> &Sim {
+    pub(super) fn sim(&self) -> &Sim {
         &self.run.world.sim
     }
 
     /// Advances to the next time at which commands are possible.
-    pub fn begin_move(&mut self) {
+    pub(super) fn begin_move(&mut self) {
         if let Some(divergence) = &mut self.run.divergence {
             divergence.age += 1;
         }
@@ -61,7 +61,7 @@ impl Trial<'_> {
     }
 
     /// Executes a command at the next possible time. The simulator may refuse it.
-    pub fn execute(&mut self, command: Command) {
+    pub(super) fn execute(&mut self, command: Command) {
         self.advance_before(self.sim().next_command_time());
         let is_repeated = self.run.world.plan.commands.last().is_some_and(|last| last.command == command);
         let length = match command {
@@ -79,7 +79,7 @@ impl Trial<'_> {
     }
 
     /// Plays the next event, if it is due by `end`.
-    pub fn step(&mut self, end: Time) -> Option<TraceEvent> {
+    pub(super) fn step(&mut self, end: Time) -> Option<TraceEvent> {
         let event = self.run.world.step(end)?;
         let correct = self.twin.as_mut().and_then(|twin| twin.step_until(end));
         self.see(&event, correct);
@@ -87,7 +87,7 @@ impl Trial<'_> {
     }
 
     /// Plays events until `is_done`, but at most for `limit`. Returns whether it is done.
-    pub fn wait_until(&mut self, limit: Span, is_done: impl Fn(&Sim) -> bool) -> bool {
+    pub(super) fn wait_until(&mut self, limit: Span, is_done: impl Fn(&Sim) -> bool) -> bool {
         let end = self.sim().now() + limit;
         while !is_done(self.sim()) {
             if self.step(end).is_none() {
@@ -98,7 +98,7 @@ impl Trial<'_> {
         true
     }
 
-    pub fn wait(&mut self, span: Span) {
+    pub(super) fn wait(&mut self, span: Span) {
         self.wait_until(span, |_| false);
     }
 

@@ -58,7 +58,7 @@ impl Machines {
 
     /// Changes the number of web servers. New ones start immediately. The requests of removed ones are
     /// redistributed as after a crash.
-    pub fn set_web_servers(&mut self, count: u8, context: &mut Context) {
+    pub(crate) fn set_web_servers(&mut self, count: u8, context: &mut Context) {
         for number in 1..=count {
             if !self.machines.contains_key(&ServerId::web(number)) {
                 self.add(ServerId::web(number), Kind::Web, context.options);

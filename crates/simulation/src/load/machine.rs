@@ -15,10 +15,10 @@ use crate::sim::rng::Stream;
 pub const MEMORY_KB: u64 = 16_000_000;
 
 /// The memory used by each connected user, in KB.
-pub const USER_KB: u64 = 5;
+pub(crate) const USER_KB: u64 = 5;
 
 /// The memory used by a request from its arrival until its reply, in KB.
-pub const REQUEST_KB: u64 = 50;
+pub(crate) const REQUEST_KB: u64 = 50;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Kind {

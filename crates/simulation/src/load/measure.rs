@@ -10,7 +10,7 @@ use super::meter::Histogram;
 const MIN_SPAN: Span = Span::from_ms(2_000);
 
 /// The chart keeps this many points and drops the oldest ones.
-pub const POINTS_MAX: usize = 48;
+pub(crate) const POINTS_MAX: usize = 48;
 
 /// Request statistics since the last change.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

@@ -15,7 +15,7 @@ const BUCKETS: usize = 10;
 
 /// A ring buffer of counters that covers the window.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Meter {
+pub(super) struct Meter {
     buckets: [Bucket; BUCKETS],
 }
 
@@ -47,29 +47,29 @@ pub struct Reading {
 }
 
 impl Meter {
-    pub fn arrived(&mut self, now: Time) {
+    pub(super) fn arrived(&mut self, now: Time) {
         self.bucket(now).arrived += 1;
     }
 
     /// Records a reply with the response time `took`.
-    pub fn answered(&mut self, now: Time, took: Span) {
+    pub(super) fn answered(&mut self, now: Time, took: Span) {
         let bucket = self.bucket(now);
         bucket.answered += 1;
         bucket.response_times.add(took);
     }
 
     /// Records a failed or refused request.
-    pub fn failed(&mut self, now: Time) {
+    pub(super) fn failed(&mut self, now: Time) {
         self.bucket(now).failed += 1;
     }
 
     /// Records that the machine was busy for `span`, ending now.
-    pub fn worked(&mut self, now: Time, span: Span) {
+    pub(super) fn worked(&mut self, now: Time, span: Span) {
         self.bucket(now).busy_us += span.us();
     }
 
     /// Returns the values for the last two seconds, or for the time since `began` if that is shorter.
-    pub fn read(&self, now: Time, began: Time) -> Reading {
+    pub(super) fn read(&self, now: Time, began: Time) -> Reading {
         let last = bucket_number(now);
         let first = last - BUCKETS as i64 + 1;
         let start = Time::from_us(first * BUCKET.us() as i64).max(began);
@@ -124,7 +124,7 @@ impl Histogram {
     }
 
     /// Adds all times of another histogram.
-    pub fn merge(&mut self, other: &Histogram) {
+    pub(crate) fn merge(&mut self, other: &Histogram) {
         for (bin, count) in other.counts.iter() {
             *self.counts.get_or_default(*bin) += count;
         }

@@ -55,8 +55,10 @@ use crate::sim::rng::Stream;
 use crate::sim::trace::Detail;
 
 pub use ledger::Ledger;
-pub use machine::{Kind, MEMORY_KB, Machine, REQUEST_KB, USER_KB, Work};
-pub use measure::{Measurement, POINTS_MAX};
+pub use machine::{Kind, MEMORY_KB, Machine, Work};
+pub(crate) use machine::{REQUEST_KB, USER_KB};
+pub use measure::Measurement;
+pub(crate) use measure::POINTS_MAX;
 pub use meter::{Histogram, Reading};
 
 use meter::Meter;
@@ -79,7 +81,7 @@ pub struct Request {
 
 /// A request of a named customer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum CustomerRequest {
+pub(crate) enum CustomerRequest {
     /// Buy or sell something.
     Trade(Purchase),
     /// Show the account.
@@ -250,7 +252,7 @@ impl Machines {
 /// Incoming requests.
 impl Machines {
     /// Schedules the next request. Call this at the start and whenever the number of users changes.
-    pub fn users_changed(&mut self, context: &mut Context) {
+    pub(crate) fn users_changed(&mut self, context: &mut Context) {
         if let Some(slot) = self.next_user_request.take() {
             context.event_queue.cancel(slot);
         }
@@ -259,7 +261,7 @@ impl Machines {
     }
 
     /// Call this when the queue limit has changed. Requests that are already in a queue stay there.
-    pub fn queue_limit_changed(&mut self, context: &mut Context) {
+    pub(crate) fn queue_limit_changed(&mut self, context: &mut Context) {
         self.restart_measurement(context.now, context.options);
     }
 
@@ -274,7 +276,7 @@ impl Machines {
     }
 
     /// Handles a request from an anonymous user, and schedules the next.
-    pub fn receive_user_request(&mut self, context: &mut Context) {
+    pub(crate) fn receive_user_request(&mut self, context: &mut Context) {
         self.schedule_next_user(context);
         self.add_user_request(context);
     }
@@ -291,7 +293,7 @@ impl Machines {
     }
 
     /// Handles a named customer's request that has arrived at a machine.
-    pub fn receive_customer_request(
+    pub(crate) fn receive_customer_request(
         &mut self,
         at: ServerId,
         client: ClientId,
@@ -313,7 +315,7 @@ impl Machines {
 
     /// Picks the machine for the next request: the next running web server in turn. If all are down, it
     /// picks the first, where the request fails.
-    pub fn round_robin(&mut self) -> ServerId {
+    pub(crate) fn round_robin(&mut self) -> ServerId {
         let webs = || self.machines.values().filter(|machine| machine.kind == Kind::Web);
         let up = || webs().filter(|machine| machine.up).map(|machine| machine.id);
         let next = up().find(|id| *id > self.last_web_server).or_else(|| up().next());

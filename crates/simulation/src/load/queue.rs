@@ -11,7 +11,7 @@ const CHUNK: usize = 1_024;
 
 /// A first-in, first-out queue.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Queue<T> {
+pub(super) struct Queue<T> {
     chunks: VecDeque<Arc<Vec<T>>>,
     /// The number of values that have been removed from the first chunk.
     taken: usize,
@@ -25,12 +25,12 @@ impl<T> Default for Queue<T> {
 }
 
 impl<T: Copy> Queue<T> {
-    pub fn len(&self) -> usize {
+    pub(super) fn len(&self) -> usize {
         self.len
     }
 
     /// Adds a value at the end.
-    pub fn push(&mut self, value: T) {
+    pub(super) fn push(&mut self, value: T) {
         self.len += 1;
         if let Some(last) = self.chunks.back_mut().filter(|last| last.len() < CHUNK) {
             return Arc::make_mut(last).push(value);
@@ -41,7 +41,7 @@ impl<T: Copy> Queue<T> {
     }
 
     /// Removes the oldest value.
-    pub fn pop(&mut self) -> Option<T> {
+    pub(super) fn pop(&mut self) -> Option<T> {
         let first = self.chunks.front()?;
         let value = *first.get(self.taken)?;
         self.taken += 1;
@@ -54,7 +54,7 @@ impl<T: Copy> Queue<T> {
     }
 
     /// All values, oldest first.
-    pub fn iter(&self) -> impl Iterator<Item = &T> {
+    pub(super) fn iter(&self) -> impl Iterator<Item = &T> {
         self.chunks.iter().flat_map(|chunk| chunk.iter()).skip(self.taken)
     }
 }

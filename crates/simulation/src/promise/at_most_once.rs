@@ -15,7 +15,7 @@ use raft::{Entry, Note, Payload};
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct AtMostOnce {
+pub(super) struct AtMostOnce {
     /// The entry from which each server applied a request, and the outcome.
     applied_from: BTreeMap<(ClientId, RequestNumber), SortedMap<ServerId, (Entry, Outcome)>>,
     /// The last index that each server has applied since it started.

@@ -15,7 +15,7 @@ use model::sorted::SortedMap;
 use raft::{Entry, Note};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct CommitHistory {
+pub(super) struct CommitHistory {
     /// The first entry committed at each index, and the term in which that happened.
     committed: SortedMap<Index, (Entry, Term)>,
     /// The leader that raised its commit index in this event. The entries that it applies next
@@ -25,7 +25,7 @@ pub struct CommitHistory {
 
 impl CommitHistory {
     /// Fails if a leader commits an entry at an index where another one was committed.
-    pub fn see(&mut self, sim: &Sim, detail: &Detail) -> Result<(), Clause> {
+    pub(super) fn see(&mut self, sim: &Sim, detail: &Detail) -> Result<(), Clause> {
         let Detail::Noted { server, note } = detail else { return Ok(()) };
         match (note, sim.node(*server)) {
             (Note::Recovers { .. }, _) if sim.keeps_only_accounts() => *self = CommitHistory::default(),
@@ -39,17 +39,17 @@ impl CommitHistory {
         Ok(())
     }
 
-    pub fn end_event(&mut self) {
+    pub(super) fn end_event(&mut self) {
         self.deciding = None;
     }
 
     /// Whether the entry was committed in `term` or earlier.
-    pub fn is_committed(&self, id: EntryId, term: Term) -> bool {
+    pub(super) fn is_committed(&self, id: EntryId, term: Term) -> bool {
         let committed = self.committed.get(&id.index);
         committed.is_some_and(|(entry, committed_in)| entry.id == id && *committed_in <= term)
     }
 
-    pub fn committed_before(&self, term: Term) -> impl Iterator<Item = EntryId> {
+    pub(super) fn committed_before(&self, term: Term) -> impl Iterator<Item = EntryId> {
         let before = self.committed.values().filter(move |(_, committed_in)| *committed_in < term);
         before.map(|(entry, _)| entry.id)
     }

@@ -8,7 +8,7 @@ use model::clause::Clause;
 use raft::Note;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct CommittedStays {
+pub(super) struct CommittedStays {
     history: CommitHistory,
 }
 

@@ -26,7 +26,7 @@ use raft::{Node, Note};
 use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct DoneIsKept {
+pub(super) struct DoneIsKept {
     /// The entry from which each server applied a request, and the server's term at that time. The
     /// entry was committed in that term or earlier.
     applied: BTreeMap<(ClientId, RequestNumber), SortedMap<ServerId, (EntryId, Term)>>,

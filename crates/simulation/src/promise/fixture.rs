@@ -12,16 +12,16 @@ use model::time::Time;
 use raft::shop::{Goods, Outcome, Trade};
 use raft::{Entry, Note, Payload, Role};
 
-pub const CHEOLSU: ClientId = ClientId::of_customer(1);
-pub const YEONGHUI: ClientId = ClientId::of_customer(2);
-pub const FIRST: RequestNumber = RequestNumber(1);
+pub(super) const CHEOLSU: ClientId = ClientId::of_customer(1);
+pub(super) const YEONGHUI: ClientId = ClientId::of_customer(2);
+pub(super) const FIRST: RequestNumber = RequestNumber(1);
 
 /// One sword for 10,000 won.
-pub const BUY: Trade = Trade::Buy(Goods { item: Item::LegendarySword, count: 1 });
+pub(super) const BUY: Trade = Trade::Buy(Goods { item: Item::LegendarySword, count: 1 });
 
 /// Three servers: a leader, a follower, and one that was down from the beginning and has just
 /// started with an empty log.
-pub struct Fixture {
+pub(super) struct Fixture {
     pub sim: Sim,
     pub leader: ServerId,
     pub follower: ServerId,
@@ -29,27 +29,27 @@ pub struct Fixture {
 }
 
 /// A cluster in which Cheolsu has bought a sword.
-pub fn fixture() -> Fixture {
+pub(super) fn fixture() -> Fixture {
     Fixture::with_rules(Rules::default())
 }
 
 /// A cluster in which Cheolsu has bought a sword and a snapshot has replaced the log.
-pub fn fixture_with_snapshot() -> Fixture {
+pub(super) fn fixture_with_snapshot() -> Fixture {
     Fixture::new(Options { snapshot_every: 3, ..Options::default() }, Rules::default(), 1)
 }
 
 /// A fresh cluster whose servers overwrite their accounts in place instead of keeping a log.
-pub fn without_log(servers: u8) -> Sim {
+pub(super) fn without_log(servers: u8) -> Sim {
     let rules = Rules { log: LogRule::InPlace, ..Rules::default() };
     Sim::new(Options { servers, ..Options::default() }, rules, 1, Time::ZERO)
 }
 
 impl Fixture {
-    pub fn with_rules(rules: Rules) -> Fixture {
+    pub(super) fn with_rules(rules: Rules) -> Fixture {
         Fixture::new(Options::default(), rules, 1)
     }
 
-    pub fn new(options: Options, rules: Rules, seed: u32) -> Fixture {
+    pub(super) fn new(options: Options, rules: Rules, seed: u32) -> Fixture {
         let mut sim = Sim::new(Options { servers: 3, ..options }, rules, seed, Time::ZERO);
         let lagging = ServerId::new(2);
         execute(&mut sim, Command::Crash { server: lagging });
@@ -65,22 +65,22 @@ impl Fixture {
     }
 
     /// An entry of the leader's log.
-    pub fn entry(&self, index: u64) -> Entry {
+    pub(super) fn entry(&self, index: u64) -> Entry {
         let log = self.sim.server(self.leader).node.as_ref().expect("it leads").log();
         *log.get(Index(index)).expect("the log reaches this far")
     }
 
     /// The leader's term and the next one.
-    pub fn terms(&self) -> (Term, Term) {
+    pub(super) fn terms(&self) -> (Term, Term) {
         let this = self.sim.server(self.leader).node.as_ref().expect("it leads").term();
         (this, this.next())
     }
 }
 
 /// The index of Cheolsu's purchase, after the leader's first entry and the opening of his session.
-pub const PURCHASE: u64 = 3;
+pub(super) const PURCHASE: u64 = 3;
 
-pub fn execute(sim: &mut Sim, command: Command) {
+pub(super) fn execute(sim: &mut Sim, command: Command) {
     assert!(sim.execute(&command).is_ok(), "{command:?}");
 }
 
@@ -89,7 +89,7 @@ fn applied(sim: &Sim, server: ServerId) -> Index {
 }
 
 /// Runs the simulation until a leader has committed an entry of its own term.
-pub fn until_served(sim: &mut Sim) -> ServerId {
+pub(super) fn until_served(sim: &mut Sim) -> ServerId {
     loop {
         sim.step();
         let serves = sim.servers().find(|(_, server)| {
@@ -104,7 +104,7 @@ pub fn until_served(sim: &mut Sim) -> ServerId {
 }
 
 /// Feeds events to a fresh check and returns its verdict on the last one. All others must pass.
-pub fn run_check<C: Check + Default>(sim: &Sim, events: &[Vec<Detail>]) -> Result<(), Clause> {
+pub(super) fn run_check<C: Check + Default>(sim: &Sim, events: &[Vec<Detail>]) -> Result<(), Clause> {
     let mut check = C::default();
     let (last, before) = events.split_last().expect("there are events");
     for event in before {
@@ -121,15 +121,15 @@ fn see(check: &mut impl Check, sim: &Sim, details: &[Detail]) -> Result<(), Clau
 }
 
 /// An entry of the first term.
-pub fn entry(index: u64, payload: Payload) -> Entry {
+pub(super) fn entry(index: u64, payload: Payload) -> Entry {
     Entry { id: id(1, index), stamp: Time::ZERO, payload }
 }
 
-pub fn id(term: u64, index: u64) -> EntryId {
+pub(super) fn id(term: u64, index: u64) -> EntryId {
     EntryId { term: Term(term), index: Index(index) }
 }
 
-pub fn request(client: ClientId, number: RequestNumber) -> Payload {
+pub(super) fn request(client: ClientId, number: RequestNumber) -> Payload {
     Payload::Request {
         client,
         number,
@@ -140,35 +140,35 @@ pub fn request(client: ClientId, number: RequestNumber) -> Payload {
     }
 }
 
-pub fn noted(server: ServerId, note: Note) -> Detail {
+pub(super) fn noted(server: ServerId, note: Note) -> Detail {
     Detail::Noted { server, note }
 }
 
 /// The detail for a server applying an entry. If the entry is a trade, it succeeds.
-pub fn applies(server: ServerId, entry: Entry) -> Detail {
+pub(super) fn applies(server: ServerId, entry: Entry) -> Detail {
     let outcome = matches!(entry.payload, Payload::Request { .. }).then_some(Outcome::Done);
     noted(server, Note::Applies { entry, outcome, duplicate: false })
 }
 
 /// The details for a leader committing an entry.
-pub fn commits(server: ServerId, entry: Entry) -> Vec<Detail> {
+pub(super) fn commits(server: ServerId, entry: Entry) -> Vec<Detail> {
     let rises = Note::CommitIndexRises { commit_index: entry.id.index, decided: true, holders: 3 };
     vec![noted(server, rises), applies(server, entry)]
 }
 
-pub fn leads(server: ServerId, term: Term) -> Detail {
+pub(super) fn leads(server: ServerId, term: Term) -> Detail {
     noted(server, Note::Leads { term, votes: 2 })
 }
 
-pub fn asked(client: ClientId, attempt: u32) -> Detail {
+pub(super) fn asked(client: ClientId, attempt: u32) -> Detail {
     Detail::Asked { client, number: FIRST, trade: BUY, server: ServerId::new(0), attempt }
 }
 
-pub fn learned(client: ClientId, answer: Answer) -> Detail {
+pub(super) fn learned(client: ClientId, answer: Answer) -> Detail {
     Detail::Learned { client, number: FIRST, trade: BUY, answer, from: Some(ServerId::new(0)) }
 }
 
 /// Cheolsu gives up without a reply.
-pub fn gave_up() -> Detail {
+pub(super) fn gave_up() -> Detail {
     Detail::Learned { client: CHEOLSU, number: FIRST, trade: BUY, answer: Answer::Unknown, from: None }
 }

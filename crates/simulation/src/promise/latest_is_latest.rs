@@ -26,7 +26,7 @@ use raft::{Entry, Note, Payload, ReadResult};
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct LatestIsLatest {
+pub(super) struct LatestIsLatest {
     /// All effects that clients have observed so far.
     observed: ObservedEffects,
     /// The value of `observed` when each request was first sent. The reply must reflect all of it.

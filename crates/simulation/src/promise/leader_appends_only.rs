@@ -10,7 +10,7 @@ use raft::{Note, Role};
 const CLAUSE: Clause = Clause::Whole(PromiseId::LeaderAppendsOnly);
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct LeaderAppendsOnly;
+pub(super) struct LeaderAppendsOnly;
 
 impl Check for LeaderAppendsOnly {
     fn see(&mut self, sim: &Sim, detail: &Detail) -> Result<(), Clause> {

@@ -13,7 +13,7 @@ use raft::Note;
 const CLAUSE: Clause = Clause::Whole(PromiseId::LeaseIsExclusive);
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct LeaseIsExclusive {
+pub(super) struct LeaseIsExclusive {
     /// The newest term that has had a leader. That leader may have committed entries and crashed.
     newest: Term,
 }

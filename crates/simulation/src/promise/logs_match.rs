@@ -13,7 +13,7 @@ use model::sorted::SortedMap;
 use raft::{Entry, Note};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct LogsMatch {
+pub(super) struct LogsMatch {
     /// For each entry ever appended: the entry before it, and its content.
     appended: SortedMap<EntryId, (EntryId, Entry)>,
 }

@@ -9,7 +9,7 @@ use raft::Note;
 use raft::shop::Shop;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct MoneyAndGoods;
+pub(super) struct MoneyAndGoods;
 
 impl Check for MoneyAndGoods {
     fn see(&mut self, sim: &Sim, detail: &Detail) -> Result<(), Clause> {

@@ -12,7 +12,7 @@ use raft::Note;
 const CLAUSE: Clause = Clause::Whole(PromiseId::OneLeaderPerTerm);
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct OneLeaderPerTerm {
+pub(super) struct OneLeaderPerTerm {
     leaders: SortedMap<Term, ServerId>,
 }
 

@@ -14,7 +14,7 @@ use raft::{Node, Note};
 const CLAUSE: Clause = Clause::Whole(PromiseId::SameAccounts);
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct SameAccounts;
+pub(super) struct SameAccounts;
 
 impl Check for SameAccounts {
     fn see(&mut self, sim: &Sim, detail: &Detail) -> Result<(), Clause> {

@@ -12,7 +12,7 @@ use raft::shop::Outcome;
 use raft::{Entry, Note};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct SameOrder {
+pub(super) struct SameOrder {
     /// For each index: the entry that was applied first, its outcome, and whether it was a duplicate.
     applied: SortedMap<Index, (Entry, Option<Outcome>, bool)>,
     /// A hash of the state in the first snapshot up to each index.

@@ -18,7 +18,7 @@ use raft::Note;
 const CLAUSE: Clause = Clause::Whole(PromiseId::ServersKeepCommitted);
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct ServersKeepCommitted {
+pub(super) struct ServersKeepCommitted {
     history: CommitHistory,
 }
 

@@ -124,7 +124,7 @@ impl Client {
     }
 
     /// Adds a request with a new number.
-    pub fn new_request(&mut self, trade: Trade) -> RequestNumber {
+    pub(crate) fn new_request(&mut self, trade: Trade) -> RequestNumber {
         let number = self.next_number;
         self.next_number = number.next();
         self.requests.push(Request {
@@ -140,7 +140,7 @@ impl Client {
     }
 
     /// Starts a new read, replacing the previous one.
-    pub fn new_read(&mut self, latest: bool, target: ReadTarget) -> ReadNumber {
+    pub(crate) fn new_read(&mut self, latest: bool, target: ReadTarget) -> ReadNumber {
         let number = self.reading.map_or(ReadNumber(1), |reading| reading.number.next());
         self.reading = Some(Reading { number, latest, target, tries: 0, waiting: None });
         number
@@ -184,7 +184,7 @@ impl Client {
     }
 
     /// The server to try next after `asked` did not reply.
-    pub fn next_server(asked: ServerId, all: &[ServerId]) -> ServerId {
+    pub(crate) fn next_server(asked: ServerId, all: &[ServerId]) -> ServerId {
         all.iter().copied().find(|server| *server > asked).or(all.first().copied()).unwrap_or(asked)
     }
 }

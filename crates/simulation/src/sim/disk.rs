@@ -59,7 +59,7 @@ impl Disk {
     }
 
     /// How long a sync takes on this disk. `None` if it never ends.
-    pub fn sync_time(&self, usual: Span) -> Option<Span> {
+    pub(crate) fn sync_time(&self, usual: Span) -> Option<Span> {
         match self.speed {
             DiskSpeed::Usual => Some(usual),
             DiskSpeed::Slow(span) => Some(span),
@@ -68,13 +68,13 @@ impl Disk {
     }
 
     /// The last write that the running sync covers, if one is running.
-    pub fn syncing(&self) -> Option<WriteId> {
+    pub(crate) fn syncing(&self) -> Option<WriteId> {
         self.syncing
     }
 
     /// Starts a sync of everything written so far and returns the last write that it covers. `None`
     /// if a sync is still running or there is nothing to sync.
-    pub fn begin_sync(&mut self) -> Option<WriteId> {
+    pub(crate) fn begin_sync(&mut self) -> Option<WriteId> {
         if self.syncing.is_some() {
             return None;
         }
@@ -105,7 +105,7 @@ impl Disk {
     /// Crashes in the middle of a write. The unsynced writes reach the disk up to the record at
     /// `index` (by default the last one), and that record is torn. Returns its index, or `None` if
     /// no such record was being written.
-    pub fn crash_torn(&mut self, index: Option<Index>) -> Option<Index> {
+    pub(crate) fn crash_torn(&mut self, index: Option<Index>) -> Option<Index> {
         let unsynced = std::mem::take(&mut self.unsynced);
         self.crash();
         let last_record = |write: &Write| match write {
@@ -127,7 +127,7 @@ impl Disk {
 
     /// Damages the record at `index`, by default the last one. Index 0 wipes the whole disk.
     /// Returns whether there was anything to damage.
-    pub fn damage(&mut self, index: Option<Index>) -> bool {
+    pub(crate) fn damage(&mut self, index: Option<Index>) -> bool {
         if index == Some(Index(0)) {
             self.stored = Recovered::default();
             return true;

@@ -61,18 +61,18 @@ impl EventQueue {
     }
 
     /// Cancels the completion of a server's running sync.
-    pub fn cancel_sync(&mut self, server: ServerId) {
+    pub(crate) fn cancel_sync(&mut self, server: ServerId) {
         self.entries.retain(|(_, event)| !matches!(event, Scheduled::SyncDone(id, _) if *id == server));
     }
 
     /// Cancels a server's pending sync reports, because the process that was waiting for them has
     /// stopped.
-    pub fn cancel_sync_report(&mut self, server: ServerId) {
+    pub(crate) fn cancel_sync_report(&mut self, server: ServerId) {
         self.entries.retain(|(_, event)| !matches!(event, Scheduled::SyncReport(id, _) if *id == server));
     }
 
     /// The number of events that were ever added.
-    pub fn added(&self) -> u64 {
+    pub(crate) fn added(&self) -> u64 {
         self.last_number
     }
 

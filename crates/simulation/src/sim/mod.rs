@@ -18,7 +18,7 @@ mod arguments;
 mod client;
 mod clock;
 mod disk;
-pub mod event_queue;
+pub(crate) mod event_queue;
 mod execute;
 mod machines;
 mod network;
@@ -49,7 +49,7 @@ pub use arguments::check_arguments;
 pub use client::{Answer, Client, Reading, Request, Waiting};
 pub use disk::Disk;
 pub use network::{Content, Flight, Link, Loss, MessageId, Network};
-pub use options::{NEEDS_RESET, Options};
+pub use options::Options;
 pub use quorum::{quorum, stuck};
 pub use server::Server;
 pub use trace::{Cause, Detail, MessageInfo, TraceEvent};
@@ -144,7 +144,7 @@ impl Sim {
     }
 
     /// How many of them are still to come.
-    pub fn queue_len(&self) -> usize {
+    pub(crate) fn queue_len(&self) -> usize {
         self.event_queue.pending()
     }
 

@@ -226,7 +226,7 @@ impl Network {
 
     /// Removes a message that is due and returns it. Returns `None` if the link is held, in which case
     /// the message is queued.
-    pub fn arrive(&mut self, id: MessageId) -> Option<Flight> {
+    pub(crate) fn arrive(&mut self, id: MessageId) -> Option<Flight> {
         let position = self.position(id)?;
         let flight = &mut self.flights[position].1;
         let link = self.links.get_mut(&Route::new(flight.from, flight.to))?;
@@ -248,7 +248,7 @@ impl Network {
     }
 
     /// Cuts or heals the link from `from` to `to`.
-    pub fn set_cut(&mut self, from: Endpoint, to: Endpoint, cut: bool) {
+    pub(crate) fn set_cut(&mut self, from: Endpoint, to: Endpoint, cut: bool) {
         self.link(from, to).cut = cut;
     }
 
@@ -280,7 +280,7 @@ impl Network {
     }
 
     /// Heals every cut link and releases every held one.
-    pub fn heal_all(&mut self, now: Time, event_queue: &mut EventQueue) {
+    pub(crate) fn heal_all(&mut self, now: Time, event_queue: &mut EventQueue) {
         let faulty: Vec<(Endpoint, Endpoint)> = self.faulty_links().map(|(from, to, _)| (from, to)).collect();
         for (from, to) in faulty {
             self.set_cut(from, to, false);

@@ -218,7 +218,7 @@ impl Options {
 
 /// Options that cannot be changed during a run. `slow-disk-ms`, `clock-percent`, `users` and
 /// `web-servers` have their own commands instead.
-pub const NEEDS_RESET: [&str; 9] = [
+pub(crate) const NEEDS_RESET: [&str; 9] = [
     "servers",
     "customers",
     "money",
@@ -232,16 +232,16 @@ pub const NEEDS_RESET: [&str; 9] = [
 
 /// The maximum for every duration except the session timeout, in milliseconds. A minute is far longer
 /// than any cluster timing needs to be.
-pub const MS_MAX: u32 = 60_000;
+pub(crate) const MS_MAX: u32 = 60_000;
 
-pub const USERS_MAX: u32 = 1_000_000;
+pub(crate) const USERS_MAX: u32 = 1_000_000;
 
 /// The highest queue limit. It is effectively unlimited, because a machine runs out of memory first.
-pub const QUEUE_LIMIT_MAX: u32 = 1_000_000;
+pub(crate) const QUEUE_LIMIT_MAX: u32 = 1_000_000;
 
 /// The minimum heartbeat interval and election timeout, in milliseconds. Shorter intervals would only
 /// flood the network with heartbeats.
-pub const PACE_MS_MIN: u32 = 10;
+pub(crate) const PACE_MS_MIN: u32 = 10;
 
 struct Row {
     name: &'static str,

@@ -17,7 +17,7 @@ pub struct Regions(SortedMap<Members, Span>);
 const PREFIX: &str = "region-";
 
 /// The name of the option for a region of these servers.
-pub fn option_name(servers: impl IntoIterator<Item = ServerId>) -> String {
+pub(crate) fn option_name(servers: impl IntoIterator<Item = ServerId>) -> String {
     let servers: Members = servers.into_iter().collect();
     servers.iter().fold(PREFIX.to_string(), |name, server| name + &server.to_string())
 }
@@ -35,7 +35,7 @@ impl Regions {
         self.0.iter().map(|(servers, ping)| (*servers, *ping))
     }
 
-    pub fn ping(&self, servers: Members) -> Span {
+    pub(crate) fn ping(&self, servers: Members) -> Span {
         self.0.get(&servers).copied().unwrap_or_default()
     }
 
@@ -48,14 +48,14 @@ impl Regions {
     }
 
     /// The extra one-way delay between two endpoints.
-    pub fn extra_delay(&self, from: Endpoint, to: Endpoint) -> Span {
+    pub(crate) fn extra_delay(&self, from: Endpoint, to: Endpoint) -> Span {
         let (Endpoint::Server(from), Endpoint::Server(to)) = (from, to) else { return Span::ZERO };
         let between = self.iter().filter(|(servers, _)| servers.contains(from) != servers.contains(to));
         between.map(|(_, ping)| ping.halved()).max().unwrap_or_default()
     }
 
     /// The largest extra one-way delay between two of these servers.
-    pub fn max_extra_delay(&self, servers: Members) -> Span {
+    pub(crate) fn max_extra_delay(&self, servers: Members) -> Span {
         let divides = |region: Members| {
             servers.iter().any(|id| region.contains(id)) && !servers.iter().all(|id| region.contains(id))
         };

@@ -22,22 +22,22 @@ const GOLDEN: u64 = 0x9e37_79b9_7f4a_7c15;
 
 impl Stream {
     /// The stream for the delays and losses on one link.
-    pub fn of_link(seed: u32, from: Endpoint, to: Endpoint) -> Stream {
+    pub(crate) fn of_link(seed: u32, from: Endpoint, to: Endpoint) -> Stream {
         Stream::named(seed, 1, endpoint_number(from) << 16 | endpoint_number(to))
     }
 
     /// The stream for one server's timeouts.
-    pub fn of_election_timer(seed: u32, server: ServerId) -> Stream {
+    pub(crate) fn of_election_timer(seed: u32, server: ServerId) -> Stream {
         Stream::named(seed, 2, u64::from(server.index()))
     }
 
     /// The stream for the intervals between user requests.
-    pub fn of_users(seed: u32) -> Stream {
+    pub(crate) fn of_users(seed: u32) -> Stream {
         Stream::named(seed, 3, 0)
     }
 
     /// The stream for one machine's service times.
-    pub fn of_work(seed: u32, machine: ServerId) -> Stream {
+    pub(crate) fn of_work(seed: u32, machine: ServerId) -> Stream {
         Stream::named(seed, 4, u64::from(machine.index()))
     }
 
@@ -63,13 +63,13 @@ impl Stream {
     }
 
     /// An exponentially distributed time with this mean.
-    pub fn exponential(&mut self, mean: Span) -> Span {
+    pub(crate) fn exponential(&mut self, mean: Span) -> Span {
         let times = u128::from(minus_ln(self.draw()));
         Span::from_us(((u128::from(mean.us()) * times + (1 << 31)) >> 32) as u64)
     }
 
     /// A uniformly distributed time from `shortest` to `longest`, inclusive.
-    pub fn between(&mut self, shortest: Span, longest: Span) -> Span {
+    pub(crate) fn between(&mut self, shortest: Span, longest: Span) -> Span {
         let range = longest.us().saturating_sub(shortest.us());
         Span::from_us(shortest.us() + self.up_to(range))
     }

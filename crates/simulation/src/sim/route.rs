@@ -8,14 +8,14 @@ use model::ids::Endpoint;
 use super::rng::endpoint_number;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Route {
+pub(super) struct Route {
     pub from: Endpoint,
     pub to: Endpoint,
     rank: u64,
 }
 
 impl Route {
-    pub fn new(from: Endpoint, to: Endpoint) -> Route {
+    pub(super) fn new(from: Endpoint, to: Endpoint) -> Route {
         Route { from, to, rank: endpoint_number(from) << 16 | endpoint_number(to) }
     }
 }

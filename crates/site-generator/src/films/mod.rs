@@ -12,6 +12,6 @@ mod reel;
 mod scenario;
 mod shots;
 
-pub use reel::{Reel, Take, key_picture};
-pub use scenario::{Run, Scenario};
-pub use shots::{Shot, shots};
+pub(crate) use reel::{Reel, Take, key_picture};
+pub(crate) use scenario::{Run, Scenario};
+pub(crate) use shots::{Shot, shots};

@@ -17,7 +17,7 @@ use super::Shot;
 
 /// The parts of several films.
 #[derive(Default, Serialize)]
-pub struct Reel {
+pub(crate) struct Reel {
     parts: Vec<String>,
     #[serde(skip)]
     numbers: BTreeMap<String, usize>,
@@ -25,7 +25,7 @@ pub struct Reel {
 
 /// The recording of one run.
 #[derive(Serialize)]
-pub struct Take {
+pub(crate) struct Take {
     frames: Vec<Keyframe>,
     /// The times at which the film rests, in milliseconds.
     stops: Vec<u32>,
@@ -37,7 +37,7 @@ pub struct Take {
 struct Keyframe(u32, Vec<Vec<usize>>, Vec<Vec<Vec<i32>>>);
 
 impl Reel {
-    pub fn record(&mut self, shots: &[Shot], words: &Words) -> Take {
+    pub(crate) fn record(&mut self, shots: &[Shot], words: &Words) -> Take {
         let mut take = Take { frames: Vec::new(), stops: Vec::new() };
         for shot in shots {
             if shot.is_stop {
@@ -92,7 +92,7 @@ impl Reel {
 }
 
 /// A scene as an inline `<svg>` element with the layers of a keyframe, so that a film can go on in it.
-pub fn key_picture(scene: &Scene, words: &Words) -> String {
+pub(crate) fn key_picture(scene: &Scene, words: &Words) -> String {
     let layer = |layer: &Shape| {
         let parts = children(layer).iter().map(without_titles);
         layer.clone().with_children(parts.collect())

@@ -16,7 +16,7 @@ const STOP: &str = "# Stop: ";
 const CHOICE: &str = "# Choice: ";
 const GUESS: &str = "# Guess: ";
 
-pub struct Scenario {
+pub(crate) struct Scenario {
     /// One for each choice, or else a single one.
     pub runs: Vec<Run>,
     /// The number of stops up to and including the one at which the viewer decides. `None` without a decision.
@@ -25,7 +25,7 @@ pub struct Scenario {
     pub guesses: Vec<(String, bool)>,
 }
 
-pub struct Run {
+pub(crate) struct Run {
     /// The name of its choice.
     pub choice: Option<String>,
     /// It opens at the first stop.
@@ -33,7 +33,7 @@ pub struct Run {
     pub stops: Vec<Stop>,
 }
 
-pub struct Stop {
+pub(crate) struct Stop {
     pub name: String,
     pub at: Time,
 }
@@ -42,7 +42,7 @@ impl Scenario {
     /// # Errors
     ///
     /// If a run does not do what its script expects.
-    pub fn read(script: &str) -> Result<Scenario> {
+    pub(crate) fn read(script: &str) -> Result<Scenario> {
         let mut sections = script.split(CHOICE);
         let shared = sections.next().unwrap_or_default();
         let of_choice = |section: &str| {

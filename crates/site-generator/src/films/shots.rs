@@ -27,7 +27,7 @@ const STILL_MAX_MS: f64 = 600.0;
 const POSE_MS: f64 = 130.0;
 
 /// A scene in which only the messages and the timers move.
-pub struct Shot {
+pub(crate) struct Shot {
     pub scene: Scene,
     /// The simulated times of their poses, which are `step_ms` of the film apart. There are at least two.
     pub times: Vec<Time>,
@@ -60,7 +60,11 @@ impl Shot {
 }
 
 /// The shots from the first of `stops`, at which `driver` stands, to the last.
-pub fn shots(mut driver: Driver, stops: &[Time], mut draw: impl FnMut(&Frame) -> Scene) -> Result<Vec<Shot>> {
+pub(crate) fn shots(
+    mut driver: Driver,
+    stops: &[Time],
+    mut draw: impl FnMut(&Frame) -> Scene,
+) -> Result<Vec<Shot>> {
     let mut cuts: Vec<Cut> = Vec::new();
     let mut now = stops[0];
     for &stop in stops {

@@ -6,7 +6,7 @@ use model::words::Words;
 use player::host::offer::Offer;
 
 #[derive(Default)]
-pub struct Card<'a> {
+pub(super) struct Card<'a> {
     /// Stored lectures and links name the card by this.
     pub id: &'a str,
     pub offer: Offer,
@@ -23,7 +23,7 @@ pub struct Card<'a> {
 }
 
 impl Card<'_> {
-    pub fn markup(self, words: &Words) -> Markup {
+    pub(super) fn markup(self, words: &Words) -> Markup {
         let url = self.offer.link(&format!("../{}", self.offer.page.as_deref().unwrap_or_default()));
         let (item, minutes) = self.in_lecture.unzip();
         html! {

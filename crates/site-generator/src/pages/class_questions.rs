@@ -43,7 +43,7 @@ const RIGHT_ANSWER_FIRST: [LessonId; 5] = [
 ];
 
 /// A question, and the run that answers it.
-pub struct ClassQuestion {
+pub(crate) struct ClassQuestion {
     pub lesson: &'static Lesson,
     question: &'static Question,
     /// The run as a share string.
@@ -58,7 +58,7 @@ pub struct ClassQuestion {
 }
 
 impl ClassQuestion {
-    pub fn all() -> Result<Vec<ClassQuestion>> {
+    pub(crate) fn all() -> Result<Vec<ClassQuestion>> {
         let class_questions = Lesson::with_questions().map(|(lesson, question)| {
             let mut run = Driver::play(lesson.id, question.walkthrough, LessonId::SEED);
             let last_frame = stills::frame(&mut run, ToWorker::State)?;
@@ -81,7 +81,7 @@ impl ClassQuestion {
         class_questions.collect()
     }
 
-    pub fn for_app(&self, words: &Words) -> player::ClassQuestion {
+    pub(crate) fn for_app(&self, words: &Words) -> player::ClassQuestion {
         let slide = Slide { class_question: self, words };
         let right = (1..)
             .zip(slide.ordered_answers())
@@ -98,7 +98,7 @@ impl ClassQuestion {
 /// The question section of a page with a simulation. If the page has no question of its own, the section
 /// is left empty for one given in the URL. `site` and `path` form the page's public URL, which is shown
 /// to the class.
-pub fn place(
+pub(crate) fn place(
     class_question: Option<&ClassQuestion>,
     words: &Words,
     site: Option<&str>,
@@ -136,7 +136,7 @@ fn cheolsu() -> Shape {
 }
 
 /// The questions on the lecturers' page: a card for each.
-pub fn question_list(
+pub(crate) fn question_list(
     class_questions: &[ClassQuestion],
     words: &Words,
     lang: &str,

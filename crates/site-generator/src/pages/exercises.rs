@@ -23,7 +23,7 @@ const EXAMPLES: [(&str, &str); 7] = [
     ("figure-8e", "S1: 1 2 4 leader 4 / S2: 1 2 4 / S3: 1 2 4 / S4: 1 / S5: 1 3"),
 ];
 
-pub fn main(words: &Words) -> Markup {
+pub(super) fn main(words: &Words) -> Markup {
     let text = |key: &str| words.text(&format!("exercises.{key}"));
     html! {
         main #exercises {

@@ -20,7 +20,7 @@ use crate::{stills, thumbnails};
 
 const SEED: u32 = 7;
 
-pub fn two_buttons(words: &Words) -> Result<Markup> {
+pub(super) fn two_buttons(words: &Words) -> Result<Markup> {
     let picture = html! {
         (stills::picture(&replication(Start::lost_receipt())?, Form::Wide, words))
         span.drawn-buttons { @for name in ["crash-leader", "retry"] { span { (words.text(&format!("button.{name}"))) } } }
@@ -30,14 +30,14 @@ pub fn two_buttons(words: &Words) -> Result<Markup> {
     Ok(Card { id: "two-buttons", more, ..card("home", "", "&autoplay=1", picture, words) }.markup(words))
 }
 
-pub fn free_play(words: &Words) -> Result<Markup> {
+pub(super) fn free_play(words: &Words) -> Result<Markup> {
     let frame = stills::first_frame(Start { at: Time::from_ms(5_000), ..Start::paper(SEED) })?;
     let picture = PreEscaped(ring_and_logs::thumbnail(&frame, Panels::ALL, words));
     let parameters = format!("&{}&autoplay=1", FREE_PLAY.trim_start_matches('?'));
     Ok(card("free-play", "sandbox/", &parameters, picture, words).markup(words))
 }
 
-pub fn examples(words: &Words) -> Result<Markup> {
+pub(super) fn examples(words: &Words) -> Result<Markup> {
     let ring = stills::picture(&replication(Start::home(SEED))?, Form::Wide, words);
     let shop = |parameter: &str| format!("&{parameter}&seed={SEED}&purchase=1");
     let cards = [

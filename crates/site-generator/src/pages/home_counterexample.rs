@@ -19,13 +19,13 @@ use scene::text::{commands, comparison};
 use super::noscript_note;
 
 /// A wrong choice for the home page's rule, and the counterexample that the hunt finds for it.
-pub struct HomeCounterexample {
+pub(crate) struct HomeCounterexample {
     pub word: &'static WrongChoice,
     pub counterexample: Counterexample,
 }
 
 impl HomeCounterexample {
-    pub fn find_all() -> Result<Vec<HomeCounterexample>> {
+    pub(crate) fn find_all() -> Result<Vec<HomeCounterexample>> {
         let found = WRONG_CHOICES.iter().map(|word| {
             let mut hunt = counterexample::hunt(&word.start());
             let mut searches =
@@ -53,7 +53,7 @@ impl HomeCounterexample {
     }
 
     /// The heading, and the counterexample's actions for a visitor who cannot play it.
-    pub fn heading_and_steps(&self, words: &Words) -> Markup {
+    pub(crate) fn heading_and_steps(&self, words: &Words) -> Markup {
         let steps = commands::told(self.counterexample.steps(), words);
         html! {
             div.outcome {
@@ -65,7 +65,7 @@ impl HomeCounterexample {
     }
 
     /// Still pictures of both runs at their start, as the app renders them.
-    pub fn still(&self, words: &Words) -> Result<Markup> {
+    pub(crate) fn still(&self, words: &Words) -> Result<Markup> {
         let [right, wrong] = both_frames(&mut self.open(), ToWorker::State)?;
         let [before, after] = home_rule::around_word(words);
         let side = |frame: &Frame, word: Option<&WrongChoice>| {

@@ -18,7 +18,7 @@ const DEFAULT_FUNCTIONS: [Decision; 5] = [
     Decision::GrantsVote,
 ];
 
-pub fn section(words: &Words) -> Result<Markup> {
+pub(super) fn section(words: &Words) -> Result<Markup> {
     Ok(html! {
         div.homework {
             div.assign {

@@ -34,7 +34,7 @@ const INCIDENTS: [(LessonId, i64); LessonId::INCIDENTS.len()] = [
 ];
 
 /// The page's content: a card for each incident, and a link for each bug.
-pub fn cards(words: &Words) -> Markup {
+pub(super) fn cards(words: &Words) -> Markup {
     html! {
         ul.incidents { @for (id, _) in INCIDENTS { (card(id, words)) } }
         h2 #bugs { (words.text("happened.bugs")) }
@@ -48,7 +48,7 @@ pub fn cards(words: &Words) -> Markup {
 }
 
 /// The still picture of an incident, for the card of its question on the lecturers' page.
-pub fn picture(id: LessonId, words: &Words) -> Result<Markup> {
+pub(super) fn picture(id: LessonId, words: &Words) -> Result<Markup> {
     let time = INCIDENTS.iter().find(|(one, _)| *one == id).map(|(_, time)| Time::from_ms(*time));
     stills::of_incident(id, time.with_context(|| format!("{id} has no telling moment"))?, words)
 }
@@ -67,7 +67,7 @@ fn card(id: LessonId, words: &Words) -> Markup {
     }
 }
 
-pub fn bug_page(bug: &Bug, words: &Words) -> Markup {
+pub(super) fn bug_page(bug: &Bug, words: &Words) -> Markup {
     let text = |part: &str| words.text(&format!("{}.{part}", bug.id));
     let part = |name| html! { h2 { (words.text(&format!("happened.{name}"))) } (with_code(text(name))) };
     let run = format!("../rulebook/?rule={}&seed={}&find=1&cause=1", bug.rule, bug.seed);

@@ -5,7 +5,7 @@ use model::words::Words;
 use player::host::url_params::FREE_PLAY;
 use scene::sandbox::experiments::Experiment;
 
-pub fn section(words: &Words) -> Markup {
+pub(super) fn section(words: &Words) -> Markup {
     let experiments = Experiment::all(words);
     let answers = html! {
         ol { @for experiment in &experiments { li { b { (experiment.answer) } " " (experiment.reason) } } }

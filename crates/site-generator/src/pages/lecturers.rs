@@ -24,7 +24,7 @@ const LECTURES: [&str; 2] = [
 ];
 
 /// The time that a lecture plans for one slide.
-pub const SLIDE_MINUTES: u8 = 3;
+pub(super) const SLIDE_MINUTES: u8 = 3;
 
 impl TextPage<'_> {
     pub(super) fn lecturers(&self) -> Result<Markup> {

@@ -16,7 +16,7 @@ use super::{article, principles, progress_card, pseudocode};
 
 const HINTS: usize = 3;
 
-pub struct LessonArticle<'a> {
+pub(crate) struct LessonArticle<'a> {
     pub words: &'a Words,
     pub lesson: &'static Lesson,
     /// The relative URL of the site's root.
@@ -25,7 +25,7 @@ pub struct LessonArticle<'a> {
 
 impl LessonArticle<'_> {
     /// The main button leads to the section `why` after the last chapter, which takes the focus then.
-    pub fn article(&self) -> Result<Markup> {
+    pub(crate) fn article(&self) -> Result<Markup> {
         if LessonId::INCIDENTS.contains(&self.lesson.id) {
             return Ok(html! {
                 section #why tabindex="-1" {
@@ -174,6 +174,6 @@ fn link_item(url: &str, text: &str) -> Markup {
 
 /// The path of a source file on the site. The `.txt` suffix makes browsers display it instead of
 /// downloading it.
-pub fn source_path(path: &str) -> String {
+pub(crate) fn source_path(path: &str) -> String {
     format!("source/{path}.txt")
 }

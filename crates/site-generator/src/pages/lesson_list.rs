@@ -12,7 +12,7 @@ use crate::thumbnails;
 
 /// The ordered list of lessons, under a heading with a link to the "Look inside" panels. `home` is the
 /// relative URL of the home page in this language.
-pub fn path(words: &Words, home: &str) -> Result<Markup> {
+pub(crate) fn path(words: &Words, home: &str) -> Result<Markup> {
     Ok(html! {
         header {
             h2 { (words.text("path.heading")) }

@@ -9,7 +9,7 @@ use player::host::url_params::FREE_PLAY;
 use crate::routes::{PageKind, Route};
 
 /// Without a question, the page of exercises opens with its answers showing.
-pub const FIRST_EXERCISE: &str = "?seed=1&question=winners";
+pub(super) const FIRST_EXERCISE: &str = "?seed=1&question=winners";
 
 /// A page, and the ID of the part that the link leads to.
 type Link = (PageKind, Option<&'static str>);
@@ -40,7 +40,7 @@ const TASKS: [(&str, &[Link]); 5] = [
     ("your-raft", &[(PageKind::YourRaft, None)]),
 ];
 
-pub struct Navigation<'a> {
+pub(super) struct Navigation<'a> {
     pub language: &'a Language,
     /// The page that shows the navigation.
     pub page: PageKind,
@@ -49,7 +49,7 @@ pub struct Navigation<'a> {
 }
 
 impl Navigation<'_> {
-    pub fn header(&self, languages: &[Language]) -> Markup {
+    pub(super) fn header(&self, languages: &[Language]) -> Markup {
         let label = self.text("site.pages");
         html! {
             header.site {
@@ -68,7 +68,7 @@ impl Navigation<'_> {
     }
 
     /// The columns on the home page.
-    pub fn columns(&self) -> Markup {
+    pub(super) fn columns(&self) -> Markup {
         html! {
             section.below.by-task {
                 @for (task, links) in TASKS {
@@ -79,7 +79,7 @@ impl Navigation<'_> {
     }
 
     /// The link "Start lesson 1" on the home page's first screen, and the one that takes its place after the story.
-    pub fn first_lesson(&self) -> Markup {
+    pub(super) fn first_lesson(&self) -> Markup {
         html! {
             a.first-lesson href=(self.url(PageKind::Lesson(LessonId::ALL[0]))) {
                 (self.text("home.first-lesson")) (icon("M4 12H19M13 6L19 12L13 18"))

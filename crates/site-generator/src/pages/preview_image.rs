@@ -28,7 +28,7 @@ use crate::preview::PICTURE_SIZE;
 impl HomeCounterexample {
     /// The PNG for link previews, with the outcome of both runs side by side. It needs no translation,
     /// so all languages share it.
-    pub fn picture(&self) -> Result<Vec<u8>> {
+    pub(crate) fn picture(&self) -> Result<Vec<u8>> {
         let mut driver = self.open();
         let mut at = self.counterexample.at;
         let both_frames = loop {

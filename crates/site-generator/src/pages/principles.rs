@@ -16,7 +16,7 @@ const PRINCIPLES: [(&str, LessonId); 8] = [
     ("idempotence", LessonId::IdempotentReceiver),
 ];
 
-pub fn section(words: &Words) -> Markup {
+pub(super) fn section(words: &Words) -> Markup {
     html! {
         section.below {
             h2 #principles { (words.text("game.principles")) }

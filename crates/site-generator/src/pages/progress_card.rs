@@ -18,7 +18,7 @@ const SCALE: f64 = 0.8;
 const WIDTH: f64 = 1000.0;
 const HEIGHT: f64 = 600.0;
 
-pub fn card(words: &Words) -> Result<Markup> {
+pub(super) fn card(words: &Words) -> Result<Markup> {
     let pictures = LessonId::ALL.iter().enumerate().map(|(nth, lesson)| {
         let frame = Shape::new("rect").class("frame").with("width", 224).with("height", 136).with("rx", 18);
         let thumbnail = group("comic", thumbnails::shapes(*lesson)?).with("transform", "translate(7 5)");

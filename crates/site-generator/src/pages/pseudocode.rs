@@ -5,7 +5,7 @@ use model::lesson::LessonId;
 use model::words::Words;
 
 /// `None` if the lesson has no procedure.
-pub fn figure(lesson: LessonId, words: &Words) -> Option<Markup> {
+pub(super) fn figure(lesson: LessonId, words: &Words) -> Option<Markup> {
     let mut comments = (1..).map(|nth| words.text(&format!("{lesson}.sketch.{nth}")));
     Some(html! {
         figure.sketch {

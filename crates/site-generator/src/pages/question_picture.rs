@@ -23,7 +23,7 @@ const SEARCH_STEP: Span = Span::from_ms(50);
 const MARGIN: f64 = 12.0;
 
 /// Whether a frame shows what the lesson's question takes for granted.
-pub fn shows_premise(lesson: LessonId, frame: &Frame) -> bool {
+pub(super) fn shows_premise(lesson: LessonId, frame: &Frame) -> bool {
     let count = |role| frame.servers.iter().filter(|server| server.role == role).count();
     let is_cut = frame.links.iter().any(|link| link.cut);
     let copies = servers_with_purchases(frame, 1);
@@ -57,7 +57,7 @@ pub fn shows_premise(lesson: LessonId, frame: &Frame) -> bool {
 }
 
 /// The first frame of a run that shows the premise, or else its last frame, which is at `end`.
-pub fn premise_frame(lesson: LessonId, run: &mut Driver, end: Time) -> Result<Frame> {
+pub(super) fn premise_frame(lesson: LessonId, run: &mut Driver, end: Time) -> Result<Frame> {
     // The run's own first frame would include the moves that are made at time zero.
     let start = Start { lesson: Some(lesson), seed: LessonId::SEED, ..Start::default() };
     let mut frame = stills::first_frame(start)?;
@@ -68,14 +68,14 @@ pub fn premise_frame(lesson: LessonId, run: &mut Driver, end: Time) -> Result<Fr
 }
 
 /// The frame that a question asks about, or else that of its answer.
-pub fn scene(frame: &Frame, is_answer: bool) -> Scene {
+pub(super) fn scene(frame: &Frame, is_answer: bool) -> Scene {
     let scene = draw(frame, &Layout::of(frame, Form::Narrow));
     // Messages would distract, and the notes could give the answer away.
     Scene { notes: if is_answer { scene.notes.clone() } else { Vec::new() }, packets: Vec::new(), ..scene }
 }
 
 /// The scene as an `<svg>` element, which needs the page's style sheet.
-pub fn picture(frame: &Frame, scene: &Scene, words: &Words) -> Shape {
+pub(super) fn picture(frame: &Frame, scene: &Scene, words: &Words) -> Shape {
     let (width, height) = (scene.width + 2.0 * MARGIN, scene.height + 2.0 * MARGIN);
     Shape::new("svg")
         .with("viewBox", format!("-{MARGIN} -{MARGIN} {width} {height}"))

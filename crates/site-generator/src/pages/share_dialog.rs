@@ -6,7 +6,7 @@ use model::words::Words;
 use scene::graphics::icons;
 
 /// `left` shows what the user gets.
-pub fn dialog(words: &Words, left: Markup) -> Markup {
+pub(super) fn dialog(words: &Words, left: Markup) -> Markup {
     // The main button with which each kind of offer opens.
     let buttons = [
         ("slide question", "download", "powerpoint"),
@@ -39,10 +39,10 @@ pub fn dialog(words: &Words, left: Markup) -> Markup {
     }
 }
 
-pub fn present(words: &Words) -> Markup {
+pub(super) fn present(words: &Words) -> Markup {
     html! { a.btn.present data-presents { (icon("play")) (words.text("share.present")) } }
 }
 
-pub fn icon(name: &str) -> Markup {
+pub(super) fn icon(name: &str) -> Markup {
     html! { svg.sign aria-hidden="true" viewBox="0 0 24 24" width="20" height="20" { path d=(icons::button(name)) {} } }
 }

@@ -25,7 +25,7 @@ const CHECKS: [(&str, &str); 6] = [
     ("same", "cargo xtask test"),
 ];
 
-pub struct TextPage<'a> {
+pub(super) struct TextPage<'a> {
     pub words: &'a Words,
     pub lang: &'static str,
     /// The URL at which the site will be published.
@@ -35,7 +35,7 @@ pub struct TextPage<'a> {
 }
 
 impl TextPage<'_> {
-    pub fn main(&self, kind: PageKind) -> Result<Markup> {
+    pub(super) fn main(&self, kind: PageKind) -> Result<Markup> {
         let parts = match kind {
             PageKind::Incidents => incidents::cards(self.words),
             PageKind::Bug(bug) => incidents::bug_page(bug, self.words),

@@ -19,7 +19,7 @@ const SNIPPETS: [(&str, &str); 4] = [
     ("Java", include_str!("../../../../docs/your-raft/watch.java")),
 ];
 
-pub fn main(words: &Words) -> Result<Markup> {
+pub(super) fn main(words: &Words) -> Result<Markup> {
     Ok(html! {
         main.play {
             section #lesson { h1 #heading { (words.text("your-raft.heading")) } (noscript_note(words)) }

@@ -6,11 +6,11 @@ use super::SERVERS_MIN;
 use super::vocabulary::{FILLERS, is_keyword, is_one_of};
 
 /// The characters between the cells of a table. A line uses the first of them that it contains.
-pub const DELIMITERS: [char; 4] = ['|', '\t', ';', ','];
-pub const OPENING: [char; 4] = ['(', '[', '{', '<'];
-pub const CLOSING: [char; 4] = [')', ']', '}', '>'];
+pub(super) const DELIMITERS: [char; 4] = ['|', '\t', ';', ','];
+pub(super) const OPENING: [char; 4] = ['(', '[', '{', '<'];
+pub(super) const CLOSING: [char; 4] = [')', ']', '}', '>'];
 
-pub struct Line {
+pub(super) struct Line {
     /// Counted from 1. A `/` begins a new line.
     pub number: usize,
     pub text: String,
@@ -19,7 +19,7 @@ pub struct Line {
 }
 
 /// Leaves out blank lines and rules. Nothing between two slashes is kept, because it may mean an empty log.
-pub fn read(text: &str) -> Vec<Line> {
+pub(super) fn read(text: &str) -> Vec<Line> {
     let text = text_file::normalize(text.into()).replace("\r\n", "\n").replace("**", "");
     let text: String = text.chars().filter_map(plain).collect();
     // Where each log has a line, a slash within a word belongs to a date or a pair.
@@ -69,28 +69,28 @@ fn without_bullet(text: &str) -> &str {
     ["- ", "* ", "• "].iter().find_map(|bullet| text.strip_prefix(bullet)).filter(is_named).unwrap_or(text)
 }
 
-pub fn is_separator(c: char) -> bool {
+pub(super) fn is_separator(c: char) -> bool {
     " :=".contains(c) || [DELIMITERS, OPENING, CLOSING].as_flattened().contains(&c)
 }
 
-pub fn words(text: &str) -> Vec<&str> {
+pub(super) fn words(text: &str) -> Vec<&str> {
     text.split(is_separator).filter(|word| !word.is_empty()).collect()
 }
 
 /// The words that carry the meaning of a remark such as `leader for term 4`.
-pub fn remark_words(text: &str) -> Vec<&str> {
+pub(super) fn remark_words(text: &str) -> Vec<&str> {
     words(text).into_iter().filter(|word| !is_one_of(word, FILLERS)).collect()
 }
 
 /// Whether a line is about servers of other lines. `Leader 4: 1 1 4` is a log.
-pub fn is_remark(text: &str) -> bool {
+pub(super) fn is_remark(text: &str) -> bool {
     let words = remark_words(text);
     let begins_with_name = words.get(1).is_none_or(|word| word.starts_with(char::is_alphabetic));
     words.first().is_some_and(|word| is_keyword(word)) && begins_with_name
 }
 
 /// The words of each cell. A text without a delimiter is one cell.
-pub fn cells(text: &str) -> Vec<Vec<&str>> {
+pub(super) fn cells(text: &str) -> Vec<Vec<&str>> {
     let delimiter = DELIMITERS.into_iter().find(|delimiter| text.contains(*delimiter));
     text.split(|c| Some(c) == delimiter).map(words).collect()
 }

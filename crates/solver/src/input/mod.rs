@@ -15,9 +15,9 @@ use lines::{Line, is_remark, remark_words};
 use row::{Row, term};
 use vocabulary::{LEADER, is_keyword, is_one_of};
 
-pub const SERVERS_MAX: usize = 9;
+pub(crate) const SERVERS_MAX: usize = 9;
 pub const ENTRIES_MAX: usize = 32;
-pub const TERM_MAX: Term = 99;
+pub(crate) const TERM_MAX: Term = 99;
 
 const SERVERS_MIN: usize = 3;
 const NAME_MAX: usize = 12;

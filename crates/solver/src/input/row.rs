@@ -7,7 +7,7 @@ use super::vocabulary::{
 use super::{ENTRIES_MAX, Result, TERM_MAX, mistake};
 use crate::{Log, Term};
 
-pub struct Row<'a> {
+pub(super) struct Row<'a> {
     pub line: &'a Line,
     /// Empty if the line has none.
     pub name: String,
@@ -22,7 +22,7 @@ pub struct Row<'a> {
 }
 
 impl Row<'_> {
-    pub fn read(line: &Line) -> Result<Row<'_>> {
+    pub(super) fn read(line: &Line) -> Result<Row<'_>> {
         let (label, rest) = split_label(&line.text);
         let ((name, before), (entries, after)) = (split_remarks(label), split_remarks(rest));
         let name = match &words(name)[..] {
@@ -53,11 +53,11 @@ impl Row<'_> {
         })
     }
 
-    pub fn entries(&self) -> &[Term] {
+    pub(super) fn entries(&self) -> &[Term] {
         self.log.as_deref().unwrap_or_default()
     }
 
-    pub fn is_leader(&self) -> bool {
+    pub(super) fn is_leader(&self) -> bool {
         self.remarks.iter().any(|word| is_one_of(word, LEADER))
     }
 }
@@ -123,7 +123,7 @@ fn split_remarks(text: &str) -> (&str, &str) {
     text.split_at(offset(text, words[keyword - fillers]))
 }
 
-pub fn term(word: &str) -> Result<Term> {
+pub(super) fn term(word: &str) -> Result<Term> {
     match word.parse() {
         Ok(term) if term <= TERM_MAX => Ok(term),
         _ if is_number(word) => mistake("term-too-high", TERM_MAX),

@@ -10,7 +10,7 @@ use super::{Mistake, Result, SERVERS_MAX, SERVERS_MIN, at, mistake};
 use crate::letter;
 
 /// Also returns a warning if the first row may be a header.
-pub fn rows(lines: &[Line]) -> Result<(Vec<Row<'_>>, Option<Mistake>)> {
+pub(super) fn rows(lines: &[Line]) -> Result<(Vec<Row<'_>>, Option<Mistake>)> {
     let is_dashes =
         |line: &Line| line.text.contains('|') && words(&line.text).iter().all(|word| *word == "-");
     let second_of_table = lines.iter().filter(|line| line.text.contains('|')).nth(1).map(|line| line.number);

@@ -6,9 +6,9 @@ use solver::{Log, Picture, Round, Term, Verdict};
 use tests::sample_size;
 
 /// Each server's log, and the term that it still leads. Sorted, because the servers are alike.
-pub type State = Vec<(Log, Option<Term>)>;
+pub(crate) type State = Vec<(Log, Option<Term>)>;
 
-pub fn would_vote(voter: &[Term], candidate: &[Term]) -> bool {
+pub(crate) fn would_vote(voter: &[Term], candidate: &[Term]) -> bool {
     (voter.last(), voter.len()) <= (candidate.last(), candidate.len())
 }
 
@@ -17,12 +17,12 @@ fn without_leaders(logs: &[Log]) -> State {
 }
 
 /// A leader that stays in office takes no part in later terms.
-pub fn can_win(state: &State, candidate: &Log) -> bool {
+pub(crate) fn can_win(state: &State, candidate: &Log) -> bool {
     2 * state.iter().filter(|(log, led)| led.is_none() && would_vote(log, candidate)).count() > state.len()
 }
 
 /// Adds the states that one more term can lead to. With `may_stay`, its leader may stay in office.
-pub fn after_term(
+pub(crate) fn after_term(
     states: &BTreeSet<State>,
     term: Term,
     entries_max: usize,
@@ -59,7 +59,7 @@ pub fn after_term(
     all
 }
 
-pub fn reachable(servers: usize, terms: Term, entries_max: usize) -> BTreeSet<State> {
+pub(crate) fn reachable(servers: usize, terms: Term, entries_max: usize) -> BTreeSet<State> {
     (1..=terms).fold(BTreeSet::from([vec![(Log::new(), None); servers]]), |states, term| {
         after_term(&states, term, entries_max, false)
     })
@@ -77,7 +77,7 @@ fn ascending<T: Clone>(values: &[T], length: usize) -> Vec<Vec<T>> {
 }
 
 /// Asserts that a history follows the rules and ends in the picture.
-pub fn check_history(picture: &Picture, rounds: &[Round]) {
+pub(crate) fn check_history(picture: &Picture, rounds: &[Round]) {
     let mut now = vec![Log::new(); picture.servers.len()];
     assert!(rounds.is_sorted_by(|one, next| one.term < next.term));
     for Round { term, leader, voters, appended, reached, logs } in rounds {

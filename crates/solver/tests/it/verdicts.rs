@@ -92,7 +92,7 @@ fn each_answer_comes_with_its_reason_and_its_assumption() {
 }
 
 /// The logs after random rounds.
-pub fn random_logs(seed: u32, servers: usize, terms: Term, entries_max: usize) -> Vec<Log> {
+pub(crate) fn random_logs(seed: u32, servers: usize, terms: Term, entries_max: usize) -> Vec<Log> {
     let (mut rng, mut logs) = (Rng::new(seed, 0), vec![Log::new(); servers]);
     for term in 1..=terms {
         logs.sort_by_key(|log| (log.last().copied(), log.len()));

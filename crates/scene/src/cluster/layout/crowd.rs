@@ -14,9 +14,9 @@ use super::seats::{CustomerStyle, Seat, Seating};
 use crate::graphics::geometry::{Point, Rect};
 
 /// The size of a disc with its status symbols.
-pub const FIGURE: Point = Point::new(36.0, 64.0);
+pub(super) const FIGURE: Point = Point::new(36.0, 64.0);
 
-pub fn in_columns(picture: Rect, count: usize) -> Seating {
+pub(super) fn in_columns(picture: Rect, count: usize) -> Seating {
     const SEATS_PER_COLUMN: usize = 5;
     const FIRST_SEAT: Point = Point::new(26.0, 40.0);
     const COLUMN_WIDTH: f64 = 48.0;
@@ -36,7 +36,7 @@ pub fn in_columns(picture: Rect, count: usize) -> Seating {
     Seating { seats, server_area: Rect { left, width: picture.width - left, ..picture } }
 }
 
-pub fn in_rows(picture: Rect, count: usize) -> Seating {
+pub(super) fn in_rows(picture: Rect, count: usize) -> Seating {
     const SEATS_PER_ROW: usize = 10;
     /// Measured from the top left corner of the rows.
     const FIRST_SEAT: Point = Point::new(20.0, 18.0);

@@ -32,7 +32,7 @@ pub enum LessonPictureKind {
 }
 
 /// The size of a picture, and the position and scale of each server or machine in it.
-pub struct Arrangement {
+pub(crate) struct Arrangement {
     pub size: Point,
     pub servers: Vec<(ServerId, Point, f64)>,
 }

@@ -43,8 +43,9 @@ use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::ring::Ring;
 use detours::Connection;
 pub use form::Form;
-pub use lesson_pictures::{Arrangement, LessonPictureKind};
-pub use places::STRIP_STEP;
+pub(crate) use lesson_pictures::Arrangement;
+pub use lesson_pictures::LessonPictureKind;
+pub(crate) use places::STRIP_STEP;
 pub use routes::Lane;
 use seats::Seating;
 pub use seats::{CustomerStyle, Seat, seated_customers};
@@ -195,7 +196,7 @@ impl Layout {
 /// Looks up the parts.
 impl Layout {
     /// True if there are so many customers that they are drawn small.
-    pub fn has_crowd(&self) -> bool {
+    pub(crate) fn has_crowd(&self) -> bool {
         self.clients.len() > DETAILED_CLIENTS_MAX
     }
 
@@ -212,7 +213,7 @@ impl Layout {
     }
 
     /// The scale factor of a server or machine, where 1 is the default size.
-    pub fn scale_of(&self, id: ServerId) -> f64 {
+    pub(crate) fn scale_of(&self, id: ServerId) -> f64 {
         self.server(id).map_or(self.scale, |server| server.scale)
     }
 

@@ -18,7 +18,7 @@ use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::ring::REACH;
 
 /// The width of a receipt or a tile with its margin, and the height of a strip.
-pub const STRIP_STEP: f64 = 31.0;
+pub(crate) const STRIP_STEP: f64 = 31.0;
 /// The space between a server and its strip.
 pub(super) const STRIP_GAP: f64 = 4.0;
 

@@ -45,14 +45,14 @@ impl Layout {
     }
 
     /// Whether a spot of full width fits inside the ring.
-    pub fn has_room_inside(&self) -> bool {
+    pub(crate) fn has_room_inside(&self) -> bool {
         let Some(ring) = self.ring else { return false };
         let free_radius = ring.radius - REACH * self.scale;
         free_radius >= WIDTH / 2.0 - OVERLAP_INSIDE
     }
 
     /// The best free spot beside the server at this position.
-    pub fn spot_beside(&self, server: Point) -> Option<Rect> {
+    pub(crate) fn spot_beside(&self, server: Point) -> Option<Rect> {
         if self.ring.is_none() || self.form.is_small() || self.form.is_comparison() {
             return None;
         }

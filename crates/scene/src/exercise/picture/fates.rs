@@ -37,13 +37,13 @@ const TAG_OVERHANG: f64 = 1.0;
 const TAG_PADDING: f64 = 9.0;
 
 #[derive(Default)]
-pub struct Names {
+pub(super) struct Names {
     pub in_rows: Vec<PlacedPiece>,
     pub in_legend: Vec<Piece>,
 }
 
 /// The corners of the fence, clockwise from the top right. `None` if no entry is safe.
-pub fn fence(grid: &Grid, text: &Sentences, future: &Future) -> Option<Vec<Point>> {
+pub(super) fn fence(grid: &Grid, text: &Sentences, future: &Future) -> Option<Vec<Point>> {
     if future.safe_index() == 0 {
         return None;
     }
@@ -61,7 +61,7 @@ pub fn fence(grid: &Grid, text: &Sentences, future: &Future) -> Option<Vec<Point
 }
 
 /// Names each fate that occurs. A row with a name must not be wider than `room`.
-pub fn names(grid: &Grid, text: &Sentences, future: &Future, room: f64) -> Names {
+pub(super) fn names(grid: &Grid, text: &Sentences, future: &Future, room: f64) -> Names {
     let mut names = Names::default();
     if future.safe_index() > 0 {
         names.in_legend.push(tag(grid, text, future.safe_index()));

@@ -18,17 +18,17 @@ use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{Anchor, FONT, Label, bold_width, regular_width};
 
 /// `exercises.css` repeats these two, to align the checkboxes with the rows.
-pub const HEADING_HEIGHT: f64 = 26.0;
-pub const ROW_HEIGHT: f64 = 42.0;
+pub(super) const HEADING_HEIGHT: f64 = 26.0;
+pub(super) const ROW_HEIGHT: f64 = 42.0;
 
 /// The middle of the headings' text.
-pub const HEADING_Y: f64 = HEADING_HEIGHT / 2.0 - 2.0;
+pub(super) const HEADING_Y: f64 = HEADING_HEIGHT / 2.0 - 2.0;
 
 const COLUMNS_MIN: usize = 3;
 
 const TILE_HEIGHT: f64 = 33.0;
 /// The space between a tile and each side of its column.
-pub const TILE_MARGIN: f64 = 2.5;
+pub(super) const TILE_MARGIN: f64 = 2.5;
 /// The centre of a star, from the top left corner of its tile.
 const STAR_OFFSET: Point = Point::new(7.0, 2.0);
 
@@ -45,14 +45,14 @@ const BADGE_GAP: f64 = 6.0;
 const UNKNOWN_INDENT: f64 = 4.0;
 
 #[derive(Clone, Copy)]
-pub struct Grid {
+pub(super) struct Grid {
     pub left: f64,
     pub columns: usize,
     pub column_width: f64,
     pub rows: usize,
 }
 
-pub struct Row {
+pub(super) struct Row {
     pub badge: Badge,
     /// The word that replaces the entries if the log is unknown.
     pub unknown: Option<Label>,
@@ -60,7 +60,7 @@ pub struct Row {
 }
 
 /// A server's name in a frame.
-pub struct Badge {
+pub(super) struct Badge {
     pub center: Point,
     pub size: Point,
     pub name: String,
@@ -68,7 +68,7 @@ pub struct Badge {
     pub is_leader: bool,
 }
 
-pub struct PlacedEntry {
+pub(super) struct PlacedEntry {
     pub tile: Rect,
     pub term: Term,
     /// No future leader can have this entry.
@@ -78,22 +78,22 @@ pub struct PlacedEntry {
 }
 
 /// Where the first column begins: after the badges, and after the heading above them.
-pub fn left(text: &Sentences) -> f64 {
+pub(super) fn left(text: &Sentences) -> f64 {
     let heading_width = regular_width(&text.fill("solver.picture.index", &[]), FONT);
     badge_room(text.picture).max(heading_width) + BADGE_GAP
 }
 
 /// The number of columns that these logs need.
-pub fn columns(picture: &Picture) -> usize {
+pub(super) fn columns(picture: &Picture) -> usize {
     crate::exercise::longest_log(picture).max(COLUMNS_MIN)
 }
 
 /// The middle of a row.
-pub fn row_y(row: usize) -> f64 {
+pub(super) fn row_y(row: usize) -> f64 {
     HEADING_HEIGHT + (row as f64 + 0.5) * ROW_HEIGHT
 }
 
-pub fn row_top(row: usize) -> f64 {
+pub(super) fn row_top(row: usize) -> f64 {
     HEADING_HEIGHT + row as f64 * ROW_HEIGHT
 }
 
@@ -103,21 +103,21 @@ fn badge_room(picture: &Picture) -> f64 {
 }
 
 impl Grid {
-    pub fn right(&self) -> f64 {
+    pub(super) fn right(&self) -> f64 {
         self.column_end(self.columns)
     }
 
-    pub fn bottom(&self) -> f64 {
+    pub(super) fn bottom(&self) -> f64 {
         row_top(self.rows)
     }
 
     /// The right edge of the column of a log index. For index 0, that is where the columns begin.
-    pub fn column_end(&self, index: usize) -> f64 {
+    pub(super) fn column_end(&self, index: usize) -> f64 {
         self.left + index as f64 * self.column_width
     }
 
     /// The rectangle around a server's tiles from the `first` index to the `last`.
-    pub fn tiles(&self, server: usize, first: usize, last: usize) -> Rect {
+    pub(super) fn tiles(&self, server: usize, first: usize, last: usize) -> Rect {
         let count = last + 1 - first;
         Rect {
             left: self.column_end(first - 1) + TILE_MARGIN,
@@ -127,11 +127,11 @@ impl Grid {
         }
     }
 
-    pub fn tile(&self, server: usize, index: usize) -> Rect {
+    pub(super) fn tile(&self, server: usize, index: usize) -> Rect {
         self.tiles(server, index, index)
     }
 
-    pub fn place_headings(&self, text: &Sentences) -> Vec<Label> {
+    pub(super) fn place_headings(&self, text: &Sentences) -> Vec<Label> {
         let mut headings =
             vec![Label::new(text.fill("solver.picture.index", &[]), self.badge_x(), HEADING_Y)];
         for index in 1..=self.columns {
@@ -140,7 +140,7 @@ impl Grid {
         headings
     }
 
-    pub fn place_row(&self, text: &Sentences, server: usize, fates: Option<&Future>) -> Row {
+    pub(super) fn place_row(&self, text: &Sentences, server: usize, fates: Option<&Future>) -> Row {
         let badge = self.place_badge(text.picture, server, row_y(server));
         let Some(log) = &text.picture.servers[server].log else {
             let word = text.fill("solver.picture.unknown", &[]);
@@ -163,7 +163,7 @@ impl Grid {
         Row { badge, unknown: None, entries }
     }
 
-    pub fn place_badge(&self, picture: &Picture, server: usize, y: f64) -> Badge {
+    pub(super) fn place_badge(&self, picture: &Picture, server: usize, y: f64) -> Badge {
         Badge {
             center: Point::new(self.badge_x(), y),
             size: Point::new(badge_room(picture) - BADGE_STROKE, BADGE_HEIGHT),

@@ -25,7 +25,7 @@ use crate::graphics::geometry::Point;
 use crate::graphics::label::Label;
 
 /// The free space to the right of everything, and below the grid. It keeps strokes from being clipped.
-pub const MARGIN: f64 = 2.0;
+pub(super) const MARGIN: f64 = 2.0;
 
 const COLUMN_WIDTH_MIN: f64 = 29.0;
 const COLUMN_WIDTH_MAX: f64 = 52.0;
@@ -45,7 +45,7 @@ const LEGEND_GAP: f64 = 12.0;
 /// Aligns a legend that is only a sentence with the first tile.
 const HINT_INDENT: f64 = 2.0;
 
-pub struct Layout {
+pub(super) struct Layout {
     pub width: f64,
     pub height: f64,
     pub grid: Grid,
@@ -58,7 +58,7 @@ pub struct Layout {
     pub pieces: Vec<PlacedPiece>,
 }
 
-pub struct PlacedPiece {
+pub(super) struct PlacedPiece {
     pub piece: Piece,
     pub origin: Point,
     /// A note that is not in its server's row repeats the badge.
@@ -73,7 +73,7 @@ struct Block {
 
 impl Layout {
     /// Only long logs or texts make the picture wider than `room`.
-    pub fn new(text: &Sentences, marks: Marks, room: f64) -> Layout {
+    pub(super) fn new(text: &Sentences, marks: Marks, room: f64) -> Layout {
         let shown = match marks {
             Marks::Round(round) => &after_round(text.picture, round),
             _ => text.picture,
@@ -123,7 +123,7 @@ impl Layout {
 }
 
 /// The least room in which the notes stand beside the grid.
-pub fn width_with_notes_beside(text: &Sentences, marks: Marks) -> f64 {
+pub(super) fn width_with_notes_beside(text: &Sentences, marks: Marks) -> f64 {
     let columns_width = COLUMN_WIDTH_MIN_BESIDE_NOTES * grid::columns(text.picture) as f64;
     grid::left(text) + columns_width + notes_room(text, marks) + ROUNDING_ALLOWANCE
 }
@@ -222,7 +222,7 @@ fn notes_below(grid: &Grid, picture: &Picture, notes: Notes, top: f64) -> Block 
 }
 
 impl PlacedPiece {
-    pub fn new(piece: Piece, x: f64, y: f64) -> PlacedPiece {
+    pub(super) fn new(piece: Piece, x: f64, y: f64) -> PlacedPiece {
         PlacedPiece { piece, origin: Point::new(x, y), badge: None }
     }
 

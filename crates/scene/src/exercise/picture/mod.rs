@@ -33,7 +33,7 @@ const FILE_MARGIN: f64 = 12.0;
 
 /// The answer that is drawn with the logs.
 #[derive(Clone, Copy)]
-pub enum Marks<'a> {
+pub(super) enum Marks<'a> {
     None,
     /// The logs can occur. The picture may show the fate of each entry, and the votes that each server would get.
     Future {
@@ -56,19 +56,19 @@ impl<'a> Marks<'a> {
 }
 
 /// A picture for the page, with the measures by which the page aligns its inputs.
-pub struct Inline {
+pub(super) struct Inline {
     pub svg: String,
     pub zoom: f64,
     pub columns_left: f64,
     pub column_width: f64,
 }
 
-pub fn file(text: &Sentences, marks: Marks) -> String {
+pub(super) fn file(text: &Sentences, marks: Marks) -> String {
     let layout = Layout::new(text, marks, FILE_WIDTH);
     svg::file(paint::picture(&layout), layout.width, layout.height, FILE_MARGIN)
 }
 
-pub fn inline(text: &Sentences, marks: Marks, width_px: f64, height_px: f64) -> Inline {
+pub(super) fn inline(text: &Sentences, marks: Marks, width_px: f64, height_px: f64) -> Inline {
     let zoom = zoom(text, marks, width_px, height_px);
     let layout = Layout::new(text, marks, width_px / zoom - MARGIN);
 

@@ -32,14 +32,14 @@ const FOOTER_GAP: f64 = 8.0;
 /// A socket has room for this many characters.
 const SOCKET_CHARACTERS_MAX: usize = 2;
 
-pub struct Notes {
+pub(super) struct Notes {
     pub heading: Piece,
     /// In the order of the servers. Some servers may have none.
     pub rows: Vec<Note>,
     pub footer: Option<Piece>,
 }
 
-pub struct Note {
+pub(super) struct Note {
     pub server: usize,
     pub piece: Piece,
 }
@@ -51,14 +51,14 @@ struct Sockets {
 }
 
 impl Notes {
-    pub fn width(&self) -> f64 {
+    pub(super) fn width(&self) -> f64 {
         let pieces = self.rows.iter().map(|note| &note.piece).chain(&self.footer);
         pieces.map(|piece| piece.width).fold(self.heading.width, f64::max)
     }
 }
 
 /// The notes that these marks call for.
-pub fn of(text: &Sentences, marks: Marks) -> Option<Notes> {
+pub(super) fn of(text: &Sentences, marks: Marks) -> Option<Notes> {
     match marks {
         Marks::Future { has_votes: true, .. } => votes(text),
         Marks::Flaw(flaw) => refusals(text, flaw),
@@ -67,7 +67,7 @@ pub fn of(text: &Sentences, marks: Marks) -> Option<Notes> {
 }
 
 /// Shows who can win the next election. `None` if a log is unknown.
-pub fn votes(text: &Sentences) -> Option<Notes> {
+pub(super) fn votes(text: &Sentences) -> Option<Notes> {
     let mut rows = Vec::new();
     for (server, voters) in future::voters(text.picture)?.into_iter().enumerate() {
         rows.push(Note { server, piece: votes_for(text, server, voters) });

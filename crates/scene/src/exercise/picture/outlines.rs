@@ -16,14 +16,14 @@ use crate::graphics::geometry::Rect;
 const TIGHT_CORNER_RADIUS: f64 = 8.0;
 const LOOSE_CORNER_RADIUS: f64 = 10.0;
 
-pub struct Outline {
+pub(super) struct Outline {
     pub kind: OutlineKind,
     pub area: Rect,
     pub corner_radius: f64,
 }
 
 #[derive(Clone, Copy)]
-pub enum OutlineKind {
+pub(super) enum OutlineKind {
     /// These entries make the logs impossible.
     Flawed,
     /// The explanation refers to these entries.
@@ -39,7 +39,7 @@ struct Excerpt {
 }
 
 /// Outlines the last entry of each log, which is what voters compare.
-pub fn of_last_entries(grid: &Grid, text: &Sentences) -> Vec<Outline> {
+pub(super) fn of_last_entries(grid: &Grid, text: &Sentences) -> Vec<Outline> {
     let mut outlines = Vec::new();
     for server in 0..grid.rows {
         let last_index = text.log(server).len();
@@ -51,7 +51,7 @@ pub fn of_last_entries(grid: &Grid, text: &Sentences) -> Vec<Outline> {
     outlines
 }
 
-pub fn of_flaw(grid: &Grid, text: &Sentences, flaw: &Flaw) -> Vec<Outline> {
+pub(super) fn of_flaw(grid: &Grid, text: &Sentences, flaw: &Flaw) -> Vec<Outline> {
     let mut outlines = Vec::new();
     for Excerpt { kind, server, first, last } in excerpts(text, flaw) {
         if first <= last {

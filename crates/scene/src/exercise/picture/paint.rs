@@ -29,7 +29,7 @@ const SLASH_INSET: Point = Point::new(4.0, 6.0);
 const SLASH_GAP_SHARE: f64 = 0.55;
 
 /// The shapes from back to front.
-pub fn picture(layout: &Layout) -> Vec<Shape> {
+pub(super) fn picture(layout: &Layout) -> Vec<Shape> {
     let mut shapes = Vec::new();
     if let Some(corners) = &layout.fence {
         shapes.push(path_shape("fence", &format!("{} Z", line(corners))));
@@ -96,17 +96,17 @@ fn piece(piece: &Piece) -> Shape {
 }
 
 /// The background of the word "safe".
-pub fn tag(area: Rect) -> Shape {
+pub(super) fn tag(area: Rect) -> Shape {
     rectangle("fence-tag", area, TAG_CORNER_RADIUS)
 }
 
 /// Marks a fate that an unseen leader could change.
-pub fn star(center: Point) -> Shape {
+pub(super) fn star(center: Point) -> Shape {
     path_shape("proviso", STAR).at(center)
 }
 
 /// An entry around the origin. A sample in the legend has no term.
-pub fn tile(term: Option<Term>, size: Point) -> Shape {
+pub(super) fn tile(term: Option<Term>, size: Point) -> Shape {
     let content = match term {
         Some(term) => vec![term_label(term).shape()],
         None => Vec::new(),
@@ -115,7 +115,7 @@ pub fn tile(term: Option<Term>, size: Point) -> Shape {
 }
 
 /// Like [`tile`], but hollow and struck out.
-pub fn lost_tile(term: Option<Term>, size: Point) -> Shape {
+pub(super) fn lost_tile(term: Option<Term>, size: Point) -> Shape {
     let area = around_origin(size);
     let frame = rectangle("doomed", area, corner_radius(area));
 

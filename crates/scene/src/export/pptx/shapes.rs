@@ -21,7 +21,7 @@ const CAPTION_SIZES: (f64, f64) = (20.0, 24.0);
 const TITLE: &str = r#"type="title""#;
 const BODY: &str = r#"type="body" idx="1""#;
 
-pub const TEXT_STYLES: &str = r#"<p:txStyles>
+pub(super) const TEXT_STYLES: &str = r#"<p:txStyles>
     <p:titleStyle><a:lvl1pPr algn="l"><a:defRPr sz="2800" b="1"/></a:lvl1pPr></p:titleStyle>
     <p:bodyStyle><a:lvl1pPr marL="0" indent="0"><a:buNone/><a:defRPr sz="1800"/></a:lvl1pPr></p:bodyStyle>
     <p:otherStyle/></p:txStyles>"#;
@@ -29,7 +29,7 @@ pub const TEXT_STYLES: &str = r#"<p:txStyles>
 /// Left, top, width and height.
 type Area = [f64; 4];
 
-pub fn slide(heading: &Heading) -> String {
+pub(super) fn slide(heading: &Heading) -> String {
     // `theme` has the colours of the dark theme as its second pair.
     let (background, ink) = if heading.is_dark { ("tx2", "bg2") } else { ("bg1", "tx1") };
     let title = [Reason { parts: vec![(heading.title.clone(), true)], is_skipped: false }];
@@ -60,11 +60,11 @@ fn link(Heading { link_text, language, .. }: &Heading) -> String {
     )
 }
 
-pub fn layout() -> String {
+pub(super) fn layout() -> String {
     page("bg1", &words("", 70.0, "", 152.0))
 }
 
-pub fn notes(text: &str, language: &str) -> String {
+pub(super) fn notes(text: &str, language: &str) -> String {
     let language = escaped(language);
     let lines: String = text
         .lines()

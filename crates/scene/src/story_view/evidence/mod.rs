@@ -70,26 +70,26 @@ pub(super) fn tally(mut counts: Vec<Majority>, layout: &Layout) -> Note {
 
 impl Evidence {
     /// `None` unless a game on the ring has just ended.
-    pub fn of(frame: &Frame, layout: &Layout) -> Option<Evidence> {
+    pub(super) fn of(frame: &Frame, layout: &Layout) -> Option<Evidence> {
         let episode = frame.episode.as_ref().filter(|_| frame.has_ended() && layout.ring.is_some())?;
         let age = frame.at.since(episode.lines.last()?.at);
         let cause = findings::cause(frame, episode).filter(|_| age <= CAUSE_LASTS);
         cause.or_else(|| findings::of(frame, episode).filter(|_| age <= LASTS))
     }
 
-    pub fn arrows(&self, layout: &Layout) -> Vec<Arrow> {
+    pub(super) fn arrows(&self, layout: &Layout) -> Vec<Arrow> {
         let arrow = |&(from, to): &_| {
             Some(Arrow { kind: ArrowKind::Solid, path: layout.path(from, to, Lane::Outer)? })
         };
         self.arrows.iter().filter_map(arrow).collect()
     }
 
-    pub fn bands(&self, servers: &[ServerShape]) -> Vec<Shape> {
+    pub(super) fn bands(&self, servers: &[ServerShape]) -> Vec<Shape> {
         self.sets.iter().enumerate().map(|(nth, set)| band(servers, set, nth)).collect()
     }
 
     /// The captions, and those of the episode's notes that do not compete with them.
-    pub fn notes(&self, of_episode: Vec<Note>, servers: &[ServerShape], layout: &Layout) -> Vec<Note> {
+    pub(super) fn notes(&self, of_episode: Vec<Note>, servers: &[ServerShape], layout: &Layout) -> Vec<Note> {
         // Keep clear of a crown below the middle.
         let is_crown_low = servers.iter().any(|it| it.role == Role::Leader && it.at.y > layout.middle.y);
         let lift = if is_crown_low { 6.0 * self.captions.len() as f64 } else { 0.0 };
@@ -103,7 +103,7 @@ impl Evidence {
         kept.chain(captions).collect()
     }
 
-    pub fn server(&self, server: ServerShape) -> ServerShape {
+    pub(super) fn server(&self, server: ServerShape) -> ServerShape {
         if self.shows_terms && matches!(server.role, Role::Leader | Role::Candidate) {
             ServerShape { timer: None, shown_term: Some(server.term), ..server }
         } else {
@@ -112,7 +112,7 @@ impl Evidence {
     }
 
     /// A customer who still waits for a reply knows the account from a read.
-    pub fn customer(shape: ClientShape, client: &Client) -> ClientShape {
+    pub(super) fn customer(shape: ClientShape, client: &Client) -> ClientShape {
         match (&client.last_view, &shape.view) {
             (Some(read), Some(view)) if !view.is_stale => {
                 let account = ClientAccount { money: read.money, items: read.items.clone(), ..shape.account };

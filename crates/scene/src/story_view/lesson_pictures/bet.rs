@@ -80,7 +80,7 @@ pub fn bet_shapes(frame: &Frame, layout: &Layout, bet: Option<u32>, words: &Word
 const TOLERANCE: u32 = 2;
 
 /// Replacements for the headline and its explanation after a bet. `None` keeps the lesson's own text.
-pub fn bet_headline(bet: u32, frame: &Frame, words: &Words) -> [Option<String>; 2] {
+pub(crate) fn bet_headline(bet: u32, frame: &Frame, words: &Words) -> [Option<String>; 2] {
     match frame.game.as_ref().and_then(|game| game.ending.as_deref()) {
         Some("fine") => [None, Some(words.text("bet.placed").to_string())],
         Some("slow") => [frame.load.as_ref().map(|load| result_text(bet, people(load), words)), None],

@@ -22,7 +22,7 @@ const FLOW_CYCLE: f64 = 288.0;
 const DOTS_MAX: f64 = 29.0;
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct Lane {
+pub(crate) struct Lane {
     /// From the entrance to the machine. It passes through every place.
     path: Vec<Point>,
     /// The first is next to the machine.
@@ -34,7 +34,7 @@ pub struct Lane {
 
 /// The measures of a lane of three rows. It leads to the right, back to the left, and to the right again.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Winding {
+pub(crate) struct Winding {
     pub entrance: Point,
     /// The place next to the machine.
     pub head: Point,
@@ -47,7 +47,7 @@ pub struct Winding {
 }
 
 impl Winding {
-    pub fn lane(self) -> Lane {
+    pub(crate) fn lane(self) -> Lane {
         let Winding { entrance, head, step, places: [lower, middle, upper], width, tile } = self;
         let rise = (head.y - entrance.y) / 2.0;
         let row = |from: Point, count: usize, step: f64| -> Vec<Point> {
@@ -76,7 +76,7 @@ impl Winding {
 
 /// The kinds of tile in a lane.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Look {
+pub(crate) enum Look {
     Order,
     /// Many orders.
     Pile,
@@ -84,11 +84,11 @@ pub enum Look {
 }
 
 /// The number of tiles for a queue, if each is a pile of this many orders.
-pub fn piles(orders: u32, pile: u32) -> usize {
+pub(crate) fn piles(orders: u32, pile: u32) -> usize {
     (orders.saturating_add(pile / 2) / pile) as usize
 }
 
-pub fn tile(look: Look, side: f64) -> Shape {
+pub(crate) fn tile(look: Look, side: f64) -> Shape {
     let order = Tile { term: Some(1), item: Some(Item::LegendarySword), ..Tile::default() };
     match look {
         Look::Order => order.square(side),
@@ -108,27 +108,27 @@ pub fn tile(look: Look, side: f64) -> Shape {
 }
 
 /// Says what one tile stands for. `at` is the middle of its left edge.
-pub fn key(look: Look, orders: u32, at: Point, words: &Words) -> Shape {
+pub(crate) fn key(look: Look, orders: u32, at: Point, words: &Words) -> Shape {
     let text = label(counted("pile", orders, words), Point::new(at.x + 27.0, at.y));
     let sample = group("", vec![tile(look, 22.0)]).at(Point::new(at.x + 11.0, at.y));
     group("key", vec![sample, text.anchor(Anchor::Start).faint().shape()])
 }
 
 /// Dots that run along a path. The more users send them, the denser they are.
-pub fn dots(path: &[Point], users: u32) -> Shape {
+pub(crate) fn dots(path: &[Point], users: u32) -> Shape {
     let count = (f64::from(users).sqrt() / 30.0).ceil().min(DOTS_MAX);
     let data = if users == 0 { String::new() } else { line(path) };
     path_shape("flow", &data).with("stroke-dasharray", format!("0 {:.3}", FLOW_CYCLE / count.max(1.0)))
 }
 
 /// A group that the style sheet moves again and again, from its place by this distance to the right, left or down.
-pub fn moving(class: &str, distance: f64, shapes: Vec<Shape>) -> Shape {
+pub(crate) fn moving(class: &str, distance: f64, shapes: Vec<Shape>) -> Shape {
     group(class, shapes).with("font-size", units(distance))
 }
 
 impl Lane {
     /// A level lane with this many places, of which `head` is next to the machine.
-    pub fn straight(entrance: f64, head: Point, places: usize, width: f64, tile: f64) -> Lane {
+    pub(crate) fn straight(entrance: f64, head: Point, places: usize, width: f64, tile: f64) -> Lane {
         let step = tile + 3.0;
         let places: Vec<Point> =
             (0..places).map(|nth| Point::new(head.x - step * nth as f64, head.y)).collect();
@@ -138,29 +138,29 @@ impl Lane {
         Lane { path, places, width, tile }
     }
 
-    pub fn floor(&self) -> Shape {
+    pub(crate) fn floor(&self) -> Shape {
         path_shape("lane-floor", &line(&self.path)).with("stroke-width", units(self.width))
     }
 
-    pub fn entrance(&self) -> Point {
+    pub(crate) fn entrance(&self) -> Point {
         self.path[0]
     }
 
     /// The way from the entrance to the last of this many tiles, or to the machine if there is none.
-    pub fn way_to_end_of(&self, tiles: usize) -> &[Point] {
+    pub(crate) fn way_to_end_of(&self, tiles: usize) -> &[Point] {
         let last = self.places[..tiles.min(self.places.len())].last();
         let end = self.path.iter().position(|at| Some(at) == last);
         end.map_or(&self.path, |end| &self.path[..=end])
     }
 
     /// Tiles that stand still in the first places.
-    pub fn standing(&self, look: Look, count: usize) -> Vec<Shape> {
+    pub(crate) fn standing(&self, look: Look, count: usize) -> Vec<Shape> {
         self.places.iter().take(count).map(|at| tile(look, self.tile).at(*at)).collect()
     }
 
     /// Tiles in the first places, each of which keeps taking the place before it, while a new one joins at the end.
     /// All that go the same way share a group, so that a tile that is added later keeps step with the others.
-    pub fn advancing(&self, look: Look, count: usize) -> Vec<Shape> {
+    pub(crate) fn advancing(&self, look: Look, count: usize) -> Vec<Shape> {
         let step = self.places[0].distance(self.places[1]);
         let rise = (self.places[0].y - self.entrance().y) / 2.0;
         let mut ways: [Vec<Shape>; 3] = Default::default();

@@ -2,7 +2,7 @@
 //! places, once for wide screens and once for phones. Orders travel and wait in a [`lane`].
 
 pub mod bet;
-pub mod lane;
+pub(crate) mod lane;
 pub mod machines;
 mod parts;
 mod rounds;
@@ -11,7 +11,7 @@ mod row_notes;
 pub mod rows;
 mod shared;
 mod single_disk;
-pub mod single_server;
+pub(crate) mod single_server;
 pub mod throughput;
 mod web_servers;
 mod workers;

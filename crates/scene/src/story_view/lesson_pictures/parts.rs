@@ -8,10 +8,10 @@ use crate::graphics::shape::{Shape, rectangle};
 use crate::text::labels::{args, grouped};
 
 /// The type size where a phone has no room for the usual one.
-pub const SMALL_FONT: f64 = 15.0;
+pub(super) const SMALL_FONT: f64 = 15.0;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Tone {
+pub(super) enum Tone {
     /// The empty part of a gauge.
     Room,
     Earlier,
@@ -19,7 +19,7 @@ pub enum Tone {
     Jammed,
 }
 
-pub fn bar(tone: Tone, rect: Rect) -> Shape {
+pub(super) fn bar(tone: Tone, rect: Rect) -> Shape {
     let class = match tone {
         Tone::Room => "gauge-bar room",
         Tone::Earlier => "gauge-bar",
@@ -30,24 +30,24 @@ pub fn bar(tone: Tone, rect: Rect) -> Shape {
 }
 
 /// The text `shop.<name>`.
-pub fn text<'a>(name: &str, words: &'a Words) -> &'a str {
+pub(super) fn text<'a>(name: &str, words: &'a Words) -> &'a str {
     words.text(&format!("shop.{name}"))
 }
 
 /// The text `shop.<name>` with a number in it.
-pub fn counted(name: &str, count: impl Into<i64>, words: &Words) -> String {
+pub(super) fn counted(name: &str, count: impl Into<i64>, words: &Words) -> String {
     words.fill(&format!("shop.{name}"), &args([("count", plain(grouped(count.into())))]))
 }
 
-pub fn label(text: impl ToString, at: Point) -> Label {
+pub(super) fn label(text: impl ToString, at: Point) -> Label {
     Label::new(text, at.x, at.y)
 }
 
 /// The point that is this many lines of labels lower.
-pub fn below(at: Point, lines: f64) -> Point {
+pub(super) fn below(at: Point, lines: f64) -> Point {
     Point::new(at.x, at.y + lines * LINE)
 }
 
-pub fn alarm(label: Label) -> Label {
+pub(super) fn alarm(label: Label) -> Label {
     label.bold().class("alarm")
 }

@@ -203,7 +203,7 @@ pub(super) struct Rounds {
 }
 
 impl Rounds {
-    pub fn draw(shared: Shared, server: ServerId) -> Option<Scene> {
+    pub(super) fn draw(shared: Shared, server: ServerId) -> Option<Scene> {
         let frame = shared.frame;
         let plan = plan(shared.is_wide());
         let holder = frame.server(server)?;
@@ -256,7 +256,7 @@ impl Rounds {
         self.log.chunk_by(Logged::is_in_round_of)
     }
 
-    pub fn describe(&self, words: &Words) -> Vec<String> {
+    pub(super) fn describe(&self, words: &Words) -> Vec<String> {
         let committed = self.log.iter().filter(|it| it.tile.is_committed).count() as u32;
         let log = [
             counted("orders-committed", committed, words),
@@ -270,7 +270,7 @@ impl Rounds {
         ]
     }
 
-    pub fn paint(&self, words: &Words) -> Vec<Shape> {
+    pub(super) fn paint(&self, words: &Words) -> Vec<Shape> {
         let plan = self.plan;
         let title = Label::new(
             text("log", words),

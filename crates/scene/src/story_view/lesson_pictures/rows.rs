@@ -76,7 +76,7 @@ fn plan(is_wide: bool) -> &'static Plan {
 
 impl Plan {
     /// The middle of a row.
-    pub fn y(&self, row: usize) -> f64 {
+    pub(super) fn y(&self, row: usize) -> f64 {
         self.corner.y + self.row_height * (row as f64 + 0.5)
     }
 
@@ -171,11 +171,11 @@ impl Grid {
     }
 
     /// The right edge of this many columns.
-    pub fn edge(&self, columns: usize) -> f64 {
+    pub(super) fn edge(&self, columns: usize) -> f64 {
         self.plan.corner.x + self.width * columns as f64
     }
 
-    pub fn cell(&self, row: usize, column: usize) -> Point {
+    pub(super) fn cell(&self, row: usize, column: usize) -> Point {
         Point::new(self.edge(column) + self.width / 2.0, self.plan.y(row))
     }
 
@@ -258,7 +258,7 @@ impl Row {
     }
 
     /// The number of columns that the row takes.
-    pub fn length(&self) -> usize {
+    pub(super) fn length(&self) -> usize {
         (self.snapshot + self.entries.len()).max(1) + usize::from(self.deleted.is_some())
     }
 }
@@ -339,7 +339,7 @@ impl Rows {
         }
     }
 
-    pub fn draw_indexed(shared: Shared, columns: u8, marks_preceding: bool) -> Scene {
+    pub(super) fn draw_indexed(shared: Shared, columns: u8, marks_preceding: bool) -> Scene {
         let grid = Grid::indexed(plan(shared.is_wide()), columns);
         // An entry without an item looks the same on its way as in its row.
         let packets = messages(shared, grid.plan, |packet| {
@@ -357,7 +357,7 @@ impl Rows {
         picture.into_scene(shared, shared.cheolsu(), packets)
     }
 
-    pub fn draw(shared: Shared) -> Option<Scene> {
+    pub(super) fn draw(shared: Shared) -> Option<Scene> {
         let frame = shared.frame;
         let plan = plan(shared.is_wide());
         let game = frame.game.as_ref()?;
@@ -397,7 +397,7 @@ impl Rows {
         Some(picture.into_scene(shared, Some(cheolsu), packets))
     }
 
-    pub fn paint(&self, words: &Words) -> Vec<Shape> {
+    pub(super) fn paint(&self, words: &Words) -> Vec<Shape> {
         let rows = || self.rows.iter().enumerate();
         let shapes = vec![
             self.lane(),

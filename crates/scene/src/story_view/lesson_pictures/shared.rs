@@ -21,16 +21,16 @@ pub(super) struct Shared<'a> {
 }
 
 impl Shared<'_> {
-    pub fn is_wide(self) -> bool {
+    pub(super) fn is_wide(self) -> bool {
         !self.layout.form.is_small()
     }
 
-    pub fn cheolsu(self) -> Option<ClientShape> {
+    pub(super) fn cheolsu(self) -> Option<ClientShape> {
         customers(self.frame, self.layout).into_iter().next()
     }
 
     /// Timers matter only in an election, and the lane shows the queue.
-    pub fn servers(self) -> impl Iterator<Item = ServerShape> {
+    pub(super) fn servers(self) -> impl Iterator<Item = ServerShape> {
         let has_election = self.frame.servers.len() > 1 && self.frame.leader().is_none();
         servers(self.frame, self.layout).into_iter().map(move |server| ServerShape {
             timer: if has_election { server.timer } else { None },
@@ -41,7 +41,7 @@ impl Shared<'_> {
 
     /// The messages in flight. `way` gives the path of each that travels between a customer and one of `servers`, which
     /// it gets with that server's position in the list.
-    pub fn messages(
+    pub(super) fn messages(
         self,
         servers: &[ServerId],
         mut way: impl FnMut(&Packet, usize) -> Vec<Point>,
@@ -69,7 +69,7 @@ impl Shared<'_> {
     }
 
     /// A picture with the servers and their links.
-    pub fn scene(self, picture: Picture, cheolsu: ClientShape, packets: Vec<PacketShape>) -> Scene {
+    pub(super) fn scene(self, picture: Picture, cheolsu: ClientShape, packets: Vec<PacketShape>) -> Scene {
         let speech = if self.layout.form.is_comparison() { None } else { cheolsu.speech };
         Scene {
             lesson_picture: Some(LessonPicture { picture, wires: self.wires().unwrap_or_default() }),

@@ -212,7 +212,7 @@ pub(super) struct SingleDisk {
 }
 
 impl SingleDisk {
-    pub fn draw(shared: Shared) -> Option<Scene> {
+    pub(super) fn draw(shared: Shared) -> Option<Scene> {
         let frame = shared.frame;
         let plan = plan(shared.is_wide());
         let server = frame.servers.first()?;
@@ -258,7 +258,7 @@ impl SingleDisk {
         Some(shared.scene(Picture::SingleDisk(picture), cheolsu, packets))
     }
 
-    pub fn describe(&self, words: &Words) -> Vec<String> {
+    pub(super) fn describe(&self, words: &Words) -> Vec<String> {
         let memory = match &self.memory {
             Some(values) => values.describe(words).to_vec(),
             None => vec![text("wiped", words).to_string()],
@@ -282,7 +282,7 @@ impl SingleDisk {
         vec![labelled(text("memory", words), &memory), labelled(text("disk", words), &disk)]
     }
 
-    pub fn paint(&self, words: &Words) -> Vec<Shape> {
+    pub(super) fn paint(&self, words: &Words) -> Vec<Shape> {
         let arrows = match (&self.memory, &self.stored) {
             (None, _) | (_, Stored::Log(None)) => Vec::new(),
             (_, Stored::InPlace { values, .. }) if self.was_recovered => {

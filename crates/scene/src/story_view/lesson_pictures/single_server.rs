@@ -107,7 +107,7 @@ pub(super) fn arrangement(is_wide: bool) -> Arrangement {
 }
 
 /// The mean number of customers in the system, by Little's law. At least 1.
-pub fn people(load: &Load) -> u32 {
+pub(crate) fn people(load: &Load) -> u32 {
     let mean = |point: &Measured| (u64::from(point.answered) * point.mean_us + 500_000) / 1_000_000;
     load.point.as_ref().or(load.points.last()).map_or(1, |point| mean(point).max(1) as u32)
 }
@@ -121,7 +121,7 @@ pub(super) enum Queue {
 }
 
 impl Queue {
-    pub fn of(frame: &Frame) -> Option<Queue> {
+    pub(super) fn of(frame: &Frame) -> Option<Queue> {
         let load = frame.load.as_ref()?;
         let host = frame.hosts.first()?;
         Some(match host.crash {
@@ -138,7 +138,7 @@ impl Queue {
         matches!(self, Queue::Growing(_) | Queue::Lost(USUAL_QUEUE_MAX..))
     }
 
-    pub fn tiles(self) -> usize {
+    pub(super) fn tiles(self) -> usize {
         let (Queue::Steady(orders) | Queue::Growing(orders) | Queue::Lost(orders)) = self;
         if self.has_piles() { lane::piles(orders, PILE).max(1) } else { orders as usize }
     }
@@ -186,7 +186,7 @@ pub(super) struct SingleServer {
 }
 
 impl SingleServer {
-    pub fn draw(shared: Shared) -> Option<Scene> {
+    pub(super) fn draw(shared: Shared) -> Option<Scene> {
         let frame = shared.frame;
         let plan = plan(shared.is_wide());
         let load = frame.load.as_ref()?;
@@ -240,11 +240,11 @@ impl SingleServer {
         Some(Scene { machines, ..shared.scene(Picture::SingleServer(picture), cheolsu, packets) })
     }
 
-    pub fn without_legends(self) -> SingleServer {
+    pub(super) fn without_legends(self) -> SingleServer {
         SingleServer { has_legends: false, ..self }
     }
 
-    pub fn describe(&self, words: &Words) -> Vec<String> {
+    pub(super) fn describe(&self, words: &Words) -> Vec<String> {
         let queue = match self.queue {
             Queue::Steady(1) => text("almost-empty", words).to_string(),
             Queue::Steady(mean) => counted("on-average", mean, words),
@@ -290,7 +290,7 @@ impl SingleServer {
         self.host.crash.is_some_and(|crash| crash.is_out_of_memory)
     }
 
-    pub fn paint(&self, words: &Words) -> Vec<Shape> {
+    pub(super) fn paint(&self, words: &Words) -> Vec<Shape> {
         let waits = self.has_legends.then(|| group("waits", self.bars(words)));
         [self.lane(words), group("", self.server_labels(words))].into_iter().chain(waits).collect()
     }

@@ -28,7 +28,7 @@ impl Throughput {
 }
 
 /// The measurements that the lesson's texts quote.
-pub fn text_args(frame: &Frame, words: &Words) -> Args {
+pub(crate) fn text_args(frame: &Frame, words: &Words) -> Args {
     let throughput = Throughput::of(frame).unwrap_or(Throughput { committed: 0, elapsed: Span::ZERO });
     args([
         ("customers", plain(frame.clients.len())),

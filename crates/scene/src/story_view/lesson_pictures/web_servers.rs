@@ -202,7 +202,7 @@ pub(super) struct WebServers {
 }
 
 impl WebServers {
-    pub fn draw(shared: Shared) -> Option<Scene> {
+    pub(super) fn draw(shared: Shared) -> Option<Scene> {
         let frame = shared.frame;
         let plan = plan(shared.is_wide());
         let load = frame.load.as_ref()?;
@@ -243,11 +243,11 @@ impl WebServers {
         Some(Scene { machines, ..shared.scene(Picture::WebServers(picture), cheolsu, packets) })
     }
 
-    pub fn without_legends(self) -> WebServers {
+    pub(super) fn without_legends(self) -> WebServers {
         WebServers { has_legends: false, ..self }
     }
 
-    pub fn describe(&self, words: &Words) -> Vec<String> {
+    pub(super) fn describe(&self, words: &Words) -> Vec<String> {
         let rates = [(self.orders_per_second, "orders-a-second"), (self.sales_per_second, "sales-a-second")];
         let count = self.webs.len() as u32;
         let [webs, database] = self.storage();
@@ -279,7 +279,7 @@ impl WebServers {
         if self.is_stateless { ["no-data", "all-data"] } else { ["own-data", "unused"] }
     }
 
-    pub fn paint(&self, words: &Words) -> Vec<Shape> {
+    pub(super) fn paint(&self, words: &Words) -> Vec<Shape> {
         let lanes = self.webs.iter().enumerate().map(|(nth, web)| self.lane(nth, web, words));
         let rows = if self.shows_free_rows { ROWS } else { self.webs.len() };
         let free = (self.webs.len()..rows).map(|nth| self.free_row(nth));

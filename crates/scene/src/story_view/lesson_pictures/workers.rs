@@ -118,7 +118,7 @@ pub(super) struct Workers {
 }
 
 impl Workers {
-    pub fn draw(shared: Shared, server: ServerId) -> Option<Scene> {
+    pub(super) fn draw(shared: Shared, server: ServerId) -> Option<Scene> {
         let frame = shared.frame;
         let client = frame.clients.first()?;
         let term = frame.server(server)?.term;
@@ -174,7 +174,7 @@ impl Workers {
         text(if self.is_concurrent { "two-workers" } else { "one-worker" }, words)
     }
 
-    pub fn describe(&self, words: &Words) -> Vec<String> {
+    pub(super) fn describe(&self, words: &Words) -> Vec<String> {
         let order = |order: &Order| {
             let labels = Vec::from_iter(order.seen(words).into_iter().chain([order.state(words)]));
             labelled(&format!("#{}", order.number), &labels)
@@ -184,7 +184,7 @@ impl Workers {
             .collect()
     }
 
-    pub fn paint(&self, words: &Words) -> Vec<Shape> {
+    pub(super) fn paint(&self, words: &Words) -> Vec<Shape> {
         let plan = self.plan;
         let top = self.place(0).y - self.plan.lane_width / 2.0;
         let floor = |nth: usize| {

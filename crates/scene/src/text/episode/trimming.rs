@@ -36,7 +36,7 @@ pub(super) struct Trimming {
 }
 
 impl Trimming {
-    pub fn of(episode: &Episode) -> Trimming {
+    pub(super) fn of(episode: &Episode) -> Trimming {
         let asking_press = episode.lines.iter().rfind(|line| line.origin == Origin::AskingPress);
         let newest_press = episode.lines.iter().rfind(|line| line.origin != Origin::Cluster);
         let deciding = episode.deciding_line();
@@ -75,12 +75,12 @@ impl Trimming {
         trimming
     }
 
-    pub fn keep(&mut self, line: u64) {
+    pub(super) fn keep(&mut self, line: u64) {
         self.trimmed.retain(|trimmed| *trimmed != line);
         self.spare.take_if(|spare| *spare == line);
     }
 
-    pub fn prominence(&self, line: u64) -> Prominence {
+    pub(super) fn prominence(&self, line: u64) -> Prominence {
         if self.deciding == Some(line) {
             Prominence::Deciding
         } else if self.asking == Some(line) {

@@ -83,7 +83,7 @@ impl Mover<'_> {
     }
 }
 
-pub fn is_rare(kind: MessageKind) -> bool {
+pub(super) fn is_rare(kind: MessageKind) -> bool {
     matches!(
         kind,
         MessageKind::Snapshot | MessageKind::Vote | MessageKind::VoteAnswer | MessageKind::TimeoutNow

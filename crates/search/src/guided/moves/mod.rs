@@ -46,11 +46,11 @@ const MOVES: [(Move, u64); 10] = [
     (Move::CatchUp, 4),
 ];
 
-pub fn buy_sword(customer: u8, server: Option<ServerId>) -> Command {
+pub(super) fn buy_sword(customer: u8, server: Option<ServerId>) -> Command {
     Command::Buy { client: ClientId::of_customer(customer), item: Item::LegendarySword, count: None, server }
 }
 
-pub struct Mover<'a> {
+pub(super) struct Mover<'a> {
     pub trial: Trial<'a>,
     pub rng: &'a mut Rng,
     pub faults: &'a mut FaultGenerator,
@@ -60,7 +60,7 @@ pub struct Mover<'a> {
 
 impl Mover<'_> {
     /// Plays a few moves. Returns whether the run ends with a customer who had to wait.
-    pub fn play(&mut self) -> bool {
+    pub(super) fn play(&mut self) -> bool {
         for _ in 0..=self.rng.below(3) {
             self.trial.begin_move();
             if let Some(threat) = Threat::find(&self.trial.run.world)

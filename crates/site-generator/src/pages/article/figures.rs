@@ -156,7 +156,7 @@ pub(super) fn file_name(lang: &str) -> String {
 }
 
 /// The name and contents of the file with all films.
-pub fn file(lang: &str, words: &Words) -> Result<(String, Vec<u8>)> {
+pub(crate) fn file(lang: &str, words: &Words) -> Result<(String, Vec<u8>)> {
     let mut reel = Reel::default();
     let mut record = |film: &Film| film.shots.iter().map(|shots| reel.record(shots, words)).collect();
     let takes: BTreeMap<_, Vec<Take>> = Film::all()?.iter().map(|film| (film.name, record(film))).collect();

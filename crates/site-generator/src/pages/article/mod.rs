@@ -1,7 +1,7 @@
 //! Generates the article "How Raft works". Its words are in `article.toml`.
 
 mod camera;
-pub mod figures;
+pub(crate) mod figures;
 
 use anyhow::Result;
 use maud::{Markup, html};
@@ -45,7 +45,7 @@ const PAPER: &str = "https://raft.github.io/raft.pdf";
 /// The summary follows this many sections, and the rest is optional.
 const ESSENTIAL: usize = 7;
 
-pub fn main(lang: &str, words: &Words) -> Result<Markup> {
+pub(crate) fn main(lang: &str, words: &Words) -> Result<Markup> {
     Ok(html! {
         main.text.article data-films=(figures::file_name(lang)) data-next=(text("next", words)) data-skip=(text("skip", words))
             data-replay=(text("replay", words)) data-another=(text("another", words)) {
@@ -66,7 +66,7 @@ pub fn main(lang: &str, words: &Words) -> Result<Markup> {
 }
 
 /// The link from a lesson to its section, if it has one.
-pub fn link_from(lesson: LessonId, words: &Words) -> Markup {
+pub(crate) fn link_from(lesson: LessonId, words: &Words) -> Markup {
     html! {
         @if let Some(section) = SECTIONS.iter().find(|it| it.lessons.contains(&lesson)) {
             p { a href={ "../how-raft-works/#" (section.id) } { (text("link", words)) ": " (section.text("heading", words)) } }

@@ -23,7 +23,7 @@ const TOPICS: [(&str, Concept); 8] = [
     ("performance", Concept::Latency),
 ];
 
-pub fn entries(words: &Words) -> Result<Markup> {
+pub(super) fn entries(words: &Words) -> Result<Markup> {
     let title = |topic: &str| words.text(&format!("glossary.topic.{topic}"));
     let groups = Concept::ALL.chunk_by(|_, next| TOPICS.iter().all(|(_, first)| first != next));
     Ok(html! {
@@ -52,7 +52,7 @@ fn entry(concept: Concept, words: &Words) -> Result<Markup> {
 }
 
 /// The standard name and the linked section, as the app's `ConceptLabel` renders them.
-pub fn label(concept: Concept, words: &Words) -> Markup {
+pub(super) fn label(concept: Concept, words: &Words) -> Markup {
     html! {
         span.concept {
             b { (concept.name(words)) }

@@ -7,7 +7,7 @@ use scene::text::concepts::Concept;
 use crate::pages::prepared_slides;
 
 #[derive(Clone, Copy)]
-pub enum Target {
+pub(super) enum Target {
     /// The topic of a prepared slide.
     Slide(&'static str),
     /// A figure of the article.
@@ -18,7 +18,7 @@ pub enum Target {
 
 impl Target {
     /// `None` if nothing on the site shows the concept.
-    pub fn of(concept: Concept) -> Option<Target> {
+    pub(super) fn of(concept: Concept) -> Option<Target> {
         use Concept::*;
         use Target::{Figure, Page, Slide};
         Some(match concept {
@@ -60,7 +60,7 @@ impl Target {
         })
     }
 
-    pub fn url(self) -> Result<String> {
+    pub(super) fn url(self) -> Result<String> {
         Ok(match self {
             Target::Slide(topic) => prepared_slides::url_to_watch(topic)?,
             Target::Figure(name) => format!("../how-raft-works/#film-{name}"),
@@ -68,7 +68,7 @@ impl Target {
         })
     }
 
-    pub fn name(self, words: &Words) -> &str {
+    pub(super) fn name(self, words: &Words) -> &str {
         match self {
             Target::Slide(topic) => words.text(&format!("topic.{topic}.title")),
             Target::Figure(_) => words.text("how-raft-works.link"),
