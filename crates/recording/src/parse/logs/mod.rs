@@ -10,6 +10,7 @@ mod duplicates;
 mod etcd;
 mod hashicorp;
 mod histories;
+mod json_layout;
 mod kafka;
 mod mongodb;
 mod order;
@@ -32,6 +33,7 @@ use crate::event::{Event, Hint, Symptom};
 use crate::text::localized;
 use directory::Directory;
 use histories::Histories;
+use json_layout::Flattened;
 use order::Clock;
 use selection::Line;
 
@@ -180,7 +182,12 @@ pub fn events(
     texts: &[&str],
     remarks: &mut Vec<LocalizedText>,
 ) -> Result<Option<(Vec<History>, LogInfo)>, LocalizedText> {
-    let (mut lines, other_lines) = selection::election_lines(files, texts)?;
+    let flattened: Vec<Flattened> = texts.iter().map(|text| json_layout::flatten(text)).collect();
+    let texts: Vec<&str> = flattened.iter().map(|file| file.text.as_ref()).collect();
+    let (mut lines, other_lines) = selection::election_lines(files, &texts)?;
+    for line in &mut lines {
+        line.number = flattened[usize::from(line.source.file)].file_line(line.number);
+    }
     let Some(log) = selection::select(&mut lines, remarks) else { return Ok(None) };
     remarks.extend(count_remark("other-lines", other_lines));
     remarks.extend(untimed_remark(lines.iter().filter(|line| line.time.is_none()).count(), lines.len()));
@@ -199,7 +206,7 @@ pub fn events(
     if log == Kind::Etcd {
         remarks.extend(count_remark("temporary", temporary::remove(&mut lines)));
     }
-    clusters::check_ids(files, texts, &lines)?;
+    clusters::check_ids(files, &texts, &lines)?;
     mongodb::name_candidates(&mut lines);
     let directory = Directory::new(&writers, &by_time(&lines), log);
     let (mut events, mut restores, mut starts) = (Vec::new(), BTreeMap::new(), Vec::new());

@@ -28,7 +28,10 @@ pub fn read(line: &str) -> Option<ParsedLine<'_>> {
         // In plain text, the component is followed by the thread's name.
         _ => words.iter().position(|word| COMPONENTS.contains(word))? + 2,
     };
-    parse_message(words.get(message..)?)
+    // If a tool has sorted the keys, the attributes come before the message.
+    let (before, message) = words.split_at_checked(message)?;
+    let attributes = before.iter().position(|word| *word == "attr").map_or(&[][..], |key| &before[key..]);
+    parse_message(&[message, attributes].concat())
 }
 
 fn parse_message<'a>(words: &[&'a str]) -> Option<ParsedLine<'a>> {
