@@ -146,7 +146,7 @@ impl Run {
         let story = files.info.as_ref().map_or_else(Vec::new, |info| {
             let last = events.iter().rfind(|event| !event.is_inferred).unwrap_or(&events[0]);
             let ends_at = info.end_after(&files.names[usize::from(last.server)], last.at);
-            story(&events, servers, ends_at, &info.file_ends)
+            story(&events, servers, ends_at, info)
         });
         // A single server's vendor log may not mention its peers, so they can be missing without
         // appearing in `silent`.

@@ -165,11 +165,13 @@ impl OpenOutage {
         }
     }
 
-    pub fn add_campaign(&mut self, event: &Event) {
+    /// `may_follow_pre_vote` says that a candidacy has a line of its own after its pre-vote.
+    pub fn add_campaign(&mut self, event: &Event, may_follow_pre_vote: bool) {
         let (server, at, term) = (event.server, event.at, event.term);
         let attempt = Attempt { server, at, term, is_pre_vote: event.role == Role::PreCandidate };
-        let continues =
-            |before: &Attempt| before.is_pre_vote && !attempt.is_pre_vote && at - before.at <= PRE_VOTE_US;
+        let continues = |before: &Attempt| {
+            may_follow_pre_vote && before.is_pre_vote && !attempt.is_pre_vote && at - before.at <= PRE_VOTE_US
+        };
         match self.latest_attempts.get(&server).filter(|nth| continues(&self.attempts[**nth])) {
             Some(nth) => self.attempts[*nth] = attempt,
             None => {

@@ -70,12 +70,15 @@ impl Change {
         {
             return Some(Change::Symptom(symptom));
         }
+        // If a server's own log lacks its step-down, the time of that is unknown.
+        let steps_down =
+            before.role == Role::Leader && !led && (after.role != Role::Unknown || event.is_inferred);
         // In order of importance: the first match wins.
         let changes = [
             (event.kind == Kind::Starts, Change::Restarts),
             (begins(Role::Down) && before.role != Role::Down, Change::Stops),
             (begins(Role::Leader), Change::Leads { term }),
-            (before.role == Role::Leader && !led, Change::StepsDown),
+            (steps_down, Change::StepsDown),
             (begins(Role::Candidate), Change::Campaigns { term }),
             (begins(Role::PreCandidate), Change::StartsPreVote),
             (entry < before.commit, falls),

@@ -1,11 +1,14 @@
 //! Follows the leadership of a cluster through a vendor log, in one pass. The result is its story: the
 //! [leader changes](super::leader_changes) and the [outages](super::outage) between them.
 
+use std::collections::BTreeSet;
+
 use model::frame::Role;
 
 use super::leader_changes::{LeaderChange, Reasons};
 use super::outage::{Cause, End, HANDOVER_US, OpenOutage, Outage, SILENCE_US};
 use crate::event::{Event, Hint, Kind, Member, Members, SymptomKind};
+use crate::parse::logs::{Kind as LogKind, LogInfo};
 
 /// Lines of one server within this time describe the same moment. Some logs have only whole seconds.
 const SAME_MOMENT_US: i64 = 2_000_000;
@@ -66,14 +69,19 @@ struct Writer {
     lost_tenure: Option<usize>,
     /// When it last decided to replace a working leader.
     takes_over: Option<i64>,
+    /// When it last timed out and named the leader that it had.
+    timed_out: Option<i64>,
 }
 
 struct Story<'a> {
     events: &'a [Event],
+    log: LogKind,
     reasons: Reasons<'a>,
     majority: u32,
     /// The events that a server wrote as leader.
     led: Vec<&'a Event>,
+    /// The servers and terms of those events.
+    led_terms: BTreeSet<(Member, u64)>,
     writers: Vec<Writer>,
     /// The time of each file's last line, unless several servers write to it.
     own_file_ends: Vec<Option<i64>>,
@@ -86,9 +94,9 @@ struct Story<'a> {
     turns: Vec<Turn>,
 }
 
-/// `ends_at` is the time of the files' last line, which need not be an event. `file_ends` has that time for
-/// each file.
-pub fn story(events: &[Event], servers: usize, ends_at: i64, file_ends: &[Option<i64>]) -> Vec<Turn> {
+/// `ends_at` is the time of the files' last line, which need not be an event.
+pub fn story(events: &[Event], servers: usize, ends_at: i64, info: &LogInfo) -> Vec<Turn> {
+    let file_ends = &info.file_ends;
     let mut of_files = vec![Members::default(); file_ends.len()];
     for event in events.iter().filter(|event| !event.is_inferred) {
         of_files[usize::from(event.position.0)].add(event.server);
@@ -97,12 +105,15 @@ pub fn story(events: &[Event], servers: usize, ends_at: i64, file_ends: &[Option
         file_ends.iter().zip(of_files).map(|(end, writers)| end.filter(|_| writers.count() == 1));
     let mut known = Members::default();
     events.iter().for_each(|event| known.join(event.mentioned_servers()));
+    let led = events.iter().filter(|event| event.role == Role::Leader && !event.is_inferred);
     let mut story = Story {
         events,
+        log: info.log,
         reasons: Reasons::new(events, servers),
         // A log need not mention all servers, so assume at least three.
         majority: known.count().max(3) / 2 + 1,
-        led: events.iter().filter(|event| event.role == Role::Leader && !event.is_inferred).collect(),
+        led: led.clone().collect(),
+        led_terms: led.map(|event| (event.server, event.term)).collect(),
         writers: vec![Writer::default(); servers],
         own_file_ends: own_file_ends.collect(),
         tenure: None,
@@ -165,6 +176,9 @@ impl Story<'_> {
         if leads && led.is_none_or(|before| before.term != event.term) {
             return self.see_win(nth, event);
         }
+        if led.is_some() && event.role == Role::Unknown {
+            return self.see_unlogged_step_down(event.server);
+        }
         let says_so = event.hint == Some(Hint::StepsDown) || symptom == Some(NoMajority);
         let is_repeated = writer.stepped_down.is_some_and(|at| led.is_some() || event.at - at <= SILENCE_US);
         if says_so || led.is_some() && (!leads || matches!(symptom, Some(Stops | Sealed))) {
@@ -221,7 +235,12 @@ impl Story<'_> {
             }
             // The follower has not yet heard of the step-down.
             Some(_) if term > 0 => {}
-            _ if self.is_stale(term) || self.own_log_covers(leader, nth) => {}
+            _ if self.is_stale(term) => {}
+            // Only one server leads a term, so its own log has lost the line of this win.
+            _ if term > 0 && !self.led_terms.contains(&(leader, term)) => {
+                self.begin_tenure(nth, leader, term)
+            }
+            _ if self.own_log_covers(leader, nth) => {}
             _ => self.begin_tenure(nth, leader, term),
         }
     }
@@ -232,7 +251,9 @@ impl Story<'_> {
         let before = self.writers[usize::from(server)].latest.map(|before| &self.events[before]);
         let Some(next) = self.reasons.next_own_event(server, nth).map(|next| &self.events[next]) else {
             return before.is_some_and(|before| {
-                before.role != Role::Unknown && self.events[nth].at - before.at <= SAME_MOMENT_US
+                let at = self.events[nth].at;
+                let file_goes_on = self.own_file_ends[usize::from(before.position.0)] >= Some(at);
+                before.role != Role::Unknown && (file_goes_on || at - before.at <= SAME_MOMENT_US)
             });
         };
         before.is_some_and(|before| before.role != Role::Unknown)
@@ -297,6 +318,14 @@ impl Story<'_> {
         }
     }
 
+    /// The time of the step-down is unknown, so no outage begins with it.
+    fn see_unlogged_step_down(&mut self, server: Member) {
+        self.writer(server).has_won = false;
+        if let Some(tenure) = self.tenure.as_mut().filter(|tenure| tenure.leader == server) {
+            tenure.has_ended = true;
+        }
+    }
+
     /// Handles the lines that show that a server has no leader, and ignores all others.
     fn see_missing_leader(&mut self, nth: usize, event: &Event, before: Option<&Event>) {
         let (server, at) = (event.server, event.at);
@@ -335,7 +364,8 @@ impl Story<'_> {
         let Some(outage) = &mut self.outage else { return };
         outage.add_sign(event, event.hint == Some(Hint::NoLeader));
         if event.hint == Some(Hint::Campaigns) {
-            outage.add_campaign(event);
+            // HashiCorp's library has one such line for a pre-vote and the election that follows it.
+            outage.add_campaign(event, self.log != LogKind::Hashicorp);
         }
     }
 
@@ -344,6 +374,11 @@ impl Story<'_> {
     fn see_lost_leader(&mut self, nth: usize, event: &Event, before: Option<&Event>, lost: Member) -> bool {
         let is_known = self.tenure.is_some_and(|tenure| tenure.leader == lost);
         let is_outdated = !is_known && self.tenure_age(event.at) <= SILENCE_US;
+        // A server that loses the current leader twice has followed it in between.
+        let is_current = is_known && self.tenure.is_some_and(|tenure| !tenure.has_ended);
+        let times_out = event.symptom.is_some_and(|symptom| symptom.kind == SymptomKind::ElectionTimeout);
+        let timed_out_before =
+            if times_out { self.writer(event.server).timed_out.replace(event.at) } else { None };
         let outage = self.outage.as_mut().filter(|outage| outage.affected.has(event.server));
         match outage {
             Some(outage) if event.at - outage.since <= SAME_MOMENT_US => {
@@ -353,7 +388,9 @@ impl Story<'_> {
                 }
             }
             // The server had a leader again, although its log did not say so.
-            Some(_) if !is_known => self.close_outage(End::Silence),
+            Some(outage) if !is_known || (is_current && timed_out_before >= Some(outage.since)) => {
+                self.close_outage(End::Silence)
+            }
             _ if is_outdated => return false,
             _ => {}
         }

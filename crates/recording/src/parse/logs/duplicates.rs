@@ -16,8 +16,10 @@ const WINDOW_MAX: usize = 256;
 /// Gives one writer to sources that are named after their files, but share a line that no two servers can: a
 /// win at the same moment, or a role in the same microsecond. Returns the labels that are no longer used.
 pub fn join_copies<'a>(lines: &mut [Line<'a>], is_unnamed: impl Fn(&Name) -> bool) -> Vec<Name<'a>> {
-    let is_unique =
-        |line: &&Line| line.parsed.role.is_some_and(|role| role == Role::Leader || line.at % 1_000 != 0);
+    let is_unique = |line: &&Line| {
+        let role = line.parsed.role.or(line.parsed.announced_role());
+        role.is_some_and(|role| role == Role::Leader || line.at % 1_000 != 0)
+    };
     let (mut first, mut originals) = (BTreeMap::new(), BTreeMap::<Name, Name>::new());
     for line in lines.iter().filter(|line| line.time.is_some()).filter(is_unique) {
         let Some(writer) = line.writer.as_ref().filter(|writer| is_unnamed(writer)) else { continue };

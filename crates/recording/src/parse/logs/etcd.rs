@@ -4,6 +4,7 @@
 
 use model::frame::{MessageKind, Role};
 
+use super::implied_roles::ImpliedRole;
 use super::{Kind, Name, ParsedLine, VoteMessage, after, duration_after, number, words};
 use crate::event::{Hint, Symptom, SymptomKind};
 
@@ -178,8 +179,12 @@ fn parse_election<'a>(line: &str, words: &[&'a str], nth: usize) -> Option<Parse
             at(term, ParsedLine { symptom: Some(symptom), ..follows(leader) })
         }
         ["lost", "leader", leader, "at", "term", ..] => {
-            let hint = (server() == Some(leader)).then_some(Hint::StepsDown);
-            Some(ParsedLine { hint, ..with_symptom(SymptomKind::LosesLeader, Some(leader))? })
+            let parsed = with_symptom(SymptomKind::LosesLeader, Some(leader))?;
+            if server() != Some(leader) {
+                return Some(parsed);
+            }
+            let implied_role = Some(ImpliedRole::Confirmed(Role::Follower));
+            Some(ParsedLine { hint: Some(Hint::StepsDown), implied_role, ..parsed })
         }
         ["is", "starting", "a", "new", "election", ..] | ["starting", "a", "new", "election", ..] => {
             with_symptom(SymptomKind::ElectionTimeout, None)

@@ -17,14 +17,15 @@ pub enum Program {
 /// Parses lines such as `raft: entering candidate state: node="Node at 10.0.0.1:8300 [Candidate]"
 /// term=12`.
 pub fn read(line: &str) -> Option<ParsedLine<'_>> {
-    const KEYWORDS: [&str; 11] = [
+    const KEYWORDS: [&str; 12] = [
         "raft",
         "marked as sealed",
         "transferred leadership",
         "hutting down server",
         "shutdown triggered",
         "from active operation",
-        "New leader elected",
+        "ew leader elected",
+        "cluster leadership",
         "No cluster leader",
         "dding LAN server",
         "Starting Consul agent",
@@ -43,29 +44,41 @@ pub fn read(line: &str) -> Option<ParsedLine<'_>> {
 }
 
 /// An application can give the library's logger any name, so the line need not say "raft". Other programs have
-/// elections and heartbeats too, so each message must come with one of the library's fields.
+/// elections and heartbeats too, so each message must come with one of the library's fields, or with the rest
+/// of its sentence. Old versions begin with a capital letter, so some first letters are left out.
 fn is_library_message(line: &str) -> bool {
-    const MESSAGES: [(&str, &str); 18] = [
+    const MESSAGES: [(&str, &str); 26] = [
         ("entering ", "Node at "),
-        ("election won", "tally"),
-        ("ote granted", "tally"),
+        // In JSON, these fields are empty.
+        ("entering follower state", "follower"),
+        ("entering candidate state", "node"),
+        ("entering leader state", "leader"),
+        ("lection won", "ally"),
+        ("ote granted", "ally"),
         ("voting for self", "term"),
+        ("pre-vote successful", "tally"),
         ("pre-vote campaign failed", "tally"),
         ("vote request", "since we have a leader"),
         ("lection timeout reached", "restarting election"),
         ("not part of stable configuration", "aborting election"),
         ("no known peers", "aborting election"),
         ("nitial configuration", "Suffrage:"),
-        ("initial configuration", "index=0 servers="),
+        ("initial configuration", "servers"),
+        ("Initial configuration", "(index="),
         ("pdating configuration", "Suffrage:"),
         ("restored from snapshot", "last-term"),
-        ("heartbeat timeout reached", "last-leader"),
+        ("eartbeat timeout", "reached, starting election"),
         ("heartbeat timeout reached", "not part of a stable configuration"),
         ("ailed to contact", "quorum of nodes"),
         ("failed to contact", "server-id"),
         ("starting leadership transfer", "address"),
+        ("dded peer", "starting replication"),
+        ("has newer term", "stopping replication"),
+        ("emoved ourself", "transitioning to follower"),
     ];
-    MESSAGES.iter().any(|(message, field)| line.contains(message) && line.contains(field))
+    MESSAGES.iter().any(|(message, field)| {
+        line.contains(message) && line.split(message).any(|outside| outside.contains(field))
+    })
 }
 
 /// Recognizes the program by its logger or its banner, or else by the name that the journal gives it. The
@@ -83,6 +96,7 @@ fn program(line: &str, words: &[&str]) -> Option<Program> {
         .or_else(|| named(prefix::program(line, prefix::of(line))))
 }
 
+/// Fields are found by their names, because JSON sorts them and puts the logger and the time before them.
 fn parse_message<'a>(line: &str, words: &[&'a str]) -> Option<ParsedLine<'a>> {
     let term = || after(words, &["term"]).and_then(number);
     let with_symptom = |kind, other: Option<&'a str>| {
@@ -119,26 +133,47 @@ fn parse_message<'a>(line: &str, words: &[&'a str]) -> Option<ParsedLine<'a>> {
             })
         }
         // The term in this line is that of a voter's answer, not the server's own.
-        ["pre-vote", "campaign", "failed", ..] => {
-            Some(ParsedLine { role: Some(Role::PreCandidate), ..ParsedLine::default() })
+        ["pre-vote", "campaign", "failed", ..] => Some(ParsedLine {
+            role: Some(Role::PreCandidate),
+            is_about_pre_vote: true,
+            ..ParsedLine::default()
+        }),
+        ["pre-vote", "successful", ..] => Some(ParsedLine {
+            term: term(),
+            is_about_pre_vote: true,
+            ..ParsedLine::confirming(Role::Candidate)
+        }),
+        ["election" | "Election", "won" | "won.", ..] => {
+            Some(ParsedLine { term: term(), ..ParsedLine::announcing(Role::Leader) })
         }
-        ["election", "won", "term", term, ..] => {
-            Some(ParsedLine { term: number(term), ..ParsedLine::default() })
+        ["added" | "Added", "peer", ..] if line.contains("starting replication") => {
+            Some(ParsedLine::confirming(Role::Leader))
         }
-        ["vote" | "Vote", "granted", "from", voter, ..] => {
+        ["new" | "New", "leader", "elected", "stepping", "down", ..]
+        | ["removed" | "Removed", "ourself", "transitioning", ..] => {
+            Some(ParsedLine::announcing(Role::Follower))
+        }
+        ["peer", "has", "newer", "term", ..] | ["peer", _, "has", "newer", "term", ..] => {
+            Some(ParsedLine::announcing(Role::Follower))
+        }
+        ["vote" | "Vote", "granted", ..] => {
+            let voter = after(words, &["from"])?;
             let (is_sent, kind, is_refused) = (false, MessageKind::VoteAnswer, false);
             let messages = vec![VoteMessage { is_sent, kind, other: voter.into(), is_refused }];
             Some(ParsedLine { term: Some(term()?), messages, ..ParsedLine::default() })
         }
-        ["voting" | "pre-voting", "for", "self", ..] => {
-            Some(ParsedLine { own_id: Some(after(words, &["id"])?.into()), ..ParsedLine::default() })
-        }
+        [verb @ ("voting" | "pre-voting"), "for", "self", ..] => Some(ParsedLine {
+            own_id: Some(after(words, &["id"])?.into()),
+            is_about_pre_vote: verb == "pre-voting",
+            ..ParsedLine::default()
+        }),
         ["New", "leader", "elected", ref rest @ ..] => {
             let name = after(rest, &["payload"]).or(rest.first().copied())?;
             of_any_agent(ParsedLine::with_hint(Hint::Leader(name.into())))
         }
-        ["rejecting" | "Rejecting", ..] if line.contains("since we have a leader") => {
-            Some(ParsedLine::with_hint(Hint::Leader(address_after(&["leader"])?.into())))
+        ["rejecting" | "Rejecting", request, ..] if line.contains("since we have a leader") => {
+            let hint = Hint::Leader(address_after(&["leader"])?.into());
+            Some(ParsedLine { is_about_pre_vote: request == "pre-vote", ..ParsedLine::with_hint(hint) })
         }
         ["No", "cluster", "leader", ..] => of_any_agent(ParsedLine::with_hint(Hint::NoLeader)),
         // At the log level WARN, these are the only signs of an outage.
@@ -166,14 +201,15 @@ fn parse_message<'a>(line: &str, words: &[&'a str]) -> Option<ParsedLine<'a>> {
         ),
         ["heartbeat", "timeout", "reached", "not", "part", ..] => Some(ParsedLine::with_hint(Hint::NoLeader)),
         ["failed" | "Failed", "to", "contact", "quorum", ..] => with_symptom(SymptomKind::NoMajority, None),
-        ["failed" | "Failed", "to", "contact", "server-id", peer, ..] => {
+        ["failed", "to", "contact", ..] if let Some(peer) = after(words, &["server-id"]) => {
             with_symptom(SymptomKind::LosesPeer, Some(peer))
         }
         ["failed" | "Failed", "to", "contact", peer, "in", ..] => {
             with_symptom(SymptomKind::LosesPeer, Some(peer))
         }
-        ["starting", "leadership", "transfer", "id", other, ..] => {
-            with_symptom(SymptomKind::TransfersLeadership, Some(other).filter(|other| *other != "<nil>"))
+        ["starting", "leadership", "transfer", ..] => {
+            let target = Some(after(words, &["id"])?).filter(|id| !["<nil>", "null"].contains(id));
+            with_symptom(SymptomKind::TransfersLeadership, target)
         }
         // Nomad's former leader writes this when the transfer is complete.
         ["transferred", "leadership", ..] => Some(ParsedLine {
@@ -184,7 +220,9 @@ fn parse_message<'a>(line: &str, words: &[&'a str]) -> Option<ParsedLine<'a>> {
         ["stepping", "down", "from", "active", "operation", ..] => {
             with_symptom(SymptomKind::TransfersLeadership, None)
         }
-        // Unrelated programs in the same journal say this too.
+        // Unrelated programs in the same journal say these too.
+        ["cluster", "leadership", "acquired", ..] => of_any_agent(ParsedLine::confirming(Role::Leader)),
+        ["cluster", "leadership", "lost", ..] => of_any_agent(ParsedLine::confirming(Role::Follower)),
         ["shutting" | "Shutting", "down", "server", ..] => {
             of_any_agent(with_symptom(SymptomKind::Stops, None)?)
         }
@@ -225,6 +263,11 @@ mod tests {
             "vote granted: from=shop2 term=2 tally=2",
             "failed to contact quorum of nodes, stepping down",
             "initial configuration: index=0 servers=[]",
+            r#"initial configuration","index":0,"servers":"[]""#,
+            r#"vote granted","@timestamp":"10:00:00","from":"shop2","tally":2,"term":2"#,
+            r#"failed to contact","@timestamp":"10:00:00","server-id":"shop2""#,
+            "Election won. Tally: 2",
+            r#"Heartbeat timeout from "" reached, starting election"#,
         ] {
             let [usual, renamed] = ["raft", "shop1"].map(|logger| format!("[INFO]  {logger}: {message}"));
             assert!(read(&usual).is_some() && read(&renamed) == read(&usual), "{message}");

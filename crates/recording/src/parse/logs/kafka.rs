@@ -16,6 +16,9 @@ pub fn read(line: &str) -> Option<ParsedLine<'_>> {
     if line.contains("Registered") && line.contains("kafka:type=kafka.Log4jController") {
         return Some(ParsedLine { precedes_start: true, may_be_observer: true, ..ParsedLine::default() });
     }
+    if line.contains("Becoming the active controller") {
+        return active_controller(&words(line));
+    }
     if !line.contains("RaftManager") {
         return None;
     }
@@ -67,6 +70,16 @@ pub fn read(line: &str) -> Option<ParsedLine<'_>> {
         }
     };
     Some(ParsedLine { server: Some((*server).into()), ..parsed })
+}
+
+/// Parses `[QuorumController id=1] Becoming the active controller at epoch 2`, which follows a win.
+fn active_controller<'a>(words: &[&'a str]) -> Option<ParsedLine<'a>> {
+    let server = find_id(words, |words| match *words {
+        ["QuorumController", "id", id, "Becoming", ..] | ["Controller", id, "Becoming", ..] => Some(id),
+        _ => None,
+    })?;
+    let term = number(after(words, &["epoch"])?)?;
+    Some(ParsedLine { server: Some(server), term: Some(term), ..ParsedLine::confirming(Role::Leader) })
 }
 
 /// Decides from the line before whether a follower's leader is really in office. A starting server only

@@ -1,8 +1,8 @@
 //! Parsers for vendor logs: the ordinary logs of products that embed Raft. Each vendor has a module that
 //! turns a line into a [`ParsedLine`]. Before anything is analyzed, [`events`] works out who wrote each line
-//! (`writers`), drops `duplicates`, finds out whom each name meant at that time (`directory`), and splits the
-//! lines into `clusters`, and those at each restore (`histories`). This module also holds the shared types
-//! and tokenizing helpers.
+//! (`writers`), drops `duplicates`, fills in `implied_roles`, finds out whom each name meant at that time
+//! (`directory`), and splits the lines into `clusters`, and those at each restore (`histories`). This module
+//! also holds the shared types and tokenizing helpers.
 
 mod clusters;
 mod directory;
@@ -10,10 +10,12 @@ mod duplicates;
 mod etcd;
 mod hashicorp;
 mod histories;
+mod implied_roles;
 mod json_layout;
 mod kafka;
 mod mongodb;
 mod order;
+mod pre_votes;
 mod prefix;
 mod reconstruct;
 pub mod selection;
@@ -29,10 +31,11 @@ use model::frame::{MessageKind, Role};
 use super::server_names::Names;
 use super::timestamp::{Calendar, DAY, format_clock};
 use super::{count_remark, untimed_remark};
-use crate::event::{Event, Hint, Symptom};
+use crate::event::{Event, Hint, Symptom, SymptomKind};
 use crate::text::localized;
 use directory::Directory;
 use histories::Histories;
+use implied_roles::ImpliedRole;
 use json_layout::Flattened;
 use order::Clock;
 use selection::Line;
@@ -92,7 +95,11 @@ pub struct ParsedLine<'a> {
     pub is_refused: bool,
     /// The HashiCorp program that wrote the line, if the line identifies it.
     pub program: Option<hashicorp::Program>,
+    /// The line shows that HashiCorp's library holds pre-votes in this cluster.
+    pub is_about_pre_vote: bool,
     pub role: Option<Role>,
+    /// A role that the line proves, although the product has another line for it.
+    pub implied_role: Option<ImpliedRole>,
     pub term: Option<u64>,
     /// The candidate that the server voted for in this term.
     pub vote: Option<Name<'a>>,
@@ -123,17 +130,38 @@ impl<'a> ParsedLine<'a> {
         ParsedLine { hint: Some(hint), ..ParsedLine::default() }
     }
 
+    fn announcing(role: Role) -> ParsedLine<'a> {
+        ParsedLine { implied_role: Some(ImpliedRole::Announced(role)), ..ParsedLine::default() }
+    }
+
+    fn confirming(role: Role) -> ParsedLine<'a> {
+        ParsedLine { implied_role: Some(ImpliedRole::Confirmed(role)), ..ParsedLine::default() }
+    }
+
+    /// The role that the server is about to take.
+    fn announced_role(&self) -> Option<Role> {
+        match self.implied_role {
+            Some(ImpliedRole::Announced(role)) => Some(role),
+            _ => self.has_symptom(SymptomKind::NoMajority).then_some(Role::Follower),
+        }
+    }
+
+    fn has_symptom(&self, kind: SymptomKind) -> bool {
+        self.symptom.as_ref().is_some_and(|symptom| symptom.kind == kind)
+    }
+
     fn begins_process(&self) -> bool {
         self.starts || self.precedes_start
     }
 
     /// Whether the line says who leads, or that a leader is missing.
     fn concerns_leadership(&self) -> bool {
-        use crate::event::SymptomKind::{ElectionTimeout, LosesLeader, NoMajority};
+        use SymptomKind::{ElectionTimeout, LosesLeader, NoMajority};
         let is_loss =
             |symptom: &Symptom<Name>| matches!(symptom.kind, ElectionTimeout | LosesLeader | NoMajority);
         let is_leadership = |hint: &Hint<Name>| !matches!(hint, Hint::NotLeader(_));
         self.role.is_some()
+            || self.implied_role.is_some()
             || self.hint.as_ref().is_some_and(is_leadership)
             || self.symptom.as_ref().is_some_and(is_loss)
     }
@@ -207,6 +235,7 @@ pub fn events(
         remarks.extend(count_remark("temporary", temporary::remove(&mut lines)));
     }
     clusters::check_ids(files, &texts, &lines)?;
+    implied_roles::fill_in(&mut lines);
     mongodb::name_candidates(&mut lines);
     let directory = Directory::new(&writers, &by_time(&lines), log);
     let (mut events, mut restores, mut starts) = (Vec::new(), BTreeMap::new(), Vec::new());

@@ -69,6 +69,12 @@ fn parse_message<'a>(words: &[&'a str]) -> Option<ParsedLine<'a>> {
         ["Replica", "set", "state", "transition", ..] => {
             transition(after(words, &["newState"])?, after(words, &["oldState"]))
         }
+        ["transition" | "Transition", "to", "primary", "complete", ..] => {
+            Some(ParsedLine { term: value(&["term"]), ..ParsedLine::confirming(Role::Leader) })
+        }
+        ["stepping" | "Stepping", "down", "from", "primary", ..] => {
+            Some(ParsedLine::announcing(Role::Follower))
+        }
         ["transition", "to", state, ..] => transition(state, after(words, &["from"])),
         ["Member", "is", "in", "new", "state", ..] => {
             Some(member_state(after(words, &["hostAndPort"])?, after(words, &["newState"])?))

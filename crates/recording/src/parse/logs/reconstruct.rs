@@ -8,12 +8,15 @@ use model::frame::{MessageKind, Role};
 
 use super::directory::Directory;
 use super::selection::Line;
-use super::{Kind as LogKind, Name, ParsedLine, VoteMessage, kafka};
+use super::{Kind as LogKind, Name, ParsedLine, VoteMessage, kafka, pre_votes};
 use crate::event::{Event, Hint, Kind, Member, Members, Message, Symptom, SymptomKind};
 use crate::parse::server_names::Names;
 
 /// A repeated symptom is suppressed for this long, unless its duration is greater.
 pub const REPEAT_SUPPRESSION_US: i64 = 10_000_000;
+
+/// The lines about one win are written within this time.
+const SAME_WIN_US: i64 = 2_000_000;
 
 /// Converts the ordered lines to events. Lines whose writer is unknown are skipped.
 pub fn events<'a>(
@@ -28,12 +31,16 @@ pub fn events<'a>(
     }
     if log == LogKind::Hashicorp {
         mark_own_leadership(&mut lines, directory);
-        correct_lost_pre_votes(&mut lines);
+        pre_votes::correct(&mut lines);
     }
-    let (states, symptoms, events) = Default::default();
-    let mut reconstructor = Reconstructor { names, directory, log, states, symptoms, events };
+    let (states, won_at, symptoms, events) = Default::default();
+    let mut reconstructor = Reconstructor { names, directory, log, states, won_at, symptoms, events };
     for line in &lines {
-        reconstructor.add_line(line)?;
+        if reconstructor.lacks_step_down(line) {
+            reconstructor
+                .add_line(line, &ParsedLine { role: Some(Role::Unknown), ..ParsedLine::default() })?;
+        }
+        reconstructor.add_line(line, &line.parsed)?;
     }
     let mut events = reconstructor.events;
     drop_unreceived_votes(&mut events);
@@ -66,19 +73,6 @@ fn mark_own_leadership<'a>(lines: &mut [Line<'a>], directory: &Directory<'a>) {
     }
 }
 
-/// Since version 1.7, HashiCorp's library logs "entering candidate state" with the next term before the
-/// pre-vote. If the pre-vote then fails, the server was only a pre-candidate and stays in its old term.
-fn correct_lost_pre_votes(lines: &mut [Line]) {
-    let mut next_roles = BTreeMap::new();
-    for line in lines.iter_mut().rev() {
-        let (Some(server), Some(role)) = (line.writer.clone(), line.parsed.role) else { continue };
-        if next_roles.insert(server, role) == Some(Role::PreCandidate) && role == Role::Candidate {
-            line.parsed.role = Some(Role::PreCandidate);
-            line.parsed.term = line.parsed.term.map(|term| term.saturating_sub(1));
-        }
-    }
-}
-
 /// A server's state after its latest line.
 #[derive(Clone, Debug, PartialEq)]
 struct ElectionState {
@@ -98,15 +92,41 @@ struct Reconstructor<'a, 'n> {
     directory: &'n Directory<'a>,
     log: LogKind,
     states: BTreeMap<Member, ElectionState>,
+    /// When each server last logged a win.
+    won_at: BTreeMap<Member, i64>,
     /// When each server last reported each symptom about each peer, and with what duration.
     symptoms: BTreeMap<SymptomKey, (i64, Option<i64>)>,
     events: Vec<Event>,
 }
 
 impl<'a> Reconstructor<'a, '_> {
-    fn add_line(&mut self, line: &Line<'a>) -> Result<(), LocalizedText> {
+    /// Whether a leader times out, campaigns or wins again. Then it has stepped down, but the files do not
+    /// show when.
+    fn lacks_step_down(&self, Line { at, writer, parsed, .. }: &Line) -> bool {
+        let Some(server) = writer.as_ref().and_then(|name| self.names.find(name)) else { return false };
+        let Some(state) = self.states.get(&server) else { return false };
+        if state.role != Role::Leader || parsed.starts || parsed.hint == Some(Hint::StepsDown) {
+            return false;
+        }
+        let since_win = self.won_at.get(&server).map_or(0, |won_at| at - won_at);
+        match parsed.role {
+            Some(Role::Candidate | Role::PreCandidate) => true,
+            Some(Role::Leader) => parsed.term.is_none() && since_win > SAME_WIN_US,
+            Some(_) => false,
+            None => {
+                // MongoDB steps down before it answers a vote request of a later term.
+                let is_in_later_term = self.log == LogKind::MongoDb && parsed.term > Some(state.term);
+                since_win >= 0 && (parsed.has_symptom(SymptomKind::ElectionTimeout) || is_in_later_term)
+            }
+        }
+    }
+
+    fn add_line(&mut self, line: &Line<'a>, parsed: &ParsedLine<'a>) -> Result<(), LocalizedText> {
         let Some(name) = &line.writer else { return Ok(()) };
-        let (at, parsed, server) = (line.at, &line.parsed, self.names.member(name)?);
+        let (at, server) = (line.at, self.names.member(name)?);
+        if parsed.role == Some(Role::Leader) {
+            self.won_at.insert(server, at);
+        }
         let before = self.states.get(&server).cloned();
         let current = self.next(server, at, before.clone(), parsed)?;
         let symptom = self.symptom(server, at, &current, parsed)?;
@@ -211,7 +231,11 @@ impl<'a> Reconstructor<'a, '_> {
             Some(term) if is_own => term,
             Some(term) => term.max(before.term),
             // The line of the campaign is missing, and with it the term of this win.
-            None if parsed.role == Some(Role::Leader) && before.role == Role::Follower => 0,
+            None if parsed.role == Some(Role::Leader)
+                && !matches!(before.role, Role::Candidate | Role::Leader) =>
+            {
+                0
+            }
             None => before.term,
         };
         // MongoDB logs no role when a campaign fails.

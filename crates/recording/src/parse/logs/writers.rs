@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use model::frame::Role;
 use model::frame::recording::LocalizedText;
 
+use super::implied_roles::ImpliedRole;
 use super::selection::{Line, Source};
 use super::{Kind, Name};
 use crate::event::SymptomKind;
@@ -120,8 +121,7 @@ fn stretches<'a>(lines: &[&mut Line<'a>]) -> Option<Vec<(usize, Stretch<'a>)>> {
     let named: Vec<(usize, &Name)> =
         lines.iter().enumerate().filter_map(|(nth, line)| Some((nth, own_name(line)?))).collect();
     let starts = |nth: &usize| lines[*nth].parsed.begins_process();
-    let stops =
-        |nth: &usize| lines[*nth].parsed.symptom.as_ref().is_some_and(|it| it.kind == SymptomKind::Stops);
+    let stops = |nth: &usize| lines[*nth].parsed.has_symptom(SymptomKind::Stops);
     let renames = |hosts: &[Name], old: usize, new: &Name| {
         hosts.contains(new) && own_name(lines[old]).is_some_and(|old| !hosts.contains(old))
     };
@@ -165,12 +165,19 @@ fn is_mixed(lines: &[&mut Line]) -> bool {
         .filter_map(|line| line.time.map(|_| line.at))
         .collect();
     let role = |line: &&mut Line| {
-        if line.parsed.begins_process() { Some(Role::Unknown) } else { line.parsed.role }
+        let parsed = &line.parsed;
+        if parsed.begins_process() {
+            Some(Role::Unknown)
+        } else if parsed.implied_role == Some(ImpliedRole::Confirmed(Role::Follower)) {
+            Some(Role::Follower)
+        } else {
+            parsed.role.or(parsed.announced_role())
+        }
     };
     let roles: Vec<Role> = lines.iter().filter_map(role).collect();
+    let shows_followers = lines.iter().any(|line| line.parsed.role == Some(Role::Follower));
     starts.windows(2).any(|pair| (pair[1] - pair[0]).abs() < RESTART_US)
-        || roles.contains(&Role::Follower)
-            && roles.windows(2).any(|pair| pair == [Role::Leader, Role::Candidate])
+        || (shows_followers && roles.windows(2).any(|pair| pair == [Role::Leader, Role::Candidate]))
 }
 
 /// Notes for the user on files that hold several servers' lines without saying whose they are.

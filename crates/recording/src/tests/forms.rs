@@ -1,0 +1,153 @@
+//! Tests that the same events give the same story in every form that a log can have.
+
+use serde_json::{Map, Value, json};
+
+use super::maintenance::story;
+
+/// The minute and second, the message, and the fields.
+type Record = (&'static str, &'static str, &'static [(&'static str, &'static str)]);
+
+const SERVERS: &str = "[{Suffrage:Voter ID:n1 Address:10.0.0.1:1} {Suffrage:Voter ID:n2 Address:10.0.0.2:1}]";
+
+/// The first server hands over to the second, which later loses its majority.
+const HASHICORP: [&[Record]; 2] = [
+    &[
+        ("00:00", "initial configuration", &[("index", "1"), ("servers", SERVERS)]),
+        ("00:00", "entering follower state", &[("follower", "Node at 10.0.0.1:1 [Follower]")]),
+        ("00:01", "entering candidate state", &[("node", "Node at 10.0.0.1:1 [Candidate]"), ("term", "2")]),
+        ("00:01", "entering leader state", &[("leader", "Node at 10.0.0.1:1 [Leader]")]),
+        ("03:00", "starting leadership transfer", &[("id", "n2"), ("address", "10.0.0.2:1")]),
+        ("03:00", "entering follower state", &[("follower", "Node at 10.0.0.1:1 [Follower]")]),
+    ],
+    &[
+        ("00:00", "initial configuration", &[("index", "1"), ("servers", SERVERS)]),
+        ("03:00", "entering candidate state", &[("node", "Node at 10.0.0.2:1 [Candidate]"), ("term", "3")]),
+        ("03:00", "entering leader state", &[("leader", "Node at 10.0.0.2:1 [Leader]")]),
+        ("05:00", "failed to contact quorum of nodes, stepping down", &[]),
+        ("05:07", "election won", &[("term", "4"), ("tally", "2")]),
+    ],
+];
+
+const ETCD: [&[Record]; 2] = [
+    &[
+        ("00:01", "a1 became leader at term 2", &[]),
+        ("03:00", "a1 [term 2] starts to transfer leadership to b2", &[]),
+    ],
+    &[
+        ("03:00", "b2 became leader at term 3", &[]),
+        ("05:00", "b2 stepped down to follower since quorum is not active", &[]),
+        ("05:07", "b2 became leader at term 4", &[]),
+    ],
+];
+
+const KAFKA: [&[Record]; 1] = [&[
+    ("03:00", "[RaftManager id=2] Completed transition to Leader(epoch=3) from CandidateState(epoch=3)", &[]),
+    ("05:00", "[RaftManager id=2] Did not receive fetch request from the majority of the voters", &[]),
+    ("05:07", "[RaftManager id=2] Completed transition to Leader(epoch=4) from CandidateState(epoch=4)", &[]),
+]];
+
+const MONGODB: [&[Record]; 1] = [&[
+    ("03:00", "Election succeeded, assuming primary role", &[("term", "3")]),
+    ("05:00", "Can't see a majority of the set, relinquishing primary", &[]),
+    ("05:07", "Election succeeded, assuming primary role", &[("term", "4")]),
+]];
+
+const TWO_SERVERS: [&str; 4] = [
+    "10:00:01: A is the leader.",
+    "10:03:00: A transfers leadership to B.",
+    "10:05:00: B cannot reach a majority and steps down. There is no leader for 7 s.",
+    "10:05:07: B is elected again.",
+];
+
+const ONE_SERVER: [&str; 3] = [
+    "10:03:00: A is the leader.",
+    "10:05:00: A cannot reach a majority and steps down. There is no leader for 7 s.",
+    "10:05:07: A is elected again.",
+];
+
+fn time(record: &Record) -> String {
+    format!("2026-03-01T10:{}.000Z", record.0)
+}
+
+fn text(record: &Record, logger: &str) -> String {
+    let (_, message, fields) = record;
+    let fields: String = fields.iter().map(|(name, value)| format!(" {name}={value:?}")).collect();
+    let logger = if logger.is_empty() { String::new() } else { format!("{logger}: ") };
+    format!("{} [INFO]  {logger}{message}:{fields}\n", time(record))
+}
+
+/// HashiCorp's logger writes a server as an empty object.
+fn json_fields((_, _, fields): &Record) -> Map<String, Value> {
+    let value = |text: &str| match text.parse::<u64>() {
+        Ok(number) => json!(number),
+        Err(_) if text.starts_with("Node at") => json!({}),
+        Err(_) => json!(text),
+    };
+    fields.iter().map(|(name, text)| (name.to_string(), value(text))).collect()
+}
+
+fn hashicorp_json(record: &Record, logger: &str) -> Value {
+    let mut json = json!({ "@level": "info", "@message": record.1, "@timestamp": time(record) });
+    if !logger.is_empty() {
+        json["@module"] = json!(logger);
+    }
+    json.as_object_mut().unwrap().extend(json_fields(record));
+    json
+}
+
+fn plain_json(record: &Record, logger: &str) -> Value {
+    json!({ "logger": logger, "msg": record.1, "ts": time(record) })
+}
+
+/// The keys are sorted, as by `jq -S`.
+fn mongodb_json(record: &Record, logger: &str) -> Value {
+    json!({ "attr": json_fields(record), "c": "REPL", "ctx": logger, "msg": record.1, "t": { "$date": time(record) } })
+}
+
+fn indented(records: &[Value]) -> String {
+    records.iter().map(|record| format!("{record:#}\n")).collect()
+}
+
+type Layout = fn(&[Value]) -> String;
+
+const LAYOUTS: [(&str, Layout); 7] = [
+    ("one per line", |records| records.iter().map(|record| format!("{record}\n")).collect()),
+    ("indented", indented),
+    ("array", |records| json!(records).to_string()),
+    ("indented array", |records| format!("{:#}", json!(records))),
+    ("array without its end", |records| {
+        json!(records).to_string().trim_end_matches(']').to_string() + ",{\"a"
+    }),
+    ("Windows", |records| indented(records).replace('\n', "\r\n")),
+    ("banner and cut-off records", |records| {
+        format!("==> Started\n{{\n  \"a\":\n{}{{\n  \"a", indented(records))
+    }),
+];
+
+#[test]
+fn the_same_events_give_the_same_story_in_every_form() {
+    type Writer<T> = fn(&Record, &str) -> T;
+    type Product<'a> = (&'a [&'a [Record]], Writer<String>, Writer<Value>, &'a [&'a str]);
+    let mongodb_text: Writer<String> = |record, _| text(record, "").replace("[INFO] ", "I REPL [thread]");
+    let products: [Product; 4] = [
+        (&HASHICORP, text, hashicorp_json, &TWO_SERVERS),
+        (&ETCD, text, plain_json, &TWO_SERVERS),
+        (&KAFKA, text, plain_json, &ONE_SERVER),
+        (&MONGODB, mongodb_text, mongodb_json, &ONE_SERVER),
+    ];
+    for (servers, to_text, to_json, expected) in products {
+        for logger in ["raft", "shop", ""] {
+            let text_file = |records: &&[Record]| records.iter().map(|it| to_text(it, logger)).collect();
+            let files: Vec<String> = servers.iter().map(text_file).collect();
+            assert_eq!(story(&files)[1..], *expected, "{files:#?}");
+
+            for (name, layout) in LAYOUTS {
+                let json_file = |records: &&[Record]| {
+                    layout(&records.iter().map(|it| to_json(it, logger)).collect::<Vec<_>>())
+                };
+                let files: Vec<String> = servers.iter().map(json_file).collect();
+                assert_eq!(story(&files)[1..], *expected, "{name}: {files:#?}");
+            }
+        }
+    }
+}
