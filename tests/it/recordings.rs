@@ -8,9 +8,13 @@ use model::promise::PromiseId::{
     self, CommittedStays, LeaderAppendsOnly, OneLeaderPerTerm, SameOrder, ServersKeepCommitted,
 };
 use model::rules::{CommitIndexRule, LogRule, Rule, Rules, Votes};
+use model::wire::ToWorker;
 use narration::TraceWriter;
 use recording::{File, Recording};
+use scene::ring_and_logs::{self, Focus, Viewport};
+use scene::slide::panels::Panels;
 use search::parallel_for_each;
+use tests::words;
 
 use crate::support::from_env;
 use crate::support::vendor_logs::{VENDORS, files};
@@ -118,4 +122,20 @@ fn trace_findings_agree_with_the_simulation() {
     }
     let common = [OneLeaderPerTerm, CommittedStays, SameOrder, ServersKeepCommitted].into();
     assert!(named.is_superset(&common), "the runs show only {named:?}");
+}
+
+#[test]
+fn an_unknown_term_is_not_drawn_as_a_number() {
+    let file = |name: &str, text: &str| File { name: name.to_string(), bytes: text.into() };
+    let leader = file("a.log", "10:00:01 raft: election won: term=3 tally=2");
+    let follower = file("b.log", "10:00:00 raft: entering follower state");
+    let mut recording = Recording::open(&[leader, follower]).expect("two logs");
+    let frame = recording.receive(ToWorker::State).into_done().frame;
+
+    let viewport = Viewport::of_slide(1_200.0, 600.0, Panels::ALL);
+    let picture = ring_and_logs::picture(&frame, viewport, Focus::default(), &words("en"));
+    for label in [">term 3<", ">term ?<", "B, follower, term unknown."] {
+        assert!(picture.contains(label), "{label}: {picture}");
+    }
+    assert!(!picture.contains("term 0"), "{picture}");
 }

@@ -185,6 +185,12 @@ impl Frame {
         leaders.max_by_key(|server| server.term)
     }
 
+    /// A server's term, unless this is a recording whose files do not show it.
+    pub fn known_term(&self, server: &Server) -> Option<u64> {
+        let is_unknown = self.recorded.as_ref().is_some_and(|it| it.unknown_terms.contains(&server.id));
+        if is_unknown { None } else { Some(server.term) }
+    }
+
     /// True if this server or machine is down.
     pub fn is_down(&self, id: ServerId) -> bool {
         self.servers.iter().any(|server| server.id == id && server.role == Role::Down)

@@ -5,6 +5,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::Line;
+use crate::ids::ServerId;
 use crate::promise::PromiseId;
 use crate::time::Time;
 use crate::words::Args;
@@ -33,6 +34,8 @@ pub struct Recorded {
     pub finding: Option<Finding>,
     /// The leader changes in this run, if the files are ordinary server logs.
     pub leader_changes: Vec<LeaderChange>,
+    /// The servers whose current term the files do not show. Their `term` is 0 or outdated.
+    pub unknown_terms: Vec<ServerId>,
     /// The servers' real names, and notes on what the parser had to skip or assume.
     pub remarks: Vec<LocalizedText>,
 }

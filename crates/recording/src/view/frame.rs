@@ -19,6 +19,7 @@ use crate::analysis::log_terms::UNKNOWN;
 use crate::analysis::server_state::ServerState;
 use crate::analysis::story::Turn;
 use crate::event::{Kind, Member, Message};
+use crate::parse::logs::Kind as LogKind;
 use crate::text::localized;
 
 /// The typical message delay in the simulation, for which the stage animation is tuned.
@@ -31,6 +32,10 @@ pub fn frame(recording: &Recording, lines: Vec<Line>, lines_reset: bool) -> Fram
     let Recording { upto, at, columns, .. } = recording;
     let run = recording.run();
     let server = |(id, member)| server(run, (id, member), *upto, *columns);
+    let servers: Vec<Server> = run.shown_servers.members().map(server).collect();
+    let log = recording.log.info.as_ref().map(|info| info.log);
+    let unknown_terms =
+        servers.iter().filter(|it| !is_term_known(it, &servers, log)).map(|it| it.id).collect();
     let majority = majority(run, *upto);
     let story = listed_story(run, *upto);
     let leader_changes: Vec<_> = story.iter().map(|turn| run.describe(turn, &recording.log)).collect();
@@ -40,7 +45,7 @@ pub fn frame(recording: &Recording, lines: Vec<Line>, lines_reset: bool) -> Fram
         at: *at,
         end: run.end(),
         event_count: *upto as u64,
-        servers: run.shown_servers.members().map(server).collect(),
+        servers,
         quorum: Some(Quorum { votes: majority, copies: majority, commit: None, stuck: None }),
         first_column: *columns,
         packets: packets(run, *upto, *at),
@@ -55,9 +60,27 @@ pub fn frame(recording: &Recording, lines: Vec<Line>, lines_reset: bool) -> Fram
             headline: headline(recording, &leader_changes),
             finding: recording.findings[recording.shown].first().cloned(),
             leader_changes,
+            unknown_terms,
             remarks: [&run.remarks(&recording.log), shortened.as_slice(), recording.file_remarks()].concat(),
         }),
         ..Frame::default()
+    }
+}
+
+/// Whether the files show a server's current term. `log` is `None` for a trace.
+fn is_term_known(server: &Server, all: &[Server], log: Option<LogKind>) -> bool {
+    let is_zero = server.term == 0;
+    match (log, server.role) {
+        (_, Role::Unknown) | (Some(_), Role::Down) if is_zero => false,
+        // These followers adopt a new leader's term without logging it.
+        (Some(LogKind::Hashicorp | LogKind::MongoDb), role) => {
+            let may_be_ahead =
+                |other: &Server| other.term > server.term || (other.role == Role::Leader && other.term == 0);
+            let may_be_outdated =
+                matches!(role, Role::Follower | Role::Unknown) && all.iter().any(may_be_ahead);
+            !is_zero && !may_be_outdated
+        }
+        _ => true,
     }
 }
 

@@ -1,7 +1,7 @@
 //! Labels and screen reader texts for the servers on the stage.
 
 use super::ServerShape;
-use crate::text::labels::{args, role};
+use crate::text::labels::{args, role, spoken_term};
 use model::words::{Words, plain};
 
 /// The screen reader description of a server: "Server A, leader, term 3, 5 entries, 4 committed".
@@ -9,7 +9,7 @@ pub fn server(server: &ServerShape, words: &Words) -> String {
     let args = args([
         ("server", plain(server.id)),
         ("role", plain(role(server.role, server.paused, words))),
-        ("term", plain(server.term)),
+        ("term", plain(spoken_term(server.is_term_known.then_some(server.term), words))),
         ("entries", plain(server.entries_total)),
         ("committed", plain(server.committed)),
     ]);

@@ -25,6 +25,8 @@ pub struct ServerShape {
     pub has_vote: bool,
     pub paused: bool,
     pub term: u64,
+    /// False in a recording whose files do not show the term.
+    pub is_term_known: bool,
     /// `None` unless the server is behind the newest term, or one of several leaders.
     pub shown_term: Option<u64>,
     pub face: Face,
@@ -69,6 +71,7 @@ impl ServerShape {
             has_vote: server.has_vote,
             paused: server.paused,
             term: server.term,
+            is_term_known: frame.known_term(server).is_some(),
             is_lone: frame.servers.len() == 1 && !is_outside_lesson(frame),
             queue: server.queue,
             inbox: server.inbox,
@@ -180,7 +183,7 @@ fn notable_term(frame: &Frame, server: &frame::Server) -> Option<u64> {
     let is_behind = frame.servers.iter().any(|other| is_running(other) && other.term > server.term);
     let leaders = frame.servers.iter().filter(|other| other.role == Role::Leader).count();
     let is_rival = server.role == Role::Leader && leaders > 1;
-    if is_behind || is_rival { Some(server.term) } else { None }
+    if is_behind || is_rival { frame.known_term(server) } else { None }
 }
 
 fn nearest_axis(Point { x, y }: Point) -> Point {

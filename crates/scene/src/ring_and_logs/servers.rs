@@ -75,7 +75,7 @@ fn with_term(canvas: &Canvas, server: &Server) -> Option<ServerShape> {
 
     // If the body has no room for the term, a leader or a candidate wears it at its corner.
     let wears_term = face == Face::Plain && matches!(server.role, Role::Leader | Role::Candidate);
-    let shown_term = if wears_term { Some(server.term) } else { None };
+    let shown_term = if wears_term { canvas.frame.known_term(server) } else { None };
     Some(ServerShape { face, shown_term, ..ServerShape::with_status(canvas.frame, server, at, stage.scale) })
 }
 
@@ -92,8 +92,9 @@ fn face(canvas: &Canvas, server: &Server, scale: f64) -> Face {
     } else if server.paused && !is_cited {
         captions.push(canvas.words.text("role.paused").to_string());
     }
-    captions.push(canvas.fill("term", server.term));
-    captions.push(server.term.to_string());
+    let term = crate::text::labels::term(canvas.frame.known_term(server));
+    captions.push(canvas.fill("term", &term));
+    captions.push(term);
 
     let width = 2.0 * (SERVER_HALF_SIZE * scale - CAPTION_PADDING);
     match captions.into_iter().find(|text| regular_width(text, FONT) <= width) {

@@ -71,7 +71,11 @@ pub(super) fn describe_role(frame: &Frame, server: &Server, words: &Words) -> St
         ("needed", plain(frame.quorum.as_ref().map_or(0, |quorum| quorum.votes))),
         ("entry", plain(server.durable_index)),
     ]);
+    let lacks_term = frame.known_term(server).is_none();
     let key = match (server.role, server.leader) {
+        (Role::Leader, _) if lacks_term => "inspect.leads-unknown-term",
+        (Role::Follower, _) if lacks_term => "inspect.follows-unknown-term",
+        (Role::Candidate, _) if lacks_term => "inspect.campaigns-unknown-term",
         (Role::Leader, _) => "inspect.leads",
         (Role::Follower, Some(_)) => "inspect.follows",
         (Role::Follower, None) => "inspect.knows-no-leader",
@@ -89,7 +93,7 @@ fn variables(frame: &Frame, server: &Server, words: &Words) -> Vec<Value> {
         frame.explanation().is_some_and(|it| it.server == server.id && it.previous_term.is_some());
     let vote = server.voted_for.map_or_else(|| words.text("raft.none").to_string(), |id| id.to_string());
     let mut values = vec![
-        Value::new("currentTerm", server.term).marked(has_new_term),
+        Value::new("currentTerm", labels::term(frame.known_term(server))).marked(has_new_term),
         Value::new("votedFor", vote).marked(has_changed(ChangeKind::Voted)),
     ];
     // These are kept only in memory, and recordings reveal no more than the first.

@@ -39,7 +39,11 @@ pub(super) fn center(frame: &Frame, layout: &Layout, packets: &[PacketShape]) ->
         return None;
     }
     let active = frame.servers.iter().filter(|server| matches!(server.role, Role::Leader | Role::Candidate));
-    Some(Center::Term { at: layout.middle, term: active.map(|server| server.term).max()?, size })
+    Some(Center::Term {
+        at: layout.middle,
+        term: active.filter_map(|server| frame.known_term(server)).max()?,
+        size,
+    })
 }
 
 pub(crate) fn paint(center: &Center, words: &Words) -> Shape {

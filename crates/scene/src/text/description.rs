@@ -4,7 +4,7 @@ use model::frame::{Client, DETAILED_CLIENTS_MAX, Entry, Frame, Link, Role, Serve
 use model::ids::{Endpoint, ServerId};
 use model::words::{Words, plain, word};
 
-use super::labels::{args, entry, money, record, role};
+use super::labels::{args, entry, money, record, role, spoken_term};
 use crate::queries::is_refused;
 use crate::queries::partition_groups;
 
@@ -73,7 +73,7 @@ pub(crate) fn describe_server(frame: &Frame, server: &Server, detail: Detail, wo
     let values = args([
         ("server", plain(server.id)),
         ("role", plain(role(server.role, server.paused, words))),
-        ("term", plain(server.term)),
+        ("term", plain(spoken_term(frame.known_term(server), words))),
     ]);
     let is_running = !matches!(server.role, Role::Down | Role::Unknown);
     let mut sentences =

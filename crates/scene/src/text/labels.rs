@@ -14,6 +14,16 @@ pub fn role(role: Role, paused: bool, words: &Words) -> String {
     if paused && role != Role::Down { format!("{name}, {}", words.text("role.paused")) } else { name }
 }
 
+/// A term as a label shows it. A recording may not reveal it.
+pub(crate) fn term(term: Option<u64>) -> String {
+    term.map_or_else(|| "?".to_string(), |term| term.to_string())
+}
+
+/// A term for screen readers, which skip a question mark.
+pub(crate) fn spoken_term(term: Option<u64>, words: &Words) -> String {
+    term.map_or_else(|| words.text("described.unknown-term").to_string(), |term| term.to_string())
+}
+
 /// A server's letter or a machine's name by itself, as in a heading: "A", "Web server 1".
 pub fn title(id: ServerId, words: &Words) -> String {
     match id.is_in_a_cluster() {
