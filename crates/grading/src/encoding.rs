@@ -1,5 +1,7 @@
 //! Decodes file names and texts, neither of which state their encoding.
 
+use std::borrow::Cow;
+
 use encoding_rs::{EUC_KR, Encoding, UTF_16BE, UTF_16LE, WINDOWS_1252};
 use model::text_file;
 use unicode_normalization::UnicodeNormalization;
@@ -37,14 +39,18 @@ fn decode_korean(bytes: &[u8]) -> Option<String> {
     text.flatten().map(String::from)
 }
 
-/// Decodes a text, removes a terminal's color codes and soft hyphens, and changes its line endings to `\n`.
-pub fn decode_text(bytes: &[u8]) -> String {
-    let text = match (unicode_encoding(bytes), std::str::from_utf8(bytes)) {
+/// Decodes a text in UTF-8, UTF-16, CP949 or, failing these, Windows-1252.
+pub fn decode(bytes: &[u8]) -> Cow<'_, str> {
+    match (unicode_encoding(bytes), std::str::from_utf8(bytes)) {
         (Some(encoding), _) => encoding.decode(bytes).0,
         (None, Ok(text)) => text.into(),
         (None, Err(_)) => decode_korean(bytes).map_or_else(|| WINDOWS_1252.decode(bytes).0, Into::into),
-    };
-    text_file::normalize(text).replace("\r\n", "\n").replace('\r', "\n").replace('\u{ad}', "")
+    }
+}
+
+/// Decodes a text, removes a terminal's color codes and soft hyphens, and changes its line endings to `\n`.
+pub fn decode_text(bytes: &[u8]) -> String {
+    text_file::normalize(decode(bytes)).replace("\r\n", "\n").replace('\r', "\n").replace('\u{ad}', "")
 }
 
 /// Detects a byte order mark, or UTF-16 without one, where every other byte of ASCII text is zero.

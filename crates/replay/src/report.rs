@@ -14,7 +14,6 @@ use driver::Driver;
 use driver::script::{self, Script};
 use model::frame::{Frame, Line, Verdict};
 use model::rules::{Rule, Rules};
-use model::text_file;
 use model::time::Time;
 use model::wire::{FromWorker, Start, ToWorker};
 use model::words::Words;
@@ -93,7 +92,7 @@ pub fn read(sources: &[String], has_limits: bool) -> Result<Source> {
     }
     let files = log_files::read(sources)?;
     let bytes = &files[0].bytes;
-    let text = decode_text(&bytes[..bytes.len().min(share::FILE_BYTES_MAX)]);
+    let text = grading::decode(&bytes[..bytes.len().min(share::FILE_BYTES_MAX)]);
     let is_script = script::is_script(&text);
     // A title such as "logs from /var/log" begins like a script.
     if is_script
@@ -112,8 +111,9 @@ pub fn read(sources: &[String], has_limits: bool) -> Result<Source> {
     }
     if is_script {
         let words = english()?;
-        let script = Script::read_solving(&decode_text(bytes), &|logs| solver::script::of_text(logs, &words))
-            .map_err(|reason| named(source, reason))?;
+        let script =
+            Script::read_solving(&grading::decode(bytes), &|logs| solver::script::of_text(logs, &words))
+                .map_err(|reason| named(source, reason))?;
         return Ok(Source::Script(if has_limits { script } else { script.without_limits() }));
     }
     match share::open(&text) {
@@ -143,10 +143,6 @@ fn has_run(text: &str) -> bool {
 fn open_recording(sources: &[String], files: &[File]) -> Result<Source> {
     let recording = Recording::open(files).map_err(|why| log_files::refusal(sources, &why))?;
     Ok(Source::Recording(Box::new(recording)))
-}
-
-pub fn decode_text(bytes: &[u8]) -> String {
-    text_file::decode(bytes).into_owned()
 }
 
 /// Plays a run up to `start.at`. Returns the event list and the last frame.

@@ -9,7 +9,6 @@ use solver::sentences::Sentences;
 use solver::{Picture, Verdict};
 
 use crate::english_texts::english;
-use crate::report::decode_text;
 use crate::{Outcome, print, print_stderr};
 
 pub const EXAMPLES: &str = "\
@@ -83,5 +82,5 @@ fn standard_input() -> Result<String> {
         .take(4 * solver::BYTES_MAX as u64)
         .read_to_end(&mut bytes)
         .context("cannot read standard input")?;
-    Ok(decode_text(&bytes))
+    Ok(grading::decode(&bytes).into_owned())
 }

@@ -375,6 +375,19 @@ fn temporary_file(name: &str, text: &str) -> String {
 }
 
 #[test]
+fn tables_and_scripts_may_be_in_cp949() {
+    let path = format!("{}/cp949.txt", env!("CARGO_TARGET_TMPDIR"));
+    // These four bytes are the word 서버.
+    fs::write(&path, b"# \xbc\xad\xb9\xf6\nworld\n").expect("a file");
+    let (code, output) = replay(&[&path]);
+    assert!(code == Some(0) && output.starts_with("# 서버\n"), "{output}");
+
+    fs::write(&path, b"\xbc\xad\xb9\xf6,1,2\nA,1,1\nB,1,1\nC,1,\n").expect("a file");
+    let (code, output) = replay_in(env!("CARGO_TARGET_TMPDIR"), &["solve", "-", "<", "cp949.txt"]);
+    assert_eq!(code, Some(0), "{output}");
+}
+
+#[test]
 fn a_short_link_has_the_limits_of_a_saved_run() {
     let options = vec![("election-ms".to_string(), 10)];
     let start = Start { options, at: share::TIME_MAX, ..Start::default() };
