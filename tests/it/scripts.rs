@@ -53,7 +53,8 @@ fn a_script_that_cannot_be_opened_says_why_and_the_run_goes_on() {
     assert!(
         open(&format!("world\n{}", "under quorum=one\n".repeat(101))).contains("at most 100 `under` lines")
     );
-    assert!(open(&format!("world\n{}", "heal-all\n".repeat(2_001))).contains("at most 2000 actions"));
+    let too_many = open(&format!("world\n{}", "heal-all\n".repeat(3_000)));
+    assert!(too_many.starts_with("line 2002: a run holds at most 2000 actions"), "{too_many}");
     assert_eq!(driver.receive(ToWorker::State), before);
 }
 

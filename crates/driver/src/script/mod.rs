@@ -213,14 +213,18 @@ impl Script {
     ///
     /// If the script lasts too long, or has more actions than a run can hold.
     pub fn checked_run(&self) -> std::result::Result<(Start, Vec<String>), Unplayable> {
-        let mut player = Player::new(self, &[], true).play();
+        let mut player = Player::new(self, &[], true);
+        for (line, step) in self.blocks.iter().flat_map(|block| &block.lines) {
+            // A refused command has no effect, and the script goes on.
+            let _ = player.step(line, step);
+            if player.commands.len() > COMMANDS_MAX {
+                let why = format!("a run holds at most {COMMANDS_MAX} actions, and this script has more");
+                return Err(Unplayable::TooManyActions(line.error_message(&why)));
+            }
+        }
         player.finish_instant();
         match player.overrun {
             Some(overrun) => Err(Unplayable::TooLong(self.overrun_message(&overrun), overrun.1)),
-            None if player.commands.len() > COMMANDS_MAX => Err(Unplayable::TooManyActions(format!(
-                "a run holds at most {COMMANDS_MAX} actions, and this script has {}",
-                player.commands.len()
-            ))),
             None => {
                 // A run delays some commands by a millisecond, so only the script's own timing can fault it.
                 let failures = if player.failures.is_empty() {
