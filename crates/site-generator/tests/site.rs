@@ -174,7 +174,8 @@ fn a_site_with_a_url_can_be_found_and_embedded() {
 /// of `p`.
 #[test]
 fn nested_rules_do_not_begin_with_an_element_name() {
-    for file in fs::read_dir(Path::new(ROOT).join("www/css")).unwrap() {
+    let folders = ["www/css", "www/css/layout"];
+    for file in folders.iter().flat_map(|folder| fs::read_dir(Path::new(ROOT).join(folder)).unwrap()) {
         let file = file.unwrap().path();
         if file.extension().is_none_or(|extension| extension != "css") {
             continue;
