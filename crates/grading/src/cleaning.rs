@@ -6,7 +6,7 @@ use model::decisions::SIGNATURES;
 
 use crate::formats::Document;
 
-pub fn clean(document: &Document) -> String {
+pub(crate) fn clean(document: &Document) -> String {
     let text = without_false_block_comments(&normalize_line_breaks(&document.text));
     let (mut cleaned, mut prefix) = (String::with_capacity(text.len()), None);
     for line in text.split_inclusive('\n') {

@@ -10,7 +10,7 @@ use unicode_normalization::UnicodeNormalization;
 const CP437: &str = "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑ";
 
 /// Decodes one component of a path. The result is composed (NFC), so that it matches a class list.
-pub fn decode_name(bytes: &[u8]) -> String {
+pub(crate) fn decode_name(bytes: &[u8]) -> String {
     let utf8 = std::str::from_utf8(bytes).ok();
     if let Some(name) = utf8.filter(|name| !is_misread_korean(name)) {
         return name.nfc().collect();
@@ -49,7 +49,7 @@ pub fn decode(bytes: &[u8]) -> Cow<'_, str> {
 }
 
 /// Decodes a text, removes a terminal's color codes and soft hyphens, and changes its line endings to `\n`.
-pub fn decode_text(bytes: &[u8]) -> String {
+pub(crate) fn decode_text(bytes: &[u8]) -> String {
     text_file::normalize(decode(bytes)).replace("\r\n", "\n").replace('\r', "\n").replace('\u{ad}', "")
 }
 
@@ -67,7 +67,7 @@ fn unicode_encoding(bytes: &[u8]) -> Option<&'static Encoding> {
 }
 
 /// Whether a file that begins with `head` is something other than text.
-pub fn is_binary(head: &[u8]) -> bool {
+pub(crate) fn is_binary(head: &[u8]) -> bool {
     let text = decode_text(head);
     // Some programs pad a text with zeros.
     let unpadded = text.trim_end_matches('\0');

@@ -15,13 +15,13 @@ const SHARE_BYTES_MIN: usize = 16;
 const CANDIDATES_MAX: usize = 100;
 
 #[derive(Default)]
-pub struct LinkReader {
+pub(crate) struct LinkReader {
     decoded: usize,
 }
 
 impl LinkReader {
     /// Returns the code of each link in `text`, or the reason why it has none.
-    pub fn read(&mut self, text: &str) -> Vec<Result<&'static str, Reason>> {
+    pub(crate) fn read(&mut self, text: &str) -> Vec<Result<&'static str, Reason>> {
         let starts = text.match_indices('v').map(|(at, _)| at).filter(|at| is_candidate(text, *at));
         let starts: Vec<usize> = starts.take(CANDIDATES_MAX - self.decoded).collect();
         self.decoded += starts.len();

@@ -10,17 +10,17 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The student's name and participant number.
-pub fn moodle(file: &str) -> Option<&str> {
+pub(crate) fn moodle(file: &str) -> Option<&str> {
     file.split_once("_assignsubmission").map(|(student, _)| student)
 }
 
 /// Whether this holds a teacher's feedback, which Moodle names like the submission that it belongs to.
-pub fn is_moodle_feedback(file: &str) -> bool {
+pub(crate) fn is_moodle_feedback(file: &str) -> bool {
     file.contains("_assignfeedback_")
 }
 
 /// The student's name and ID, which Canvas joins without a separator. It drops non-ASCII letters.
-pub fn canvas_quiz(file: &str) -> Option<&str> {
+pub(crate) fn canvas_quiz(file: &str) -> Option<&str> {
     let is_id = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
     let (student, rest) = file.split_once("_question_")?;
     let (question, rest) = rest.split_once('_')?;
@@ -30,13 +30,13 @@ pub fn canvas_quiz(file: &str) -> Option<&str> {
 }
 
 /// Whether a platform chose this name, and nobody would choose it by accident.
-pub fn is_unmistakable(file: &str) -> bool {
+pub(crate) fn is_unmistakable(file: &str) -> bool {
     moodle(file).is_some()
         || canvas_quiz(file).is_some()
         || blackboard(file).is_some_and(|name| name.word == "attempt")
 }
 
-pub struct CanvasName<'a> {
+pub(crate) struct CanvasName<'a> {
     /// `anon` if the assignment is graded anonymously. Empty if the name has no letter that Canvas keeps.
     name: &'a str,
     user: &'a str,
@@ -45,7 +45,7 @@ pub struct CanvasName<'a> {
     upload: &'a str,
 }
 
-pub fn canvas(file: &str) -> Option<CanvasName<'_>> {
+pub(crate) fn canvas(file: &str) -> Option<CanvasName<'_>> {
     split_canvas(file, true)
 }
 
@@ -81,7 +81,7 @@ fn split_canvas(file: &str, has_numbered_groups: bool) -> Option<CanvasName<'_>>
 }
 
 /// Leaves out repeated uploads of a file, which Canvas renames from `a.txt` to `a-1.txt`, `a-2.txt` etc.
-pub fn canvas_originals<'a>(files: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
+pub(crate) fn canvas_originals<'a>(files: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
     let mut uploads = BTreeMap::<_, BTreeMap<u8, Vec<&str>>>::new();
     for (file, name) in files.filter_map(|file| Some((file, canvas(file)?))) {
         let (stem, extension) = name.upload.rsplit_once('.').unwrap_or((name.upload, ""));
@@ -96,7 +96,7 @@ pub fn canvas_originals<'a>(files: impl Iterator<Item = &'a str>) -> Vec<&'a str
 ///
 /// Names such as `kim_2026_3_hw.txt` have the same form, so the result is empty unless the IDs are
 /// consistent.
-pub fn canvas_students<'a>(files: &[&'a str]) -> BTreeMap<&'a str, String> {
+pub(crate) fn canvas_students<'a>(files: &[&'a str]) -> BTreeMap<&'a str, String> {
     let readings =
         [true, false].map(|has_numbered_groups| consistent_canvas_students(files, has_numbered_groups));
     // The wrong reading takes file IDs for users, and so makes a student of every file.
@@ -129,7 +129,7 @@ fn consistent_canvas_students<'a>(
     Some(parsed.iter().map(|(file, name)| (*file, student(name))).collect())
 }
 
-pub struct BlackboardName<'a> {
+pub(crate) struct BlackboardName<'a> {
     /// The assignment and the user name. Both may contain underscores.
     pub owner: &'a str,
     /// "attempt", in the language of the course.
@@ -139,7 +139,7 @@ pub struct BlackboardName<'a> {
     pub is_receipt: bool,
 }
 
-pub fn blackboard(file: &str) -> Option<BlackboardName<'_>> {
+pub(crate) fn blackboard(file: &str) -> Option<BlackboardName<'_>> {
     const TIME: &str = "0000-00-00-00-00-00";
     file.match_indices('_').find_map(|(at, _)| {
         let (time, rest) = file[at + 1..].split_at_checked(TIME.len())?;
@@ -152,7 +152,7 @@ pub fn blackboard(file: &str) -> Option<BlackboardName<'_>> {
 
 /// Parses the files that Blackboard named. A translation of "attempt" counts only if it is the same in
 /// all names, because otherwise it is probably a student's name.
-pub fn blackboard_files<'a>(files: &[&'a str]) -> BTreeMap<&'a str, BlackboardName<'a>> {
+pub(crate) fn blackboard_files<'a>(files: &[&'a str]) -> BTreeMap<&'a str, BlackboardName<'a>> {
     let mut parsed: BTreeMap<_, _> =
         files.iter().filter_map(|file| Some((*file, blackboard(file)?))).collect();
     let words: BTreeSet<&str> = parsed.values().map(|name| name.word).collect();
@@ -163,7 +163,7 @@ pub fn blackboard_files<'a>(files: &[&'a str]) -> BTreeMap<&'a str, BlackboardNa
 
 /// The user name of each owner. A receipt begins with `Name: Full Name (user)`. Without one, the user
 /// name is what remains after the prefix that all owners share.
-pub fn blackboard_users<'a>(receipts: &BTreeMap<&'a str, String>) -> BTreeMap<&'a str, &'a str> {
+pub(crate) fn blackboard_users<'a>(receipts: &BTreeMap<&'a str, String>) -> BTreeMap<&'a str, &'a str> {
     let (Some(first), Some(last)) = (receipts.keys().next(), receipts.keys().next_back()) else {
         return BTreeMap::new();
     };

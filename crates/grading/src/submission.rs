@@ -15,7 +15,7 @@ use crate::links::LinkReader;
 use crate::problem::{Problem, Reason};
 use crate::unpack::for_each_document;
 
-pub struct Submission {
+pub(crate) struct Submission {
     pub name: String,
     /// The submitted functions, by their index in `SIGNATURES`.
     pub functions: BTreeMap<usize, Function>,
@@ -27,7 +27,7 @@ pub struct Submission {
     pub hint: Option<Problem>,
 }
 
-pub struct Function {
+pub(crate) struct Function {
     /// `None` if no version of the function compiles, or if different ones do.
     pub source: Option<String>,
     /// Why a version cannot be read.
@@ -58,7 +58,7 @@ struct Collector {
 }
 
 impl Submission {
-    pub fn read(name: String, files: Vec<File>) -> Submission {
+    pub(crate) fn read(name: String, files: Vec<File>) -> Submission {
         let mut collector = Collector::default();
         let unreadable = for_each_document(files, &mut |path, document| collector.add(path, document));
         let Collector { from_files: mut versions, from_links, mut problems, .. } = collector;

@@ -9,7 +9,10 @@ use crate::problem::{Problem, Reason};
 
 /// Passes each document with its path to `on_document`, and returns the problems of the other files.
 /// Only one document is in memory at a time.
-pub fn for_each_document(files: Vec<File>, on_document: &mut dyn FnMut(&str, Document)) -> Vec<Problem> {
+pub(crate) fn for_each_document(
+    files: Vec<File>,
+    on_document: &mut dyn FnMut(&str, Document),
+) -> Vec<Problem> {
     let mut unpacker =
         Unpacker { on_document, problems: Vec::new(), files: 0, bytes_left: limits::UNPACKED_BYTES };
     unpacker.read_all(files, 0);

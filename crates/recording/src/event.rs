@@ -4,37 +4,37 @@
 use model::frame::{MessageKind, Role};
 
 /// A server, as an index into `Log::names`.
-pub type Member = u8;
+pub(crate) type Member = u8;
 
 /// A set of servers, as a bit mask.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Members(u64);
+pub(crate) struct Members(u64);
 
 impl Members {
     /// The maximum number of servers in a recording.
-    pub const MAX: usize = 64;
+    pub(crate) const MAX: usize = 64;
 
-    pub fn add(&mut self, member: Member) {
+    pub(crate) fn add(&mut self, member: Member) {
         self.0 |= 1 << member;
     }
 
-    pub fn join(&mut self, others: Members) {
+    pub(crate) fn join(&mut self, others: Members) {
         self.0 |= others.0;
     }
 
-    pub fn without(self, others: Members) -> Members {
+    pub(crate) fn without(self, others: Members) -> Members {
         Members(self.0 & !others.0)
     }
 
-    pub fn has(self, member: Member) -> bool {
+    pub(crate) fn has(self, member: Member) -> bool {
         self.0 & (1 << member) != 0
     }
 
-    pub fn overlaps(self, others: Members) -> bool {
+    pub(crate) fn overlaps(self, others: Members) -> bool {
         self.0 & others.0 != 0
     }
 
-    pub fn count(self) -> u32 {
+    pub(crate) fn count(self) -> u32 {
         self.0.count_ones()
     }
 }
@@ -49,7 +49,7 @@ impl FromIterator<Member> for Members {
 
 /// A server's state at one point in time, with the message that it was sending or had just received.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Event {
+pub(crate) struct Event {
     /// The timestamp, in microseconds.
     pub at: i64,
     /// Without one, `at` only places the line among the others.
@@ -78,7 +78,7 @@ pub struct Event {
 
 impl Event {
     /// Returns all servers that this event mentions, including its own.
-    pub fn mentioned_servers(&self) -> Members {
+    pub(crate) fn mentioned_servers(&self) -> Members {
         let ends = self.message.iter().flat_map(|message| [message.from, message.to]);
         let named = self.hint.and_then(|hint| hint.server().copied());
         let others = [self.vote, self.leader, named, self.symptom.and_then(|symptom| symptom.other)];
@@ -89,7 +89,7 @@ impl Event {
     }
 
     /// The other server that this line shows to be the leader.
-    pub fn named_leader(&self) -> Option<Member> {
+    pub(crate) fn named_leader(&self) -> Option<Member> {
         match self.hint? {
             Hint::Leader(leader) => Some(leader),
             Hint::StepsDown => self.leader.filter(|leader| *leader != self.server),
@@ -99,14 +99,14 @@ impl Event {
 
     /// Returns the candidate that this server voted for. An outgoing vote takes precedence over the
     /// state, which may have changed by the time the reply is sent.
-    pub fn votes_for(&self) -> Option<Member> {
+    pub(crate) fn votes_for(&self) -> Option<Member> {
         let answer = self.message.filter(|message| self.kind == Kind::Sends && message.grants_vote());
         answer.map(|answer| answer.to).or(self.vote)
     }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub(crate) enum Kind {
     /// The server has just started. etcd reports this before it has loaded its term and vote from disk.
     Starts,
     /// A local event that no message caused, such as a timeout.
@@ -120,7 +120,7 @@ pub enum Kind {
 
 /// What a line of a vendor log says about leadership, beyond the state of its server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Hint<Server = Member> {
+pub(crate) enum Hint<Server = Member> {
     /// The server starts an election or a pre-vote.
     Campaigns,
     /// The server was the leader until now.
@@ -134,7 +134,7 @@ pub enum Hint<Server = Member> {
 }
 
 impl<Server> Hint<Server> {
-    pub fn server(&self) -> Option<&Server> {
+    pub(crate) fn server(&self) -> Option<&Server> {
         match self {
             Hint::Leader(server) | Hint::NotLeader(server) => Some(server),
             Hint::Campaigns | Hint::StepsDown | Hint::NoLeader => None,
@@ -142,7 +142,7 @@ impl<Server> Hint<Server> {
     }
 
     /// Replaces the server that the hint names.
-    pub fn with_server<Other>(&self, server: Option<Other>) -> Option<Hint<Other>> {
+    pub(crate) fn with_server<Other>(&self, server: Option<Other>) -> Option<Hint<Other>> {
         Some(match self {
             Hint::Campaigns => Hint::Campaigns,
             Hint::StepsDown => Hint::StepsDown,
@@ -155,7 +155,7 @@ impl<Server> Hint<Server> {
 
 /// A problem or operator action that a server logs. Symptoms are used to explain leader changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Symptom<Server = Member> {
+pub(crate) struct Symptom<Server = Member> {
     pub kind: SymptomKind,
     /// The duration in microseconds, if the line gives it.
     pub duration_us: Option<i64>,
@@ -163,7 +163,7 @@ pub struct Symptom<Server = Member> {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum SymptomKind {
+pub(crate) enum SymptomKind {
     SlowDisk,
     SlowRequest,
     /// The leader sent its heartbeats late.
@@ -193,7 +193,7 @@ pub enum SymptomKind {
 
 impl SymptomKind {
     /// The name used in text keys.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             SymptomKind::SlowDisk => "slow-disk",
             SymptomKind::SlowRequest => "slow-request",
@@ -215,7 +215,7 @@ impl SymptomKind {
 
 /// The fields of a message that are needed to pair its send with its receipt and to follow its effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Message {
+pub(crate) struct Message {
     pub from: Member,
     pub to: Member,
     /// The sender's sequence number, or 0 if the file has none.
@@ -229,25 +229,25 @@ pub struct Message {
 }
 
 impl Message {
-    pub fn is_from_leader(self) -> bool {
+    pub(crate) fn is_from_leader(self) -> bool {
         matches!(self.kind, MessageKind::Append | MessageKind::Heartbeat | MessageKind::Snapshot)
     }
 
-    pub fn grants_vote(self) -> bool {
+    pub(crate) fn grants_vote(self) -> bool {
         let is_vote = self.kind == MessageKind::VoteAnswer && !self.is_refused;
         is_vote && self.term > 0 && self.from != self.to
     }
 
     /// Returns the index up to which a successful append reply acknowledges the leader's log, or 0 for
     /// any other message.
-    pub fn acknowledged_index(self) -> u64 {
+    pub(crate) fn acknowledged_index(self) -> u64 {
         let is_yes = self.kind == MessageKind::AppendAnswer && !self.is_refused;
         if is_yes { self.index.saturating_add(self.entries) } else { 0 }
     }
 
     /// Returns the key by which a send is paired with its receipt. If the message has a sequence number,
     /// only that and the endpoints count; otherwise all fields must match.
-    pub fn pairing_key(self) -> Message {
+    pub(crate) fn pairing_key(self) -> Message {
         match self.id {
             0 => self,
             _ => Message {

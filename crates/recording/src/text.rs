@@ -3,13 +3,13 @@
 use model::frame::recording::LocalizedText;
 use model::words::{Args, plain};
 
-pub fn localized(text: &str, args: &[(&str, String)]) -> LocalizedText {
+pub(crate) fn localized(text: &str, args: &[(&str, String)]) -> LocalizedText {
     let args: Args = args.iter().map(|(name, value)| (name.to_string(), plain(value))).collect();
     LocalizedText { text: format!("recording.{text}"), args }
 }
 
 /// Formats microseconds as seconds, such as `1.2` or `0.25`.
-pub fn format_seconds(us: i64) -> String {
+pub(crate) fn format_seconds(us: i64) -> String {
     let digits = if us < 1_000_000 { 2 } else { 1 };
     let text = format!("{:.digits$}", us as f64 / 1e6);
     text.trim_end_matches('0').trim_end_matches('.').to_string()

@@ -7,7 +7,7 @@ const PIXELS_PER_UNIT: [(&str, f32); 7] =
     [("px", 1.0), ("pt", 96.0 / 72.0), ("rem", 16.0), ("em", 16.0), ("in", 96.0), ("cm", 37.8), ("mm", 3.78)];
 
 /// `style` is the value of an HTML element's attribute.
-pub fn of_style(style: &str) -> usize {
+pub(super) fn of_style(style: &str) -> usize {
     let left = |declaration: &str| {
         let (property, value) = declaration.split_once(':')?;
         let mut lengths = value.split_whitespace();
@@ -28,7 +28,7 @@ pub fn of_style(style: &str) -> usize {
 }
 
 /// Word measures in twentieths of a point.
-pub fn of_twips(twips: &str) -> usize {
+pub(super) fn of_twips(twips: &str) -> usize {
     spaces(twips.parse::<f32>().unwrap_or(0.0) / 15.0)
 }
 

@@ -9,7 +9,7 @@ use crate::problem::Reason;
 /// The parser's result is a tree, which is dropped recursively. This bounds its depth.
 const PARTS_MAX: usize = 200;
 
-pub fn is_mail(path: &str, bytes: &[u8]) -> bool {
+pub(crate) fn is_mail(path: &str, bytes: &[u8]) -> bool {
     let name_length = bytes.iter().take_while(|byte| byte.is_ascii_alphanumeric() || **byte == b'-').count();
     let starts_with_header = bytes[name_length..].starts_with(b": ") || bytes.starts_with(b"From ");
     let lines = bytes.split(|byte| *byte == b'\n');
@@ -22,7 +22,7 @@ fn is_content_type(line: &[u8]) -> bool {
 }
 
 /// Returns the body and the attachments.
-pub fn read(bytes: &[u8]) -> Result<(Document, Vec<File>), Reason> {
+pub(crate) fn read(bytes: &[u8]) -> Result<(Document, Vec<File>), Reason> {
     if bytes.split(|byte| *byte == b'\n').filter(|line| is_content_type(line.trim_ascii())).count()
         > PARTS_MAX
     {

@@ -6,7 +6,7 @@ use html_escape::decode_html_entities;
 use super::indentation;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Dialect {
+pub(super) enum Dialect {
     /// As in a browser: outside `<pre>`, each sequence of whitespace is one space. Pasted code keeps its
     /// lines.
     Html,
@@ -90,7 +90,7 @@ struct Converter {
     blocks: Vec<(String, usize)>,
 }
 
-pub fn to_text(markup: &str, dialect: Dialect) -> String {
+pub(super) fn to_text(markup: &str, dialect: Dialect) -> String {
     let mut converter = Converter { is_after_space: true, ..Converter::default() };
     let mut rest = markup;
     while let Some(at) = find_tag(rest, dialect) {

@@ -1,7 +1,7 @@
 //! Recognizes file formats, and converts those that can be read reliably to plain text.
 
 mod indentation;
-pub mod mail;
+pub(crate) mod mail;
 mod markup;
 mod rtf;
 
@@ -10,7 +10,7 @@ use crate::file::File;
 use markup::Dialect;
 
 /// The bytes at the start of a file that are enough to recognize zip files and binary data.
-pub const HEAD_BYTES: u64 = 4_096;
+pub(crate) const HEAD_BYTES: u64 = 4_096;
 
 const READABLE: [&str; 24] = [
     "txt", "text", "md", "markdown", "rs", "go", "py", "java", "js", "ts", "c", "cpp", "log", "html", "htm",
@@ -28,20 +28,20 @@ fn extension(path: &str) -> String {
     path.rsplit_once('.').map(|(_, extension)| extension.to_lowercase()).unwrap_or_default()
 }
 
-pub fn has_unreadable_extension(path: &str) -> bool {
+pub(crate) fn has_unreadable_extension(path: &str) -> bool {
     UNREADABLE.contains(&extension(path).as_str())
 }
 
-pub fn has_known_extension(path: &str) -> bool {
+pub(crate) fn has_known_extension(path: &str) -> bool {
     has_unreadable_extension(path) || READABLE.contains(&extension(path).as_str())
 }
 
-pub fn is_zip(head: &[u8]) -> bool {
+pub(crate) fn is_zip(head: &[u8]) -> bool {
     head.starts_with(b"PK\x03\x04") || head.starts_with(b"PK\x05\x06")
 }
 
 /// The kind of a zip file.
-pub enum Package<'a> {
+pub(crate) enum Package<'a> {
     Archive,
     /// A Word, OpenDocument or Hangul document, with the XML files that hold its text and links.
     Document(Vec<&'a File>),
@@ -49,7 +49,7 @@ pub enum Package<'a> {
     Other,
 }
 
-pub fn package(files: &[File]) -> Package<'_> {
+pub(crate) fn package(files: &[File]) -> Package<'_> {
     if !files
         .iter()
         .any(|file| ["[Content_Types].xml", "mimetype", "word/document.xml"].contains(&&*file.path))
@@ -63,7 +63,7 @@ pub fn package(files: &[File]) -> Package<'_> {
 }
 
 /// The contents of one file.
-pub struct Document {
+pub(crate) struct Document {
     pub text: String,
     /// Whether the text comes from a program that capitalizes the start of each paragraph.
     pub is_autocorrected: bool,
@@ -72,11 +72,11 @@ pub struct Document {
 }
 
 impl Document {
-    pub fn plain(text: String) -> Document {
+    pub(crate) fn plain(text: String) -> Document {
         Document { text, is_autocorrected: false, source: String::new() }
     }
 
-    pub fn from_xml(source: String) -> Document {
+    pub(crate) fn from_xml(source: String) -> Document {
         Document { text: markup::to_text(&source, Dialect::Xml), is_autocorrected: true, source }
     }
 
@@ -87,7 +87,7 @@ impl Document {
     }
 
     /// Converts plain text, HTML, XML or RTF.
-    pub fn from_bytes(path: &str, bytes: &[u8]) -> Document {
+    pub(crate) fn from_bytes(path: &str, bytes: &[u8]) -> Document {
         let text = decode_text(bytes);
         if bytes.starts_with(b"{\\rtf") {
             return Document { text: rtf::to_text(bytes), is_autocorrected: true, source: text };

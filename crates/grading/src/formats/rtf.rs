@@ -25,7 +25,7 @@ struct Converter {
     skip: u8,
 }
 
-pub fn to_text(mut rest: &[u8]) -> String {
+pub(super) fn to_text(mut rest: &[u8]) -> String {
     let group = Group { is_destination: false, is_deleted: false, replacement_length: 1 };
     let mut converter =
         Converter { text: String::new(), pending: Vec::new(), encoding: WINDOWS_1252, group, skip: 0 };

@@ -26,7 +26,7 @@ fn link(code: &str) -> String {
 }
 
 /// Files that each contain a correct `is_majority`, and often a wrong one that is deleted or a comment.
-pub fn correct_files() -> Vec<(&'static str, Vec<u8>)> {
+pub(crate) fn correct_files() -> Vec<(&'static str, Vec<u8>)> {
     let commented = format!("{HEAD}\n    // 과반수, no }} here\n    count > servers / 2\n}}\n");
     let utf16 = |text: &str, bytes: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(bytes).collect();
     let texts = [

@@ -16,7 +16,7 @@ use crate::event::{Event, Kind, Member, Members, Message};
 use crate::text::localized;
 
 /// The promises that a recording can be checked against.
-pub const CHECKED: [PromiseId; 9] = [
+pub(crate) const CHECKED: [PromiseId; 9] = [
     PromiseId::OneLeaderPerTerm,
     PromiseId::OneVotePerTerm,
     PromiseId::LeaderAppendsOnly,
@@ -30,7 +30,7 @@ pub const CHECKED: [PromiseId; 9] = [
 
 /// Promises that every Raft must keep, but whose checks need commands or client responses. A recording
 /// can at most show that one of them broke, never that it was kept.
-pub const UNCHECKABLE: [PromiseId; 6] = [
+pub(crate) const UNCHECKABLE: [PromiseId; 6] = [
     PromiseId::LogsMatch,
     PromiseId::SameOrder,
     PromiseId::DoneIsKept,
@@ -44,7 +44,7 @@ const RECENT_TERMS: usize = 64;
 
 /// How a promise was broken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ViolationKind {
+pub(crate) enum ViolationKind {
     /// Two servers lead the same term. `witness` is a server that voted for both.
     TwoLeaders {
         term: u64,
@@ -111,7 +111,7 @@ pub enum ViolationKind {
 }
 
 impl ViolationKind {
-    pub fn promise(self) -> PromiseId {
+    pub(crate) fn promise(self) -> PromiseId {
         match self {
             ViolationKind::TwoLeaders { .. } => PromiseId::OneLeaderPerTerm,
             ViolationKind::TwoVotes { .. } => PromiseId::OneVotePerTerm,
@@ -129,7 +129,7 @@ impl ViolationKind {
     }
 
     /// Describes the violation in one sentence. `name` returns a server's display name.
-    pub fn describe(self, name: impl Fn(Member) -> String) -> LocalizedText {
+    pub(crate) fn describe(self, name: impl Fn(Member) -> String) -> LocalizedText {
         let number = |number: u64| number.to_string();
         match self {
             ViolationKind::TwoLeaders { term, leaders: [one, other], .. } => {
@@ -181,7 +181,7 @@ impl ViolationKind {
     }
 
     /// Returns the slug of the page about the bug that typically causes this violation, if there is one.
-    pub fn page(self) -> Option<&'static str> {
+    pub(crate) fn page(self) -> Option<&'static str> {
         Some(match self {
             ViolationKind::TwoLeaders { .. } | ViolationKind::TwoVotes { .. } => "two-leaders-in-one-term",
             ViolationKind::TruncatesCommitted { .. } => "committed-entries-disappear-from-a-follower",
@@ -198,7 +198,7 @@ impl ViolationKind {
 
 /// A violation, with the indexes of the events that prove it in ascending order.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Violation {
+pub(crate) struct Violation {
     pub kind: ViolationKind,
     pub proof: Vec<usize>,
 }
@@ -208,7 +208,7 @@ type Vote = (Member, usize);
 
 /// The state of all checks. It receives each event together with the server's state before and after.
 #[derive(Default)]
-pub struct Checker {
+pub(crate) struct Checker {
     /// Some implementations overwrite their vote with the leader's name as soon as they hear from the
     /// leader.
     may_name_leader: bool,
@@ -243,13 +243,13 @@ pub struct Checker {
 }
 
 impl Checker {
-    pub fn new(may_name_leader: bool) -> Checker {
+    pub(crate) fn new(may_name_leader: bool) -> Checker {
         Checker { may_name_leader, ..Checker::default() }
     }
 
     /// Checks one event. `before` is `None` for a server's first event. `is_paired` is true if the files
     /// contain both the send and the receipt of the message.
-    pub fn check_event(
+    pub(crate) fn check_event(
         &mut self,
         nth: usize,
         event: &Event,
@@ -536,7 +536,7 @@ impl Checker {
     }
 
     /// Returns the violations, worst first, and the promises that the run actually exercised.
-    pub fn finish(mut self) -> (Vec<Violation>, Vec<PromiseId>) {
+    pub(crate) fn finish(mut self) -> (Vec<Violation>, Vec<PromiseId>) {
         let is_unclear = self.resolve_doubtful_votes();
         let rank = |promise| match promise {
             PromiseId::OneLeaderPerTerm => 0,

@@ -31,7 +31,7 @@ const ANNOUNCEMENT_US: i64 = 100_000;
 
 /// An election win, with its likely reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LeaderChange {
+pub(crate) struct LeaderChange {
     /// The index of the event that shows the new leader.
     pub nth: usize,
     pub leader: Member,
@@ -60,14 +60,14 @@ enum Reason {
 }
 
 /// Finds the reasons for leader changes.
-pub struct Reasons<'a> {
+pub(crate) struct Reasons<'a> {
     events: &'a [Event],
     /// For each server, the indexes of the events that it wrote itself.
     own_events: Vec<Vec<usize>>,
 }
 
 impl<'a> Reasons<'a> {
-    pub fn new(events: &'a [Event], servers: usize) -> Reasons<'a> {
+    pub(crate) fn new(events: &'a [Event], servers: usize) -> Reasons<'a> {
         let mut own_events = vec![Vec::new(); servers];
         for (nth, event) in events.iter().enumerate().filter(|(_, event)| !event.is_inferred) {
             own_events[usize::from(event.server)].push(nth);
@@ -76,7 +76,7 @@ impl<'a> Reasons<'a> {
     }
 
     /// Returns the index of the first event from `nth` on that a server wrote itself.
-    pub fn next_own_event(&self, server: Member, nth: usize) -> Option<usize> {
+    pub(crate) fn next_own_event(&self, server: Member, nth: usize) -> Option<usize> {
         let own = &self.own_events[usize::from(server)];
         own.get(own.partition_point(|own| *own < nth)).copied()
     }
@@ -84,7 +84,7 @@ impl<'a> Reasons<'a> {
     /// Explains the event `nth`, which shows a new leader. `before` is the previous leader with the first
     /// event of its tenure, and `lost_at` is when it went missing. `loss` is the leader that a follower
     /// lost most recently, with the event that shows it.
-    pub fn explain(
+    pub(crate) fn explain(
         &self,
         nth: usize,
         leader: Member,
@@ -237,7 +237,7 @@ fn reason(
 
 impl LeaderChange {
     /// Explains the leader change in one sentence. `name` returns a server's display name.
-    pub fn describe(&self, clock: String, name: impl Fn(Member) -> String) -> LocalizedText {
+    pub(crate) fn describe(&self, clock: String, name: impl Fn(Member) -> String) -> LocalizedText {
         let (key, duration_us) = match self.reason {
             Reason::First => ("first", None),
             Reason::Reelected => ("again", None),

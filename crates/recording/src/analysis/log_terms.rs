@@ -4,7 +4,7 @@
 use std::ops::RangeInclusive;
 
 /// The term of an entry whose term the files do not reveal.
-pub const UNKNOWN: u64 = 0;
+pub(crate) const UNKNOWN: u64 = 0;
 
 /// Only the latest runs of entries keep their term. Every state of every server has its own copy, so
 /// without a bound a trace with many terms would take quadratic time and memory.
@@ -12,7 +12,7 @@ const RUNS_MAX: usize = 32;
 
 /// The term of each log entry, run-length encoded so that millions of entries take little memory.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct LogTerms {
+pub(crate) struct LogTerms {
     /// For each run of entries with the same term: its first index, and the term.
     begins: Vec<(u64, u64)>,
     /// The index of the last entry.
@@ -20,27 +20,27 @@ pub struct LogTerms {
 }
 
 impl LogTerms {
-    pub fn at(&self, index: u64) -> u64 {
+    pub(crate) fn at(&self, index: u64) -> u64 {
         let after = self.begins.partition_point(|(first, _)| *first <= index);
         let term = after.checked_sub(1).map_or(UNKNOWN, |nth| self.begins[nth].1);
         if index <= self.last { term } else { UNKNOWN }
     }
 
     /// Drops all entries after `last`.
-    pub fn truncate(&mut self, last: u64) {
+    pub(crate) fn truncate(&mut self, last: u64) {
         self.last = self.last.min(last);
         self.begins.truncate(self.begins.partition_point(|(first, _)| *first <= self.last));
     }
 
     /// Marks the terms of all entries after `last` as unknown.
-    pub fn forget_after(&mut self, last: u64) {
+    pub(crate) fn forget_after(&mut self, last: u64) {
         let all = self.last;
         self.truncate(last);
         self.extend(all, UNKNOWN);
     }
 
     /// Appends entries of one term, up to the index `last`.
-    pub fn extend(&mut self, last: u64, term: u64) {
+    pub(crate) fn extend(&mut self, last: u64, term: u64) {
         if last > self.last {
             if self.begins.last().is_none_or(|(_, latest)| *latest != term) {
                 if self.begins.len() == RUNS_MAX {
@@ -53,7 +53,7 @@ impl LogTerms {
     }
 
     /// Appends entries up to `last`, copying their terms from `other`.
-    pub fn extend_from(&mut self, other: &LogTerms, last: u64) {
+    pub(crate) fn extend_from(&mut self, other: &LogTerms, last: u64) {
         while self.last < last {
             let next = self.last + 1;
             let after = other.begins.partition_point(|(first, _)| *first <= next);
@@ -65,7 +65,7 @@ impl LogTerms {
     }
 
     /// Returns the first index in the range at which both terms are known and differ.
-    pub fn first_difference(&self, other: &LogTerms, within: RangeInclusive<u64>) -> Option<u64> {
+    pub(crate) fn first_difference(&self, other: &LogTerms, within: RangeInclusive<u64>) -> Option<u64> {
         let begins = self.begins.iter().chain(&other.begins).map(|(first, _)| *first);
         let candidates = begins.chain([*within.start()]).filter(|index| within.contains(index));
         let differs = |index: &u64| {

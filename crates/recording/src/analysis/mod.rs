@@ -2,13 +2,13 @@
 //! the checker. The resulting `Run` can be queried at any event, so frames and the timeline need no
 //! replay.
 
-pub mod checker;
-pub mod leader_changes;
-pub mod log_terms;
-pub mod outage;
-pub mod server_state;
-pub mod state_change;
-pub mod story;
+pub(crate) mod checker;
+pub(crate) mod leader_changes;
+pub(crate) mod log_terms;
+pub(crate) mod outage;
+pub(crate) mod server_state;
+pub(crate) mod state_change;
+pub(crate) mod story;
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -30,7 +30,7 @@ use state_change::Change;
 use story::{Turn, story};
 
 /// The servers shown on the stage, which has room for nine.
-pub struct ShownServers {
+pub(crate) struct ShownServers {
     members: Vec<Member>,
     /// The names that the files use, for all servers.
     names: Rc<[String]>,
@@ -51,25 +51,25 @@ impl ShownServers {
         ShownServers { members: shown, names }
     }
 
-    pub fn len(&self) -> u8 {
+    pub(crate) fn len(&self) -> u8 {
         self.members.len() as u8
     }
 
-    pub fn id(&self, member: Member) -> Option<ServerId> {
+    pub(crate) fn id(&self, member: Member) -> Option<ServerId> {
         self.members.iter().position(|shown| *shown == member).map(|index| ServerId::new(index as u8))
     }
 
-    pub fn members(&self) -> impl Iterator<Item = (ServerId, Member)> {
+    pub(crate) fn members(&self) -> impl Iterator<Item = (ServerId, Member)> {
         ServerId::all(self.len()).zip(self.members.iter().copied())
     }
 
     /// Returns the server's letter, or its name in the files if it is not shown.
-    pub fn name(&self, member: Member) -> String {
+    pub(crate) fn name(&self, member: Member) -> String {
         self.id(member).map_or_else(|| self.names[usize::from(member)].clone(), |id| id.to_string())
     }
 
     /// Lists the servers' names in the files, such as `A = db-1:27017, B = db-2:27017`.
-    pub fn legend(&self) -> LocalizedText {
+    pub(crate) fn legend(&self) -> LocalizedText {
         let pair = |(id, member): (ServerId, Member)| match &self.names[usize::from(member)] {
             name if *name == id.to_string() => name.clone(),
             name => format!("{id} = {name}"),
@@ -78,7 +78,7 @@ impl ShownServers {
     }
 }
 
-pub struct Run {
+pub(crate) struct Run {
     pub events: Vec<Event>,
     /// For each receive event, the index of the matching send.
     pub sent_by: Vec<Option<usize>>,
@@ -103,7 +103,7 @@ pub struct Run {
 }
 
 impl Run {
-    pub fn analyze(events: Vec<Event>, files: &Log) -> Run {
+    pub(crate) fn analyze(events: Vec<Event>, files: &Log) -> Run {
         let (servers, log) = (files.names.len(), files.info.as_ref().map(|info| info.log));
         let sent_by = senders(&events);
         let mut received_by = vec![None; events.len()];
@@ -168,52 +168,52 @@ impl Run {
         }
     }
 
-    pub fn time(&self, nth: usize) -> Time {
+    pub(crate) fn time(&self, nth: usize) -> Time {
         Time::from_us(self.events[nth].at - self.events[0].at)
     }
 
-    pub fn end(&self) -> Time {
+    pub(crate) fn end(&self) -> Time {
         self.time(self.events.len() - 1)
     }
 
     /// Returns the number of events up to and including the time `at`.
-    pub fn upto(&self, at: Time) -> usize {
+    pub(crate) fn upto(&self, at: Time) -> usize {
         self.events.partition_point(|event| event.at - self.events[0].at <= at.us())
     }
 
     /// Whether a message was never received although the receiver's file covers the time when it was
     /// sent.
-    pub fn is_lost(&self, sent: usize) -> bool {
+    pub(crate) fn is_lost(&self, sent: usize) -> bool {
         let to = self.events[sent].message.and_then(|message| self.wrote[usize::from(message.to)]);
         self.received_by[sent].is_none() && to.is_some_and(|(first, last)| first < sent && sent < last)
     }
 
     /// Returns a server's state after the first `upto` events.
-    pub fn known(&self, member: Member, upto: usize) -> Option<&ServerState> {
+    pub(crate) fn known(&self, member: Member, upto: usize) -> Option<&ServerState> {
         latest(&self.states[usize::from(member)], upto)
     }
 
-    pub fn is_step_target(&self, nth: usize, is_key: bool) -> bool {
+    pub(crate) fn is_step_target(&self, nth: usize, is_key: bool) -> bool {
         self.changes[nth].is_some_and(|change| !is_key || change.is_key())
     }
 
-    pub fn line(&self, nth: usize) -> Option<Line> {
+    pub(crate) fn line(&self, nth: usize) -> Option<Line> {
         Some(self.changes[nth]?.line(nth + 1, self.time(nth), self.events[nth].server, &self.shown_servers))
     }
 
     /// Returns the last `limit` lines of the event list for a range of events.
-    pub fn lines(&self, events: std::ops::Range<usize>, limit: usize) -> Vec<Line> {
+    pub(crate) fn lines(&self, events: std::ops::Range<usize>, limit: usize) -> Vec<Line> {
         let mut lines: Vec<Line> = events.rev().filter_map(|nth| self.line(nth)).take(limit).collect();
         lines.reverse();
         lines
     }
 
     /// The violations, worst first.
-    pub fn found(&self) -> &[Violation] {
+    pub(crate) fn found(&self) -> &[Violation] {
         &self.violations
     }
 
-    pub fn promises(&self) -> Vec<Promise> {
+    pub(crate) fn promises(&self) -> Vec<Promise> {
         let broken = |name| self.violations.iter().find(|found| found.kind.promise() == name);
         let promise = |name| match broken(name) {
             Some(found) => Promise {
@@ -243,7 +243,7 @@ impl Run {
 
     /// Describes the violations. One whose proof is contained in that of a worse one is omitted, such as
     /// the double vote behind two leaders.
-    pub fn findings(&self, log: &Log) -> Vec<Finding> {
+    pub(crate) fn findings(&self, log: &Log) -> Vec<Finding> {
         let is_redundant = |nth: usize, found: &Violation| {
             let worse = &self.violations[..nth];
             worse.iter().any(|worse| found.proof.iter().all(|line| worse.proof.contains(line)))
@@ -253,7 +253,7 @@ impl Run {
     }
 
     /// Describes the worst violation or, if there is none, whether anything could be checked.
-    pub fn verdict(&self, log: &Log) -> LocalizedText {
+    pub(crate) fn verdict(&self, log: &Log) -> LocalizedText {
         match self.violations.first() {
             Some(found) => self.finding(found, log).message,
             None if self.checked.is_empty() => localized("unjudged", &[]),
@@ -262,7 +262,7 @@ impl Run {
     }
 
     /// Tells this run from the others: a test by its verdict, and a cluster by its servers and its start.
-    pub fn summary(&self, log: &Log) -> LocalizedText {
+    pub(crate) fn summary(&self, log: &Log) -> LocalizedText {
         if log.info.is_none() {
             return self.verdict(log);
         }
@@ -276,7 +276,7 @@ impl Run {
         clock.unwrap_or_else(|| self.time(nth).to_string())
     }
 
-    pub fn describe(&self, turn: &Turn, log: &Log) -> LeaderChange {
+    pub(crate) fn describe(&self, turn: &Turn, log: &Log) -> LeaderChange {
         let (name, nth) = (|member| self.shown_servers.name(member), turn.nth());
         let clock = self.clock(nth, log);
         let (message, outage, shown_by) = match turn {
@@ -339,7 +339,7 @@ impl Run {
     }
 
     /// Returns slider marks for the start and end of each leadership.
-    pub fn marks(&self) -> Vec<Mark> {
+    pub(crate) fn marks(&self) -> Vec<Mark> {
         let mut marks = Vec::new();
         for (server, member) in self.shown_servers.members() {
             let mut led = None;
@@ -362,7 +362,7 @@ impl Run {
 
     /// The servers' names, and notes for the user on missing or hidden servers and on a recording that
     /// starts in the middle of a run.
-    pub fn remarks(&self, log: &Log) -> Vec<LocalizedText> {
+    pub(crate) fn remarks(&self, log: &Log) -> Vec<LocalizedText> {
         let (names, mut remarks) = (&log.names, vec![self.shown_servers.legend()]);
         if log.info.is_some() && self.story.is_empty() {
             remarks.push(localized("remark.no-story", &[]));

@@ -15,7 +15,7 @@ use crate::text::{format_seconds, localized};
 
 /// A server without a leader logs that at least this often. After a longer silence it may have a leader
 /// that its log does not mention.
-pub const SILENCE_US: i64 = 30_000_000;
+pub(crate) const SILENCE_US: i64 = 30_000_000;
 
 /// The same limit after a line that explicitly reports no leader. Failed requests cause such lines, and
 /// may be retried only about once a minute.
@@ -31,10 +31,10 @@ const PRE_VOTE_US: i64 = 3_000_000;
 const ORDINARY_WAIT_US: i64 = 5_000_000;
 
 /// A leader that is replaced within this time has handed over, which the takeover's sentence reports.
-pub const HANDOVER_US: i64 = 900_000;
+pub(crate) const HANDOVER_US: i64 = 900_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Cause {
+pub(crate) enum Cause {
     /// The leader stepped down, after logging this symptom.
     StepsDown(Option<SymptomKind>),
     /// The leader's next line is a start.
@@ -47,7 +47,7 @@ pub enum Cause {
 
 /// The event that ends an outage.
 #[derive(Clone, Copy)]
-pub enum End {
+pub(crate) enum End {
     /// A server logs its win or, if `is_own` is false, another server names it. The term may be 0 for
     /// unknown.
     NewLeader {
@@ -76,7 +76,7 @@ struct Attempt {
 }
 
 /// An outage that has not ended yet.
-pub struct OpenOutage {
+pub(crate) struct OpenOutage {
     /// The index of the event with which it began.
     pub nth: usize,
     pub server: Member,
@@ -101,7 +101,7 @@ pub struct OpenOutage {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Outage {
+pub(crate) struct Outage {
     pub nth: usize,
     server: Member,
     cause: Cause,
@@ -125,7 +125,7 @@ enum Length {
 }
 
 impl OpenOutage {
-    pub fn new(nth: usize, event: &Event, cause: Cause, term: u64) -> OpenOutage {
+    pub(crate) fn new(nth: usize, event: &Event, cause: Cause, term: u64) -> OpenOutage {
         let (server, affected) = (event.server, [event.server].into_iter().collect());
         OpenOutage {
             nth,
@@ -146,7 +146,7 @@ impl OpenOutage {
     }
 
     /// Lets the outage begin with the leader's step-down instead of a follower's earlier suspicion.
-    pub fn begin_again(&mut self, nth: usize, event: &Event, cause: Cause) {
+    pub(crate) fn begin_again(&mut self, nth: usize, event: &Event, cause: Cause) {
         (self.nth, self.server, self.cause, self.since) = (nth, event.server, cause, event.at);
         self.is_since_known = event.has_timestamp;
         // The earlier campaigns failed while there was a leader.
@@ -155,7 +155,7 @@ impl OpenOutage {
     }
 
     /// Records that the event's server has no leader.
-    pub fn add_sign(&mut self, event: &Event, is_explicit: bool) {
+    pub(crate) fn add_sign(&mut self, event: &Event, is_explicit: bool) {
         (self.latest, self.is_explicit) = (event.at, is_explicit);
         self.is_latest_known = event.has_timestamp;
         self.affected.add(event.server);
@@ -166,7 +166,7 @@ impl OpenOutage {
     }
 
     /// `may_follow_pre_vote` says that a candidacy has a line of its own after its pre-vote.
-    pub fn add_campaign(&mut self, event: &Event, may_follow_pre_vote: bool) {
+    pub(crate) fn add_campaign(&mut self, event: &Event, may_follow_pre_vote: bool) {
         let (server, at, term) = (event.server, event.at, event.term);
         let attempt = Attempt { server, at, term, is_pre_vote: event.role == Role::PreCandidate };
         let continues = |before: &Attempt| {
@@ -182,12 +182,12 @@ impl OpenOutage {
         self.campaigning.add(server);
     }
 
-    pub fn stop_campaign(&mut self, server: Member) {
+    pub(crate) fn stop_campaign(&mut self, server: Member) {
         self.campaigning = self.campaigning.without([server].into_iter().collect());
     }
 
     /// Whether the log has stopped reporting the outage by the time `at`.
-    pub fn has_expired(&self, at: i64) -> bool {
+    pub(crate) fn has_expired(&self, at: i64) -> bool {
         let limit = match () {
             () if self.campaigning.count() > 0 => CAMPAIGN_SILENCE_US,
             () if self.is_explicit => ERROR_SILENCE_US,
@@ -198,7 +198,7 @@ impl OpenOutage {
 
     /// Whether the outage must last until this win, however silent the log is. Between a step-down and
     /// the win in the next term, there is no term left for another leader.
-    pub fn lasts_until(&self, win: &Event) -> bool {
+    pub(crate) fn lasts_until(&self, win: &Event) -> bool {
         matches!(self.cause, Cause::StepsDown(_))
             && self.term > 0
             && win.term.checked_sub(self.term) == Some(1)
@@ -230,7 +230,7 @@ impl OpenOutage {
 
     /// Ends the outage. Returns `None` for an ordinary election, which is not worth a sentence.
     /// `majority` is the number of servers that form one. `is_led` says that the leader stayed in office.
-    pub fn close(self, end: End, majority: u32, is_led: bool) -> Option<Outage> {
+    pub(crate) fn close(self, end: End, majority: u32, is_led: bool) -> Option<Outage> {
         let mut failed_elections = self.failed_elections(end);
         let is_lasting = self.is_since_known && self.is_latest_known && self.latest - self.since >= 1_000_000;
         let length = match end {
@@ -276,21 +276,21 @@ impl OpenOutage {
 
 impl Outage {
     /// The step-down of a leader that had already been replaced.
-    pub fn late_step_down(nth: usize, server: Member, cause: Cause) -> Outage {
+    pub(crate) fn late_step_down(nth: usize, server: Member, cause: Cause) -> Outage {
         Outage { nth, server, cause, length: Length::Zero, failed_elections: 0, is_cluster_wide: false }
     }
 
     /// Whether the outage is reported as "nobody leads" although no later leader confirms that.
-    pub fn is_unconfirmed(&self) -> bool {
+    pub(crate) fn is_unconfirmed(&self) -> bool {
         self.is_cluster_wide && self.length == Length::UntilLogEnds
     }
 
-    pub fn follows_shutdown(&self) -> bool {
+    pub(crate) fn follows_shutdown(&self) -> bool {
         self.cause == Cause::StepsDown(Some(SymptomKind::Stops))
     }
 
     /// How long the whole cluster had no leader, if that is longer than an ordinary election.
-    pub fn downtime_us(&self) -> Option<i64> {
+    pub(crate) fn downtime_us(&self) -> Option<i64> {
         let us = match self.length {
             Length::Exactly(us) | Length::AtLeast(us) => us,
             Length::UntilLogEnds if !self.follows_shutdown() => i64::MAX,
@@ -300,7 +300,7 @@ impl Outage {
     }
 
     /// Says how the outage began. `name` returns a server's display name.
-    pub fn describe_cause(&self, clock: String, name: impl Fn(Member) -> String) -> LocalizedText {
+    pub(crate) fn describe_cause(&self, clock: String, name: impl Fn(Member) -> String) -> LocalizedText {
         let mut args = vec![("clock", clock), ("server", name(self.server))];
         let key = match self.cause {
             Cause::StepsDown(symptom) => symptom.map_or("steps-down", SymptomKind::name),
@@ -315,7 +315,7 @@ impl Outage {
     }
 
     /// Says how long the outage lasted and how many elections failed.
-    pub fn describe_length(&self, name: impl Fn(Member) -> String) -> Option<LocalizedText> {
+    pub(crate) fn describe_length(&self, name: impl Fn(Member) -> String) -> Option<LocalizedText> {
         let scope = if self.is_cluster_wide { "cluster" } else { "server" };
         let (key, us) = match self.length {
             Length::Exactly(us) => (format!("{scope}.for"), us),

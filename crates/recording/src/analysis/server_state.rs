@@ -10,7 +10,7 @@ use super::log_terms::{LogTerms, UNKNOWN};
 use crate::event::{Event, Kind, Member, Members, Message};
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct ServerState {
+pub(crate) struct ServerState {
     pub role: Role,
     pub term: u64,
     pub vote: Option<Member>,
@@ -23,19 +23,19 @@ pub struct ServerState {
 }
 
 impl ServerState {
-    pub fn leads(&self, term: u64) -> bool {
+    pub(crate) fn leads(&self, term: u64) -> bool {
         self.role == Role::Leader && self.term == term
     }
 
     /// Returns the first entry that was replaced or truncated between this state and `after`.
-    pub fn first_lost(&self, after: &ServerState) -> Option<u64> {
+    pub(crate) fn first_lost(&self, after: &ServerState) -> Option<u64> {
         let replaced = self.log.first_difference(&after.log, 1..=after.log.last);
         replaced.or((after.log.last < self.log.last).then_some(after.log.last + 1))
     }
 }
 
 /// Tracks one server's state while its events are processed.
-pub struct StateTracker {
+pub(crate) struct StateTracker {
     pub state: Option<ServerState>,
     /// Whether the files contain append messages.
     shows_appends: bool,
@@ -44,11 +44,11 @@ pub struct StateTracker {
 }
 
 impl StateTracker {
-    pub fn new(shows_appends: bool) -> StateTracker {
+    pub(crate) fn new(shows_appends: bool) -> StateTracker {
         StateTracker { state: None, shows_appends, pending_append: None }
     }
 
-    pub fn apply(&mut self, event: &Event) -> &ServerState {
+    pub(crate) fn apply(&mut self, event: &Event) -> &ServerState {
         let log = self.log_after(event);
         let commit = event.commit.or(self.commit()).unwrap_or(0);
         let Event { role, term, vote, voters, leader, .. } = *event;
@@ -60,7 +60,7 @@ impl StateTracker {
     }
 
     /// Holds an append until a later event shows its effect.
-    pub fn receive(&mut self, message: Message, log_of_sender: Rc<LogTerms>) {
+    pub(crate) fn receive(&mut self, message: Message, log_of_sender: Rc<LogTerms>) {
         let has_entries = matches!(message.kind, MessageKind::Append | MessageKind::Snapshot);
         self.pending_append = has_entries.then_some((message, log_of_sender));
     }

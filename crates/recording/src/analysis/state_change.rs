@@ -12,7 +12,7 @@ use crate::event::{Event, Kind, Member, Symptom, SymptomKind};
 use crate::text::format_seconds;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Change {
+pub(crate) enum Change {
     Restarts,
     Stops,
     Leads {
@@ -53,7 +53,7 @@ pub enum Change {
 }
 
 impl Change {
-    pub fn between(before: &ServerState, after: &ServerState, event: &Event) -> Option<Change> {
+    pub(crate) fn between(before: &ServerState, after: &ServerState, event: &Event) -> Option<Change> {
         let begins = |role: Role| after.role == role && (before.role, before.term) != (role, after.term);
         let (lost, led) = (before.first_lost(after), after.role == Role::Leader);
         let (term, entry) = (after.term, after.commit);
@@ -93,13 +93,19 @@ impl Change {
     }
 
     /// Whether "next key event" stops at this change.
-    pub fn is_key(self) -> bool {
+    pub(crate) fn is_key(self) -> bool {
         use Change::{Leads, Restarts, StepsDown, Stops};
         matches!(self, Restarts | Stops | Leads { .. } | StepsDown)
     }
 
     /// Builds the line for the event list. `happened` is the event's number, counted from 1.
-    pub fn line(self, event_number: usize, at: Time, server: Member, shown_servers: &ShownServers) -> Line {
+    pub(crate) fn line(
+        self,
+        event_number: usize,
+        at: Time,
+        server: Member,
+        shown_servers: &ShownServers,
+    ) -> Line {
         let (kind, variant, args) = self.text(shown_servers);
         let text = match self {
             Change::Symptom(symptom) => format!("recording.symptom.{}{variant}", symptom.kind.name()),

@@ -18,14 +18,14 @@ const SAME_MOMENT_US: i64 = 2_000_000;
 const STALE_WIN_US: i64 = 300_000_000;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Turn {
+pub(crate) enum Turn {
     Leader(LeaderChange),
     Outage(Outage),
 }
 
 impl Turn {
     /// The index of the event that shows it.
-    pub fn nth(&self) -> usize {
+    pub(crate) fn nth(&self) -> usize {
         match self {
             Turn::Leader(change) => change.nth,
             Turn::Outage(outage) => outage.nth,
@@ -34,7 +34,7 @@ impl Turn {
 }
 
 /// The turn to show first: the cluster's longest outage, or else the last turn that is not a shutdown.
-pub fn highlight(story: &[Turn]) -> Option<&Turn> {
+pub(crate) fn highlight(story: &[Turn]) -> Option<&Turn> {
     story.iter().max_by_key(|turn| match turn {
         Turn::Leader(_) => (None, true),
         Turn::Outage(outage) => (outage.downtime_us(), !outage.follows_shutdown()),
@@ -95,7 +95,7 @@ struct Story<'a> {
 }
 
 /// `ends_at` is the time of the files' last line, which need not be an event.
-pub fn story(events: &[Event], servers: usize, ends_at: i64, info: &LogInfo) -> Vec<Turn> {
+pub(crate) fn story(events: &[Event], servers: usize, ends_at: i64, info: &LogInfo) -> Vec<Turn> {
     let file_ends = &info.file_ends;
     let mut of_files = vec![Members::default(); file_ends.len()];
     for event in events.iter().filter(|event| !event.is_inferred) {

@@ -10,7 +10,7 @@ use crate::text::localized;
 
 /// Corrects the timestamps for skew and sorts the events. Returns a remark for the user if the clocks
 /// differ, or if the files share no messages by which to compare them.
-pub fn align(events: &mut [Event], servers: usize, files: usize) -> Option<LocalizedText> {
+pub(super) fn align(events: &mut [Event], servers: usize, files: usize) -> Option<LocalizedText> {
     let delays = shortest_delays(events);
     let differ = delays.values().any(|delay| *delay < 0);
     let ahead = if differ { offsets(&delays, servers) } else { vec![0; servers] };
@@ -79,7 +79,11 @@ fn offsets(delays: &BTreeMap<(Member, Member), i64>, servers: usize) -> Vec<i64>
 
 /// Reverses the lines if their timestamps mostly decrease, because some tools write the newest line
 /// first. Clocks differ, so only lines from the same writer are compared.
-pub fn reverse_if_descending<T, W: Ord>(lines: &mut [T], writer: impl Fn(&T) -> W, at: impl Fn(&T) -> i64) {
+pub(super) fn reverse_if_descending<T, W: Ord>(
+    lines: &mut [T],
+    writer: impl Fn(&T) -> W,
+    at: impl Fn(&T) -> i64,
+) {
     let (mut latest, mut rises) = (BTreeMap::new(), 0);
     for line in lines.iter() {
         let before = latest.insert(writer(line), at(line));

@@ -13,7 +13,7 @@ const SHUTDOWN_US: i64 = 30_000_000;
 
 /// Adds inferred events for servers without a file. For vendor logs, it also adds votes that a server
 /// with a file did not log, and the end of each shutdown. The input and the output are sorted by time.
-pub fn add_inferred_events(events: Vec<Event>, is_vendor_log: bool) -> Vec<Event> {
+pub(super) fn add_inferred_events(events: Vec<Event>, is_vendor_log: bool) -> Vec<Event> {
     let writers: Members = events.iter().map(|event| event.server).collect();
     let sent = events.iter().filter(|event| event.kind == Kind::Sends).filter_map(|event| event.message);
     let sent: BTreeSet<Message> = sent.map(Message::pairing_key).collect();

@@ -19,7 +19,7 @@ pub const FILES_MAX: usize = 1_000;
 
 /// The maximum number of trace records or election lines in all files together. Each takes more memory
 /// than its text.
-pub const RECORDS_MAX: usize = 1_000_000;
+pub(crate) const RECORDS_MAX: usize = 1_000_000;
 
 /// One input file. Its contents may be compressed.
 pub struct File {
@@ -28,7 +28,7 @@ pub struct File {
 }
 
 #[derive(Default)]
-pub struct FileText<'a> {
+pub(crate) struct FileText<'a> {
     /// Empty if the file is binary.
     pub text: Cow<'a, str>,
     pub is_binary: bool,
@@ -44,12 +44,12 @@ pub fn too_large(file: &str) -> LocalizedText {
 }
 
 /// The error for the file with which the input exceeds [`RECORDS_MAX`].
-pub fn too_many_records(file: &str) -> LocalizedText {
+pub(crate) fn too_many_records(file: &str) -> LocalizedText {
     localized("refused.too-many-lines", &[("file", file.to_string()), ("most", grouped(RECORDS_MAX as i64))])
 }
 
 /// Decodes all files, which may hold `bytes_max` bytes together.
-pub fn decode(files: &[File], mut bytes_max: usize) -> Result<Vec<FileText<'_>>, LocalizedText> {
+pub(crate) fn decode(files: &[File], mut bytes_max: usize) -> Result<Vec<FileText<'_>>, LocalizedText> {
     if files.len() > FILES_MAX {
         return Err(localized("refused.too-many-files", &[("most", grouped(FILES_MAX as i64))]));
     }

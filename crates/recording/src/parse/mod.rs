@@ -4,12 +4,12 @@
 
 mod clock_skew;
 mod inferred_state;
-pub mod input;
-pub mod logs;
+pub(crate) mod input;
+pub(crate) mod logs;
 mod server_names;
 mod split_runs;
 mod timestamp;
-pub mod trace;
+pub(crate) mod trace;
 mod trace_format;
 
 use std::rc::Rc;
@@ -28,7 +28,7 @@ use trace::Trace;
 const LISTED_FILES_MAX: usize = 3;
 
 /// The merged contents of all files.
-pub struct Log {
+pub(crate) struct Log {
     /// The server names, sorted numerically where possible.
     pub names: Rc<[String]>,
     pub files: Vec<String>,
@@ -40,7 +40,7 @@ pub struct Log {
     pub histories: Vec<Vec<Event>>,
 }
 
-pub fn read(files: &[File]) -> Result<Log, LocalizedText> {
+pub(crate) fn read(files: &[File]) -> Result<Log, LocalizedText> {
     let contents = input::decode(files, BYTES_MAX)?;
     let texts: Vec<&str> = contents.iter().map(|content| content.text.as_ref()).collect();
     let file_names: Vec<&str> = files.iter().map(|file| file.name.as_str()).collect();

@@ -7,7 +7,7 @@ use crate::event::{Event, Member, Members};
 use crate::text::localized;
 
 #[derive(Default)]
-pub struct Names {
+pub(crate) struct Names {
     names: Vec<String>,
     /// The servers that wrote a line, sent or received a message, or are listed as voters.
     seen: Members,
@@ -19,19 +19,19 @@ impl Names {
     /// # Errors
     ///
     /// Fails if there are too many servers.
-    pub fn member(&mut self, name: &str) -> Result<Member, LocalizedText> {
+    pub(crate) fn member(&mut self, name: &str) -> Result<Member, LocalizedText> {
         let member = self.number(name)?;
         self.seen.add(member);
         Ok(member)
     }
 
     /// Returns the index of a server that is already registered.
-    pub fn find(&self, name: &str) -> Option<Member> {
+    pub(crate) fn find(&self, name: &str) -> Option<Member> {
         self.names.iter().position(|known| known == name).map(|number| number as Member)
     }
 
     /// Resolves the value of a vote field. Returns `None` for values that mean "no vote".
-    pub fn candidate(&mut self, name: &str) -> Result<Option<Member>, LocalizedText> {
+    pub(crate) fn candidate(&mut self, name: &str) -> Result<Option<Member>, LocalizedText> {
         // Rust implementations often print an `Option`.
         let name = name.strip_prefix("Some(").and_then(|name| name.strip_suffix(')')).unwrap_or(name);
         let is_nobody = matches!(name.to_ascii_lowercase().as_str(), "" | "-1" | "none" | "null" | "nil");
@@ -52,7 +52,7 @@ impl Names {
 
     /// Sorts the servers by name, numerically if possible, and renumbers `events`. Returns the sorted
     /// names.
-    pub fn sort<'e>(self, events: impl Iterator<Item = &'e mut Event>) -> Vec<String> {
+    pub(crate) fn sort<'e>(self, events: impl Iterator<Item = &'e mut Event>) -> Vec<String> {
         // Most implementations write 0 for "no vote", but some have a server 0.
         let exists = |member: &usize| self.names[*member] != "0" || self.seen.has(*member as Member);
         let mut order: Vec<usize> = (0..self.names.len()).filter(exists).collect();

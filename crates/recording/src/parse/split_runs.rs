@@ -11,7 +11,7 @@ use crate::text::localized;
 
 impl Log {
     /// Takes the events out of the log and returns them grouped by run.
-    pub fn runs(&mut self) -> Vec<Vec<Event>> {
+    pub(crate) fn runs(&mut self) -> Vec<Vec<Event>> {
         let histories = std::mem::take(&mut self.histories).into_iter();
         // In a trace, servers need not mention each other.
         let Some(info) = &self.info else {

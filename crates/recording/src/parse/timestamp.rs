@@ -3,7 +3,7 @@
 
 /// How much of the date a timestamp gives.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Calendar {
+pub(crate) enum Calendar {
     TimeOnly,
     NoYear,
     Full,
@@ -11,7 +11,7 @@ pub enum Calendar {
 
 /// A timestamp parsed from a log line.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Timestamp {
+pub(crate) struct Timestamp {
     /// Microseconds since 1970 on the writer's clock. If the line has no year, 2001 is assumed.
     local_us: i64,
     month_and_day: (i64, i64),
@@ -24,7 +24,7 @@ pub struct Timestamp {
     digits: usize,
 }
 
-pub const DAY: i64 = 86_400_000_000;
+pub(super) const DAY: i64 = 86_400_000_000;
 
 /// No real time is further from 1970, and differences between such times cannot overflow.
 const US_MAX: i64 = 10_000 * 365 * DAY;
@@ -32,7 +32,7 @@ const US_MAX: i64 = 10_000 * 365 * DAY;
 impl Timestamp {
     /// Returns microseconds since 1970. A missing year or day is chosen closest to the previous line's
     /// time, `before`. `default_offset` applies if the timestamp has no zone.
-    pub fn resolve(self, before: Option<i64>, default_offset: i64) -> i64 {
+    pub(crate) fn resolve(self, before: Option<i64>, default_offset: i64) -> i64 {
         let us = self.local_us - self.utc_offset.unwrap_or(default_offset);
         match (self.calendar, before) {
             (Calendar::Full, _) | (_, None) => us,
@@ -49,7 +49,7 @@ impl Timestamp {
 
 /// Parses a date or a Unix time into microseconds since 1970. The unit of a number, from seconds to
 /// nanoseconds, is guessed from its size.
-pub fn timestamp(text: &str) -> Option<i64> {
+pub(super) fn timestamp(text: &str) -> Option<i64> {
     // Try an integer first, because `f64` would lose the microseconds of a large number.
     if let Ok(number) = text.parse::<i64>() {
         return Some(match number.unsigned_abs().checked_ilog10().unwrap_or(0) + 1 {
@@ -66,7 +66,7 @@ pub fn timestamp(text: &str) -> Option<i64> {
 
 /// Finds a line's timestamp. Tools often prepend their own, so prefer one with a year, and then the most
 /// precise.
-pub fn find(line: &str) -> Option<Timestamp> {
+pub(super) fn find(line: &str) -> Option<Timestamp> {
     let bytes = line.as_bytes();
     let before = |at: usize| at.checked_sub(1).map_or(b' ', |before| bytes[before]);
     let begins = |at: &usize| match bytes[*at] {
@@ -92,7 +92,7 @@ pub fn find(line: &str) -> Option<Timestamp> {
 }
 
 /// Whether a text begins with a date.
-pub fn begins(text: &str) -> bool {
+pub(super) fn begins(text: &str) -> bool {
     date(text).is_some()
 }
 
@@ -175,7 +175,7 @@ fn days(year: i64, month: i64, day: i64) -> i64 {
 }
 
 /// Formats the time of day, such as `03:12:05`, preceded by as much of the date as `calendar` says.
-pub fn format_clock(us: i64, calendar: Calendar) -> String {
+pub(super) fn format_clock(us: i64, calendar: Calendar) -> String {
     let (day, second) = (us.div_euclid(DAY), us.rem_euclid(DAY) / 1_000_000);
     let time = format!("{:02}:{:02}:{:02}", second / 3_600, second / 60 % 60, second % 60);
     let year = (1_970 + day / 366..).take_while(|year| days(*year, 1, 1) <= day).last();

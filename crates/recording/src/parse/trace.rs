@@ -15,7 +15,7 @@ use crate::text::localized;
 
 /// The result of parsing one trace file.
 #[derive(Default)]
-pub struct Trace {
+pub(crate) struct Trace {
     pub events: Vec<Event>,
     /// The number of lines that contain no trace record.
     pub other_lines: usize,
@@ -31,7 +31,7 @@ pub struct Trace {
 const KEYS_PER_RECORD_MAX: usize = 8;
 
 /// Parses one file, which may have at most `records_max` records.
-pub fn read(
+pub(crate) fn read(
     names: &mut Names,
     (file, name): (u16, &str),
     text: &str,
@@ -101,7 +101,7 @@ pub fn read(
 }
 
 /// Places records without timestamps just before the time `at`, 1 ms apart.
-pub fn place_before(events: &mut [Event], at: i64) {
+pub(crate) fn place_before(events: &mut [Event], at: i64) {
     events.iter_mut().rev().zip(1..).for_each(|(event, ms)| event.at = at - 1_000 * ms);
 }
 

@@ -13,7 +13,7 @@ use serde::de::{Deserializer, Error, Visitor};
 use crate::event::Kind;
 
 #[derive(Deserialize)]
-pub struct RawLine<'a> {
+pub(super) struct RawLine<'a> {
     /// The timestamp, in any format that `moment` accepts.
     #[serde(borrow, default)]
     pub ts: Text<'a>,
@@ -22,7 +22,7 @@ pub struct RawLine<'a> {
 }
 
 #[derive(Deserialize)]
-pub struct RawEvent<'a> {
+pub(super) struct RawEvent<'a> {
     #[serde(borrow, default)]
     pub name: Text<'a>,
     #[serde(borrow)]
@@ -41,7 +41,7 @@ pub struct RawEvent<'a> {
 }
 
 #[derive(Deserialize)]
-pub struct RawState<'a> {
+pub(super) struct RawState<'a> {
     #[serde(deserialize_with = "number")]
     pub term: u64,
     #[serde(borrow)]
@@ -51,7 +51,7 @@ pub struct RawState<'a> {
 }
 
 #[derive(Deserialize)]
-pub struct RawMessage<'a> {
+pub(super) struct RawMessage<'a> {
     #[serde(rename = "type", borrow)]
     pub kind: Text<'a>,
     #[serde(borrow)]
@@ -72,10 +72,10 @@ pub struct RawMessage<'a> {
 
 /// A string that may also be written as a JSON number or `null`.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Text<'a>(pub Cow<'a, str>);
+pub(super) struct Text<'a>(pub Cow<'a, str>);
 
 impl RawEvent<'_> {
-    pub fn kind(&self) -> Kind {
+    pub(super) fn kind(&self) -> Kind {
         match (self.name.0.as_ref(), &self.msg) {
             ("InitState", _) => Kind::Starts,
             ("BecomeCandidate" | "BecomePreCandidate" | "Replicate" | "ChangeConf", _) => Kind::LocalEvent,
@@ -87,7 +87,7 @@ impl RawEvent<'_> {
         }
     }
 
-    pub fn role(&self) -> Option<Role> {
+    pub(super) fn role(&self) -> Option<Role> {
         role(&self.role.0)
     }
 }
@@ -127,7 +127,7 @@ fn role_of_word(word: &str) -> Option<Role> {
 
 impl RawMessage<'_> {
     /// Returns `None` for messages that concern neither elections nor replication.
-    pub fn kind(&self) -> Option<MessageKind> {
+    pub(super) fn kind(&self) -> Option<MessageKind> {
         Some(match self.kind.0.as_ref() {
             "MsgApp" if self.entries == 0 => MessageKind::Heartbeat,
             "MsgApp" => MessageKind::Append,

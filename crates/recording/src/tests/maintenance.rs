@@ -5,7 +5,7 @@ use super::stories::story_of;
 use super::*;
 
 /// Gives each line, which begins with its minute and second, a date.
-pub fn log(lines: &[&str], format: fn(&str, &str) -> String) -> String {
+pub(super) fn log(lines: &[&str], format: fn(&str, &str) -> String) -> String {
     let line = |line: &&str| {
         let (time, text) = line.split_once(' ').unwrap();
         format(&format!("2026-03-01T10:{time}.000Z"), text) + "\n"
@@ -13,7 +13,7 @@ pub fn log(lines: &[&str], format: fn(&str, &str) -> String) -> String {
     lines.iter().map(line).collect()
 }
 
-pub fn plain(time: &str, text: &str) -> String {
+pub(super) fn plain(time: &str, text: &str) -> String {
     format!("{time} [INFO]  raft: {text}")
 }
 
@@ -23,14 +23,14 @@ fn json(time: &str, text: &str) -> String {
     format!(r#"{{"@message":"{message}","@module":"raft","@timestamp":"{time}",{fields}}}"#)
 }
 
-pub fn mongodb(time: &str, text: &str) -> String {
+pub(super) fn mongodb(time: &str, text: &str) -> String {
     let (message, fields) = text.split_once('|').unwrap_or((text, ""));
     format!(
         r#"{{"t":{{"$date":"{time}"}},"s":"I","c":"REPL","ctx":"a","msg":"{message}","attr":{{{fields}}}}}"#
     )
 }
 
-pub fn story(files: &[String]) -> Vec<String> {
+pub(super) fn story(files: &[String]) -> Vec<String> {
     story_of(&files.iter().map(String::as_str).collect::<Vec<_>>())
 }
 
@@ -41,7 +41,7 @@ fn violations(files: &[String]) -> Vec<PromiseId> {
 }
 
 /// A wins term 2. Then the servers in `restored` start at term 1, and B wins term 2 with C's vote.
-pub fn second_term_2(restored: &[&str]) -> [String; 3] {
+pub(super) fn second_term_2(restored: &[&str]) -> [String; 3] {
     let before = [
         vec!["00:01 a1 became leader at term 2"],
         vec!["00:00 b2 became follower at term 1", "00:00 raft.node: b2 elected leader a1 at term 1"],

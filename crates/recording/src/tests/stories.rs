@@ -99,7 +99,7 @@ const ETCD_SPLIT_VOTE: &str = "
 10:05:01.503 raft.node: c3 elected leader b2 at term 4
 ";
 
-pub const SAMPLES: [&str; 9] = [
+pub(super) const SAMPLES: [&str; 9] = [
     CONSUL_LOSES_MAJORITY,
     CONSUL_FOLLOWER,
     MONGODB,
@@ -111,14 +111,14 @@ pub const SAMPLES: [&str; 9] = [
     ETCD_SPLIT_VOTE,
 ];
 
-pub fn english(text: &LocalizedText) -> String {
+pub(super) fn english(text: &LocalizedText) -> String {
     static WORDS: LazyLock<Words> =
         LazyLock::new(|| toml_loader::load(&toml_loader::folder()).unwrap().remove(0).words);
     WORDS.fill(&text.text, &text.args)
 }
 
 /// Returns each run's server names and story. None of these logs may be accused of a violation.
-pub fn story_of(files: &[&str]) -> Vec<String> {
+pub(super) fn story_of(files: &[&str]) -> Vec<String> {
     let file =
         |(nth, text): (usize, &&str)| File { name: format!("log{nth}.txt"), bytes: text.as_bytes().to_vec() };
     let recording = Recording::open(&files.iter().enumerate().map(file).collect::<Vec<_>>()).unwrap();
@@ -461,7 +461,7 @@ fn zeros_from_a_power_failure_do_not_hide_the_story() {
 }
 
 /// A transition of a Kafka controller, at a minute and second.
-pub fn kafka(time: &str, id: u32, to: &str, from: &str) -> String {
+pub(super) fn kafka(time: &str, id: u32, to: &str, from: &str) -> String {
     format!("[2026-03-01 10:{time},000] [RaftManager id={id}] Completed transition to {to} from {from}\n")
 }
 

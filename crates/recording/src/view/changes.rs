@@ -8,7 +8,7 @@ use crate::analysis::server_state::ServerState;
 use crate::event::Kind;
 
 /// The latest line among the first `upto` events.
-pub fn step(run: &Run, upto: usize) -> Option<Step> {
+pub(super) fn step(run: &Run, upto: usize) -> Option<Step> {
     let line = run.lines(0..upto, 1).pop()?;
     let changes = changes(run, line.event_number as usize - 1).unwrap_or_default();
     Some(Step { past_grounds: Vec::new(), line, explanation: None, changes, arrival: None })

@@ -28,7 +28,7 @@ const SIMULATED_DELAY_US: u64 = 150_000;
 /// The maximum number of leader changes in a frame.
 const LISTED_TURNS_MAX: usize = 200;
 
-pub fn frame(recording: &Recording, lines: Vec<Line>, lines_reset: bool) -> Frame {
+pub(crate) fn frame(recording: &Recording, lines: Vec<Line>, lines_reset: bool) -> Frame {
     let Recording { upto, at, columns, .. } = recording;
     let run = recording.run();
     let server = |(id, member)| server(run, (id, member), *upto, *columns);
@@ -101,7 +101,7 @@ fn headline(recording: &Recording, leader_changes: &[LeaderChange]) -> Localized
 }
 
 /// Returns the factor by which playback is slowed down so that messages are visible.
-pub fn slowdown(run: &Run) -> u32 {
+pub(crate) fn slowdown(run: &Run) -> u32 {
     run.median_delay.map_or(1, |delay| (SIMULATED_DELAY_US / delay.us().max(1_000)).max(1) as u32)
 }
 

@@ -1,8 +1,8 @@
 //! Converts an analyzed recording into the frames and the timeline that the page shows.
 
 mod changes;
-pub mod frame;
-pub mod timeline;
+pub(crate) mod frame;
+pub(crate) mod timeline;
 
 use model::frame::{Entry, EntryKind, LOG_COLUMNS};
 

@@ -16,7 +16,7 @@ use crate::event::{Event, Kind, Member};
 /// is for traces that sample the state periodically.
 const EFFECT_WINDOW: Span = Span::from_ms(10);
 
-pub fn timeline(run: &Run) -> Timeline {
+pub(crate) fn timeline(run: &Run) -> Timeline {
     let mut recorder = Recorder::new(run);
     for (nth, event) in run.events.iter().enumerate() {
         if let Some(lane) = recorder.lane(event.server) {
@@ -27,7 +27,7 @@ pub fn timeline(run: &Run) -> Timeline {
 }
 
 /// Counts the lines, and the messages that are no heartbeats, without building the history.
-pub fn marks_min(run: &Run) -> usize {
+pub(crate) fn marks_min(run: &Run) -> usize {
     let is_shown = |member| run.shown_servers.id(member).is_some();
     let marks = |(nth, event): (usize, &Event)| {
         let sent = event.message.filter(|_| matches!(event.kind, Kind::Sends));

@@ -12,7 +12,7 @@ use crate::text::localized;
 
 /// Groups the lines of servers that mention each other, directly or transitively. A server that mentions
 /// nobody goes with the first cluster, unless it is the only voter of its own.
-pub fn split<'a>(lines: Vec<Line<'a>>, directory: &Directory<'a>) -> Vec<Vec<Line<'a>>> {
+pub(super) fn split<'a>(lines: Vec<Line<'a>>, directory: &Directory<'a>) -> Vec<Vec<Line<'a>>> {
     let mut peers: BTreeMap<Name, BTreeSet<Name>> = BTreeMap::new();
     for line in &lines {
         let Some(writer) = &line.writer else { continue };
@@ -39,7 +39,7 @@ pub fn split<'a>(lines: Vec<Line<'a>>, directory: &Directory<'a>) -> Vec<Vec<Lin
 }
 
 /// Groups lines by a number, and keeps their order within each group.
-pub fn group<'a>(lines: Vec<Line<'a>>, number: impl Fn(&Line<'a>) -> usize) -> Vec<Vec<Line<'a>>> {
+pub(super) fn group<'a>(lines: Vec<Line<'a>>, number: impl Fn(&Line<'a>) -> usize) -> Vec<Vec<Line<'a>>> {
     let mut groups: BTreeMap<usize, Vec<Line>> = BTreeMap::new();
     lines.into_iter().for_each(|line| groups.entry(number(&line)).or_default().push(line));
     groups.into_values().collect()
@@ -59,7 +59,7 @@ fn mentioned<'a>(line: &Line<'a>, directory: &Directory<'a>) -> impl Iterator<It
 }
 
 /// Refuses clusters that use the same IDs, because nothing says which of their servers belong together.
-pub fn check_ids(files: &[&str], texts: &[&str], lines: &[Line]) -> Result<(), LocalizedText> {
+pub(super) fn check_ids(files: &[&str], texts: &[&str], lines: &[Line]) -> Result<(), LocalizedText> {
     let name = |Source { file, prefix, .. }| match prefix {
         "" => files[usize::from(file)].to_string(),
         _ => format!("{prefix} ({})", files[usize::from(file)]),

@@ -33,7 +33,7 @@ impl<'a> Meanings<'a> {
     }
 }
 
-pub struct Directory<'a> {
+pub(super) struct Directory<'a> {
     log: Kind,
     /// From an ID or a node name to an address.
     addresses: Meanings<'a>,
@@ -56,7 +56,7 @@ struct Win<'a> {
 
 impl<'a> Directory<'a> {
     /// The lines must be in the order of their times.
-    pub fn new(writers: &Writers<'a>, lines: &[&Line<'a>], log: Kind) -> Directory<'a> {
+    pub(super) fn new(writers: &Writers<'a>, lines: &[&Line<'a>], log: Kind) -> Directory<'a> {
         let (addresses, owners, unlinked, doubtful) = Default::default();
         let mut directory = Directory { log, addresses, owners, unlinked, doubtful };
         for (label, stretches) in &writers.servers {
@@ -209,14 +209,14 @@ impl<'a> Directory<'a> {
     }
 
     /// The label of a peer. Returns `None` if the name may be another one for a server that has a file.
-    pub fn peer(&self, name: &Name<'a>, at: i64) -> Option<Name<'a>> {
+    pub(super) fn peer(&self, name: &Name<'a>, at: i64) -> Option<Name<'a>> {
         let address = self.address(name, at);
         self.owner(name, at)
             .or_else(|| (self.unlinked.is_empty() && !self.is_alias(address)).then(|| address.clone()))
     }
 
     /// The label of the other server that a symptom concerns.
-    pub fn concerned(&self, symptom: &Symptom<Name<'a>>, at: i64) -> Option<Name<'a>> {
+    pub(super) fn concerned(&self, symptom: &Symptom<Name<'a>>, at: i64) -> Option<Name<'a>> {
         match symptom.kind {
             SymptomKind::ElectionTimeout => self.leader(symptom.other.as_ref()?, at),
             _ => self.peer(symptom.other.as_ref()?, at),
@@ -225,7 +225,7 @@ impl<'a> Directory<'a> {
 
     /// Like [`Directory::peer`] for a leader. A server with a file would have logged its win, so this is less
     /// strict.
-    pub fn leader(&self, name: &Name<'a>, at: i64) -> Option<Name<'a>> {
+    pub(super) fn leader(&self, name: &Name<'a>, at: i64) -> Option<Name<'a>> {
         let address = self.address(name, at);
         self.owner(name, at).or_else(|| (!self.doubtful.contains(address)).then(|| address.clone()))
     }

@@ -15,7 +15,7 @@ const WINDOW_MAX: usize = 256;
 
 /// Gives one writer to sources that are named after their files, but share a line that no two servers can: a
 /// win at the same moment, or a role in the same microsecond. Returns the labels that are no longer used.
-pub fn join_copies<'a>(lines: &mut [Line<'a>], is_unnamed: impl Fn(&Name) -> bool) -> Vec<Name<'a>> {
+pub(super) fn join_copies<'a>(lines: &mut [Line<'a>], is_unnamed: impl Fn(&Name) -> bool) -> Vec<Name<'a>> {
     let is_unique = |line: &&Line| {
         let role = line.parsed.role.or(line.parsed.announced_role());
         role.is_some_and(|role| role == Role::Leader || line.at % 1_000 != 0)
@@ -41,7 +41,7 @@ pub fn join_copies<'a>(lines: &mut [Line<'a>], is_unnamed: impl Fn(&Name) -> boo
 }
 
 /// Removes each line that repeats one of the same writer from another source. Returns their number.
-pub fn remove(lines: &mut Vec<Line>) -> usize {
+pub(super) fn remove(lines: &mut Vec<Line>) -> usize {
     let (mut is_copy, mut originals) = (vec![false; lines.len()], Vec::new());
     for mut own in by_writer(lines) {
         own.retain(|nth| lines[*nth].time.is_some());

@@ -9,7 +9,7 @@ use super::{Kind, Name, ParsedLine, VoteMessage, after, duration_after, number, 
 use crate::event::{Hint, Symptom, SymptomKind};
 
 /// Parses lines such as `8e9e05c52164 became leader at term 2`, and tells the products apart.
-pub fn read(line: &str) -> Option<(Kind, ParsedLine<'_>)> {
+pub(super) fn read(line: &str) -> Option<(Kind, ParsedLine<'_>)> {
     // Most lines are irrelevant, so reject them cheaply before splitting into words.
     const KEYWORDS: [&str; 12] = [
         "forcing restart",

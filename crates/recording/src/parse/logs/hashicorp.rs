@@ -8,7 +8,7 @@ use super::{Name, ParsedLine, VoteMessage, after, begins_statement, is_address, 
 use crate::event::{Hint, Symptom, SymptomKind};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Program {
+pub(crate) enum Program {
     Consul,
     Nomad,
     Vault,
@@ -16,7 +16,7 @@ pub enum Program {
 
 /// Parses lines such as `raft: entering candidate state: node="Node at 10.0.0.1:8300 [Candidate]"
 /// term=12`.
-pub fn read(line: &str) -> Option<ParsedLine<'_>> {
+pub(super) fn read(line: &str) -> Option<ParsedLine<'_>> {
     const KEYWORDS: [&str; 12] = [
         "raft",
         "marked as sealed",

@@ -42,11 +42,11 @@ struct Server {
     histories: Vec<(i64, usize)>,
 }
 
-pub struct Histories<'a>(BTreeMap<Name<'a>, Server>);
+pub(super) struct Histories<'a>(BTreeMap<Name<'a>, Server>);
 
 impl<'a> Histories<'a> {
     /// The lines must be in the order of their times.
-    pub fn new(lines: &[&Line<'a>]) -> Histories<'a> {
+    pub(super) fn new(lines: &[&Line<'a>]) -> Histories<'a> {
         let mut servers = servers(lines);
         let mut readings: Vec<Reading> =
             servers.values().flat_map(|server| server.readings.iter().copied()).collect();
@@ -109,11 +109,11 @@ impl<'a> Histories<'a> {
         Histories(servers)
     }
 
-    pub fn servers(&self) -> impl Iterator<Item = &Name<'a>> {
+    pub(super) fn servers(&self) -> impl Iterator<Item = &Name<'a>> {
         self.0.keys()
     }
 
-    pub fn of(&self, line: &Line) -> usize {
+    pub(super) fn of(&self, line: &Line) -> usize {
         let own = line
             .writer
             .as_deref()

@@ -12,7 +12,7 @@ use crate::event::{Hint, SymptomKind};
 const SAME_CHANGE_US: i64 = 60_000_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ImpliedRole {
+pub(crate) enum ImpliedRole {
     /// The line comes before that of the role.
     Announced(Role),
     /// The line comes after it.
@@ -20,7 +20,7 @@ pub enum ImpliedRole {
 }
 
 /// Sets the role of each line that is the only sign of it, and removes the lines that only repeat one.
-pub fn fill_in(lines: &mut Vec<Line>) {
+pub(super) fn fill_in(lines: &mut Vec<Line>) {
     let mut is_repetition = vec![false; lines.len()];
     for own in by_writer(lines) {
         let mut known = KnownRole::default();

@@ -12,7 +12,7 @@ use serde::de::IgnoredAny;
 const NESTING_MAX: usize = 4;
 
 /// A file with one record per line.
-pub struct Flattened<'a> {
+pub(super) struct Flattened<'a> {
     pub text: Cow<'a, str>,
     /// Where each record, and each stretch of other text, came from.
     origins: Vec<Origin>,
@@ -26,13 +26,13 @@ struct Origin {
 
 impl Flattened<'_> {
     /// The number of the line in the file at which a line of the new text begins.
-    pub fn file_line(&self, line: u32) -> u32 {
+    pub(super) fn file_line(&self, line: u32) -> u32 {
         let earlier = &self.origins[..self.origins.partition_point(|origin| origin.line <= line)];
         earlier.last().map_or(line, |origin| origin.file_line + (line - origin.line))
     }
 }
 
-pub fn flatten(file: &str) -> Flattened<'_> {
+pub(super) fn flatten(file: &str) -> Flattened<'_> {
     let mut writer =
         Writer { file, text: String::new(), origins: Vec::new(), done: 0, line: 1, file_line: 1 };
     for record in (Records { file, at: 0, enclosing_ends: Vec::new() }) {

@@ -11,7 +11,7 @@ use crate::event::{Hint, Symptom, SymptomKind};
 
 /// Parses lines such as `[RaftManager id=1] Completed transition to Leader(localId=1, epoch=2, …) from
 /// CandidateState(…)`.
-pub fn read(line: &str) -> Option<ParsedLine<'_>> {
+pub(super) fn read(line: &str) -> Option<ParsedLine<'_>> {
     // This is the first line of the process. Until version 3.4, nothing else shows a start.
     if line.contains("Registered") && line.contains("kafka:type=kafka.Log4jController") {
         return Some(ParsedLine { precedes_start: true, may_be_observer: true, ..ParsedLine::default() });
@@ -85,7 +85,7 @@ fn active_controller<'a>(words: &[&'a str]) -> Option<ParsedLine<'a>> {
 /// Decides from the line before whether a follower's leader is really in office. A starting server only
 /// remembers it from its disk. A server whose pre-vote was refused has heard from a majority that still
 /// follows it.
-pub fn confirm_leaders(lines: &mut [Line]) {
+pub(super) fn confirm_leaders(lines: &mut [Line]) {
     let mut refused = BTreeSet::new();
     for Line { writer, parsed, .. } in lines {
         let was_refused = parsed.role.is_some() && refused.remove(writer);

@@ -18,7 +18,7 @@ mod order;
 mod pre_votes;
 mod prefix;
 mod reconstruct;
-pub mod selection;
+pub(crate) mod selection;
 mod temporary;
 mod writers;
 
@@ -44,10 +44,10 @@ use selection::Line;
 type History = Vec<Event>;
 
 /// A server's name as it appears in a line.
-pub type Name<'a> = Cow<'a, str>;
+pub(crate) type Name<'a> = Cow<'a, str>;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Kind {
+pub(crate) enum Kind {
     /// etcd and other users of its Raft library.
     Etcd,
     /// TiKV and other users of its port of that library.
@@ -61,7 +61,7 @@ pub enum Kind {
 
 impl Kind {
     /// The name used in text keys.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Kind::Etcd => "etcd",
             Kind::TiKv => "tikv",
@@ -80,7 +80,7 @@ impl Kind {
 
 /// The facts that one line gives about one server. Empty fields mean "unchanged".
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct ParsedLine<'a> {
+pub(crate) struct ParsedLine<'a> {
     /// `None` if the line does not name its server, which is then the file's writer.
     pub server: Option<Name<'a>>,
     /// The server has just started.
@@ -169,7 +169,7 @@ impl<'a> ParsedLine<'a> {
 
 /// A vote request or reply.
 #[derive(Clone, Debug, PartialEq)]
-pub struct VoteMessage<'a> {
+pub(crate) struct VoteMessage<'a> {
     pub is_sent: bool,
     pub kind: MessageKind,
     pub other: Name<'a>,
@@ -177,7 +177,7 @@ pub struct VoteMessage<'a> {
 }
 
 /// Properties of a vendor log as a whole.
-pub struct LogInfo {
+pub(crate) struct LogInfo {
     pub log: Kind,
     /// The number of clusters, apart from servers that mention no other.
     pub clusters: usize,
@@ -191,20 +191,20 @@ pub struct LogInfo {
 
 impl LogInfo {
     /// Up to when the files show a server's run, whose last event is at the time `last`.
-    pub fn end_after(&self, server: &str, last: i64) -> i64 {
+    pub(crate) fn end_after(&self, server: &str, last: i64) -> i64 {
         let is_restored = self.restores.get(server).is_some_and(|at| *at > last);
         if is_restored { last } else { self.file_ends.iter().flatten().copied().fold(last, i64::max) }
     }
 
     /// Formats a time in the files' zone, with the date if the events span several days.
-    pub fn format_time(&self, at: i64) -> Option<String> {
+    pub(crate) fn format_time(&self, at: i64) -> Option<String> {
         self.clock.map(|clock| format_clock(at + clock.utc_offset, clock.calendar))
     }
 }
 
 /// Converts vendor logs to the events of each history, and adds remarks on the lines that it leaves out.
 /// Returns `None` if no line says anything about leadership.
-pub fn events(
+pub(crate) fn events(
     names: &mut Names,
     files: &[&str],
     texts: &[&str],
@@ -292,7 +292,7 @@ fn read(line: &str) -> Option<(Kind, ParsedLine<'_>)> {
 }
 
 /// Recognizes the log of a product that shows no usable elections, and says why it does not.
-pub fn unsupported_product(text: &str) -> Option<LocalizedText> {
+pub(crate) fn unsupported_product(text: &str) -> Option<LocalizedText> {
     let has = |markers: &[&str]| text.lines().any(|line| markers.iter().all(|marker| line.contains(marker)));
     // These log the elections of hundreds of Raft groups and rarely identify the server.
     let many_rafts = |log: &str| Some(localized("refused.many-rafts", &[("log", log.to_string())]));

@@ -14,7 +14,7 @@ const COMPONENTS: [&str; 4] = ["ELECTION", "REPL", "REPL_HB", "CONTROL"];
 
 /// Parses lines such as `"msg":"Election succeeded, assuming primary role","attr":{"term":3}`, and their
 /// plain text equivalents.
-pub fn read(line: &str) -> Option<ParsedLine<'_>> {
+pub(super) fn read(line: &str) -> Option<ParsedLine<'_>> {
     if !COMPONENTS.iter().any(|component| line.contains(component)) {
         return None;
     }
@@ -183,7 +183,7 @@ fn members<'a>(words: &[&'a str]) -> ParsedLine<'a> {
 /// Replaces the position by which a vote names its candidate with the host. Positions shift when a member is
 /// removed, so the configuration is the voter's own at that time, or the newer one that the request names.
 /// Without it, the vote is dropped.
-pub fn name_candidates(lines: &mut [Line]) {
+pub(super) fn name_candidates(lines: &mut [Line]) {
     let configuration = |line: &Line<'_>| !line.parsed.hosts.is_empty();
     let mut own: BTreeMap<_, Vec<usize>> = BTreeMap::new();
     // Every replica set counts its own versions, so they are listed by host. `None` stands for

@@ -13,14 +13,14 @@ const JUMP_US: i64 = 2_000_000;
 
 /// How the files write their times.
 #[derive(Clone, Copy)]
-pub struct Clock {
+pub(super) struct Clock {
     /// The UTC offset in microseconds.
     pub utc_offset: i64,
     pub calendar: Calendar,
 }
 
 /// Sets the time of each line and sorts the lines. Returns `None` if no line has a timestamp.
-pub fn sort(lines: &mut [Line]) -> Option<Clock> {
+pub(super) fn sort(lines: &mut [Line]) -> Option<Clock> {
     let reference = most_complete(lines);
     let utc_offset = utc_offset(lines).unwrap_or(0);
     let mut before = reference.map_or(0, |time| time.resolve(None, utc_offset));

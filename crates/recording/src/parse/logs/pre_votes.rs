@@ -19,7 +19,7 @@ struct Campaign {
 }
 
 /// Turns each candidate that did not get past its pre-vote into a pre-candidate in its old term.
-pub fn correct(lines: &mut [Line]) {
+pub(super) fn correct(lines: &mut [Line]) {
     let cluster_has_pre_votes = lines.iter().any(|line| line.parsed.is_about_pre_vote);
     let mut pre_votes = Vec::new();
     for own in by_writer(lines) {

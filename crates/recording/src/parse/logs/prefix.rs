@@ -10,7 +10,7 @@ const LEVELS: [&str; 10] =
     ["trace", "debug", "info", "notice", "warn", "warning", "err", "error", "fatal", "raft"];
 
 /// Returns an empty string if the line has no such prefix.
-pub fn of(line: &str) -> &str {
+pub(super) fn of(line: &str) -> &str {
     let line = line.trim_start();
     // `kubectl logs --prefix` writes `[pod/etcd-0/etcd] `, and Docker Compose `etcd1  | `.
     if let Some((name, _)) = line.split_once("] ").filter(|(name, _)| name.starts_with("[pod/")) {
@@ -44,7 +44,7 @@ pub fn of(line: &str) -> &str {
 }
 
 /// The program that syslog names after the host, as in `node-1 etcd[812]:`, or else an empty string.
-pub fn program<'a>(line: &'a str, host: &str) -> &'a str {
+pub(super) fn program<'a>(line: &'a str, host: &str) -> &'a str {
     let tag = line.split_whitespace().take(8).skip(1).skip_while(|word| *word != host).nth(1);
     tag.and_then(|tag| tag.strip_suffix(':')?.split('[').next()).unwrap_or_default()
 }

@@ -13,13 +13,13 @@ use crate::event::{Event, Hint, Kind, Member, Members, Message, Symptom, Symptom
 use crate::parse::server_names::Names;
 
 /// A repeated symptom is suppressed for this long, unless its duration is greater.
-pub const REPEAT_SUPPRESSION_US: i64 = 10_000_000;
+pub(super) const REPEAT_SUPPRESSION_US: i64 = 10_000_000;
 
 /// The lines about one win are written within this time.
 const SAME_WIN_US: i64 = 2_000_000;
 
 /// Converts the ordered lines to events. Lines whose writer is unknown are skipped.
-pub fn events<'a>(
+pub(super) fn events<'a>(
     names: &mut Names,
     directory: &Directory<'a>,
     mut lines: Vec<Line<'a>>,

@@ -22,7 +22,7 @@ const TIME_LOOKAHEAD: usize = 3;
 
 /// Where a line comes from. Usually one server writes each source.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Source<'a> {
+pub(crate) struct Source<'a> {
     pub file: u16,
     /// The host or container, if the line has such a prefix.
     pub prefix: &'a str,
@@ -32,7 +32,7 @@ pub struct Source<'a> {
     pub part: u32,
 }
 
-pub struct Line<'a> {
+pub(crate) struct Line<'a> {
     pub source: Source<'a>,
     pub number: u32,
     /// The time as it is written.
@@ -52,7 +52,7 @@ pub struct Line<'a> {
 }
 
 /// Parses the files and returns the lines that concern elections, with the number of other lines.
-pub fn election_lines<'a>(
+pub(crate) fn election_lines<'a>(
     files: &[&str],
     texts: &[&'a str],
 ) -> Result<(Vec<Line<'a>>, usize), LocalizedText> {
@@ -140,14 +140,14 @@ fn adds_nothing(line: &Line, before: &Line) -> bool {
 }
 
 /// Returns the first and the last timestamp of a file, whichever line has them.
-pub fn outer_times(text: &str) -> impl Iterator<Item = Timestamp> {
+pub(crate) fn outer_times(text: &str) -> impl Iterator<Item = Timestamp> {
     let time = |line| timestamp::find(truncate(line));
     let first = text.lines().take(TIME_LOOKAHEAD).find_map(time);
     first.into_iter().chain(text.trim_end().lines().rev().take(TIME_LOOKAHEAD).find_map(time))
 }
 
 /// The time of the last line with each prefix, whatever that line says.
-pub fn last_times(text: &str) -> BTreeMap<&str, Timestamp> {
+pub(crate) fn last_times(text: &str) -> BTreeMap<&str, Timestamp> {
     let mut times = BTreeMap::new();
     for (prefix, line) in text.lines().rev().map(truncate).map(|line| (prefix::of(line), line)) {
         if !times.contains_key(prefix) {
@@ -163,7 +163,7 @@ fn truncate(line: &str) -> &str {
 
 /// Keeps only the most frequent product and Raft group, and returns the product. Returns `None` if no
 /// line says anything about leadership.
-pub fn select(lines: &mut Vec<Line>, remarks: &mut Vec<LocalizedText>) -> Option<Kind> {
+pub(crate) fn select(lines: &mut Vec<Line>, remarks: &mut Vec<LocalizedText>) -> Option<Kind> {
     let about_leadership = lines.iter().filter(|line| line.parsed.concerns_leadership());
     let log = most_frequent(about_leadership.map(|line| line.log))?;
     let product = [("log".to_string(), word(format!("recording.log.{}", log.name())))];
@@ -212,7 +212,7 @@ fn main_program(lines: &[Line]) -> Option<Program> {
 }
 
 /// The positions of each known writer's lines, in the order of their times.
-pub fn by_writer(lines: &[Line]) -> Vec<Vec<usize>> {
+pub(crate) fn by_writer(lines: &[Line]) -> Vec<Vec<usize>> {
     let mut positions: BTreeMap<&Name, Vec<usize>> = BTreeMap::new();
     for (nth, line) in lines.iter().enumerate() {
         line.writer.iter().for_each(|writer| positions.entry(writer).or_default().push(nth));
@@ -222,7 +222,7 @@ pub fn by_writer(lines: &[Line]) -> Vec<Vec<usize>> {
 }
 
 /// Removes the lines at the marked positions, and returns their number.
-pub fn remove_marked(lines: &mut Vec<Line>, marks: Vec<bool>) -> usize {
+pub(crate) fn remove_marked(lines: &mut Vec<Line>, marks: Vec<bool>) -> usize {
     let mut marks = marks.into_iter();
     drop_lines(lines, |_| marks.next() == Some(true)).unwrap_or(0)
 }

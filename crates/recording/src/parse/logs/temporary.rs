@@ -11,7 +11,7 @@ use super::selection::{Line, by_writer, remove_marked};
 const LIFETIME_US: i64 = 60_000_000;
 
 /// Returns the number of lines that were removed.
-pub fn remove(lines: &mut Vec<Line>) -> usize {
+pub(super) fn remove(lines: &mut Vec<Line>) -> usize {
     let mut is_temporary = vec![false; lines.len()];
     for own in by_writer(lines) {
         let parsed: Vec<&ParsedLine> = own.iter().map(|nth| &lines[*nth].parsed).collect();

@@ -17,7 +17,7 @@ const RESTART_US: i64 = 500_000;
 
 /// The time in which a source's lines call its writer by one name.
 #[derive(Clone)]
-pub struct Stretch<'a> {
+pub(super) struct Stretch<'a> {
     pub name: Name<'a>,
     pub from: i64,
     pub to: i64,
@@ -25,7 +25,7 @@ pub struct Stretch<'a> {
 
 /// Each server is identified by its label, which is its first name.
 #[derive(Default)]
-pub struct Writers<'a> {
+pub(super) struct Writers<'a> {
     /// By label: the names that the server has called itself. Empty if the label comes from a file or a
     /// prefix.
     pub servers: BTreeMap<Name<'a>, Vec<Stretch<'a>>>,
@@ -33,7 +33,7 @@ pub struct Writers<'a> {
 }
 
 /// Sets [`Line::writer`] wherever it is certain.
-pub fn assign<'a>(files: &[&str], lines: &mut [Line<'a>], log: Kind) -> Writers<'a> {
+pub(super) fn assign<'a>(files: &[&str], lines: &mut [Line<'a>], log: Kind) -> Writers<'a> {
     let mut sources: BTreeMap<Source, Vec<&mut Line>> = BTreeMap::new();
     // The lines of other products usually name their server, but an excerpt may have none of those.
     let takes_file_names = log.names_addresses() || lines.iter().all(|line| own_name(line).is_none());
