@@ -5,7 +5,7 @@
 //!   [`thresholds`] is its schedule.
 //! - [`Batch`] plays long random runs (`random_run.rs`) on all cores, mostly under the correct rules, to
 //!   show that they keep every promise. A seed determines the cluster, the network and the clients
-//!   ([`options`]). At the end of each [`run`] the faults stop and the cluster must recover. `audit/` also
+//!   ([`random_run::options`]). At the end of each [`run`] the faults stop and the cluster must recover. `audit/` also
 //!   checks each server's local rules, and `focused_runs.rs` adds situations that these runs rarely reach.
 //! - [`evidence`] has a model checker and a linearizability checker, independent of the promise checkers.
 //!

@@ -3,7 +3,7 @@
 //!
 //! [`Script::play`] prints the event list below each block of commands. The output is itself a script,
 //! which must print the same text when it is played again. [`Script::run`] converts a script to an
-//! ordinary run, and [`write`] does the reverse.
+//! ordinary run, and [`write()`] does the reverse.
 
 mod command;
 mod expectation;

@@ -1,5 +1,5 @@
 //! A period in which a vendor log shows no leader: why it began, how long it lasted, and how many
-//! elections failed. [`super::story`] decides when one begins and ends.
+//! elections failed. [`mod@super::story`] decides when one begins and ends.
 //!
 //! One server's log cannot show what the others did. An outage is therefore reported for the whole
 //! cluster only if the leader itself stepped down or a majority lost it, and otherwise for one server.
