@@ -20,8 +20,19 @@ use crate::support::sources::{source_files, without_tests_and_comments};
 
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/..");
 
-/// The crates that never run in a browser.
-const NATIVE_CRATES: [&str; 3] = ["notices", "replay", "site-generator"];
+/// The code that takes no text from the page's own texts.
+const EXCEPTIONS: [&str; 7] = [
+    // These never run in a browser.
+    "crates/notices",
+    "crates/replay",
+    "crates/site-generator",
+    // The workers of the grader and the solver get texts of their own.
+    "crates/grading",
+    "crates/solver",
+    "crates/worker",
+    // It loads the texts, and names their files.
+    "crates/model/src/words",
+];
 
 /// Four pages receive further texts: a part of the paths of their code, and the prefix of those keys.
 const PAGE_TEXTS: [(&str, &str); 4] = [
@@ -37,16 +48,14 @@ fn shared_keys() -> BTreeSet<String> {
     languages[0].live.keys().cloned().collect()
 }
 
-/// The source files of the page, and of all crates but the native ones.
+/// The source files of the page and of every crate, without the exceptions.
 fn browser_code() -> Vec<PathBuf> {
     let root = Path::new(ROOT);
     let mut files = source_files(root.join("src"));
     for entry in fs::read_dir(root.join("crates")).expect("the folder of the crates") {
-        let folder = entry.expect("a readable folder").path();
-        if !NATIVE_CRATES.iter().any(|name| folder.ends_with(name)) {
-            files.extend(source_files(folder.join("src")));
-        }
+        files.extend(source_files(entry.expect("a readable folder").path().join("src")));
     }
+    files.retain(|file| !EXCEPTIONS.iter().any(|folder| file.starts_with(root.join(folder))));
     files
 }
 

@@ -299,8 +299,8 @@ pub struct Game {
 impl Game {
     /// The key of one of the game's texts.
     pub fn text_key(&self, name: &str) -> String {
-        let table = if self.part == Part::SecondGame { "game.second" } else { "game" };
-        format!("{}.{table}.{name}", self.lesson)
+        let part = if self.part == Part::SecondGame { "second." } else { "" };
+        format!("{}.game.{part}{name}", self.lesson)
     }
 
     /// Whether the last chapter has reached its ending, at which the pattern is named.
