@@ -2,7 +2,7 @@
 import { pathToFileURL } from 'node:url';
 import { HOSTS, SITE } from '../support/addresses.mjs';
 import { sample } from '../support/sample.mjs';
-import { choosePlainCode, copyCode, downloadLecture, hosted } from '../support/slides.mjs';
+import { choosePlainCode, copyCode, downloadLecture, hosted, lectureUrl, pressInDialog } from '../support/slides.mjs';
 import { test, expect } from '../support/test.mjs';
 
 /** The lesson and the step that a page shows. */
@@ -41,7 +41,11 @@ test('a lecture of questions is one file, and the clicker leads through it and b
       await expect.poll(() => shown(page)).toBe(at);
       await expect(page.locator('html[data-ready]')).toHaveCount(1);
       if (at.endsWith('question')) await expect(page.getByRole('heading', { name: asks })).toBeVisible();
-      if (at !== steps.at(-1).at) await page.keyboard.press(key);
+      if (at === steps.at(-1).at) return;
+      // A forward press would only finish a run that is still playing.
+      if (key === 'PageDown' && at.endsWith('answer')) await expect(page.locator('.dock .right')).toBeVisible();
+      if (key === 'PageDown' && at.endsWith('fix')) await page.keyboard.press(key);
+      await page.keyboard.press(key);
     }
   };
   await follow('PageDown', course);
@@ -55,6 +59,57 @@ test('a lecture of questions is one file, and the clicker leads through it and b
   const pdf = String(await page.pdf());
   expect(pdf.match(/\/Type \/Page\b/g), 'on paper, a page for each question').toHaveLength(questions.length);
 });
+
+/** All that a press can change in a lecture. `null` while the next slide is loading. */
+const placeInLecture = page => page.evaluate(() => {
+  const { ready, step } = document.documentElement.dataset;
+  const slide = document.getElementById('lecture-position')?.textContent;
+  const count = selector => document.querySelectorAll(selector).length;
+  const isAtEnd = id => document.getElementById(id)?.ariaDisabled === 'true';
+  const ends = { ArrowRight: isAtEnd('step-forward'), ArrowLeft: isAtEnd('step-back') };
+  return ready === undefined ? null : { slide, step, presses: count('.presses .done'), revealed: count('.dock .right'), ends };
+}).catch(() => null);
+
+for (const source of ['the site', 'its saved file']) {
+  test(`Right alone leads through "45 minutes" from ${source}, and Left leads back`, async ({ page, allowed, browserName }) => {
+    test.skip(browserName === 'firefox' && source !== 'the site', 'Playwright does not see downloads in Firefox');
+    test.slow();
+    allowed.push(/^request: file:/);
+    await page.goto('en/lecturers/');
+    const ids = (await page.getByRole('button', { name: '45 minutes' }).getAttribute('data-lecture')).split(' ');
+    const slides = sample(ids, (_, index) => index < 2);
+    const url = await lectureUrl(page, slides);
+    await pressInDialog(page, 'Close');
+    await page.goto(source === 'the site' ? url : pathToFileURL(await downloadLecture(page)).href);
+
+    let place = null;
+    const moveOn = async () => {
+      const before = JSON.stringify(place);
+      const hasMoved = async () => (place = await placeInLecture(page)) !== null && JSON.stringify(place) !== before;
+      await expect.poll(hasMoved, { message: `a press changes nothing at ${before}`, intervals: [100] }).toBe(true);
+    };
+    await moveOn();
+    for (const [key, last] of [['ArrowRight', slides.length], ['ArrowLeft', 1]]) {
+      const revealed = new Set();
+      while (!place.ends[key]) {
+        // A server's menu has the focus after this, and then the server itself.
+        if (place.step === 'game' || place.presses === 2) await page.locator('#server-B').click();
+        await page.keyboard.press(key);
+        await moveOn();
+        if (place.revealed) revealed.add(place.slide);
+      }
+      expect(place.slide).toBe(`${last} / ${slides.length}`);
+      if (key === 'ArrowRight') expect(revealed, 'the class has seen the answer').toContain(`1 / ${slides.length}`);
+    }
+
+    await page.keyboard.press('ArrowRight');
+    await moveOn();
+    await page.locator('#server-A').focus();
+    await page.keyboard.press('2');
+    await page.keyboard.press('ArrowRight');
+    await expect(page.locator('#server-C'), 'a server that was reached by keyboard keeps its arrows').toBeFocused();
+  });
+}
 
 test('an answer plays to its last ending before it says who was right', async ({ page }) => {
   await page.goto('en/single-server/?ask=1&step=answer&speed=10');

@@ -131,6 +131,8 @@ test('a saved lecture plays by touch, from a server that accepts one exact URL',
   const position = bar.locator('.position');
   await expect(position).toHaveText('1 / 2');
   for (let press = 0; press < 3; press++) await bar.getByRole('button', { name: 'Step forward' }).tap();
+  await expect(tablet.locator('.dock .right'), 'the third press has finished the answer').toBeVisible();
+  await bar.getByRole('button', { name: 'Step forward' }).tap();
   await expect(position).toHaveText('2 / 2');
   await bar.getByRole('button', { name: 'Step back' }).tap();
   await expect(position).toHaveText('1 / 2');

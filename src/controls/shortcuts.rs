@@ -119,6 +119,7 @@ fn plain_shortcut(store: Store, key: &str) -> Shortcut {
     match key {
         // On a slide, these belong to the presenter's clicker.
         " " | "ArrowRight" | "ArrowLeft" if store.presses().is_some() => None,
+        "ArrowRight" | "ArrowLeft" if store.player.read_value().is_in_lecture() => None,
         " " => action(play_pause_action(store)),
         "ArrowRight" => action(Action::Step),
         "ArrowLeft" => action(Action::Back),

@@ -57,7 +57,11 @@ pub fn make_way_for(store: Store, action: &Action) {
     match action {
         Action::Command(_) | Action::Crash | Action::BringBack => end_choice(store),
         Action::Host(_, request) if request.moves_run() => end_choice(store),
-        Action::MakeMove(_) | Action::ShowPress(_) | Action::Signal(_) | Action::ShowCause => close(store),
+        Action::MakeMove(_)
+        | Action::ShowPress(_)
+        | Action::FinishAnswer
+        | Action::Signal(_)
+        | Action::ShowCause => close(store),
         _ => {}
     }
 }

@@ -4,7 +4,7 @@
 use leptos::prelude::*;
 use leptos::web_sys::KeyboardEvent;
 
-use super::deck;
+use super::{deck, lecture_keys};
 use crate::browser::page_config::is_framed;
 use crate::controls::shortcuts::is_needed_by_target;
 use crate::store::Store;
@@ -24,10 +24,27 @@ pub fn listen(store: Store) {
             event.prevent_default();
         }
     });
+    if leads_lecture(store) {
+        lecture_keys::listen(store);
+    }
+}
+
+/// Whether the clicker leads through a whole lecture (`?deck=…`), with the arrow keys as with PageDown and PageUp.
+pub fn leads_lecture(store: Store) -> bool {
+    is_needed(store) && store.player.read_value().is_in_lecture()
+}
+
+/// One press of the clicker. Returns false if it has nothing to do.
+pub fn click(store: Store, is_forward: bool) -> bool {
+    if is_forward && store.player.read_value().has_answer_to_finish() {
+        store.dispatch(Action::FinishAnswer);
+        return true;
+    }
+    go(store, is_forward)
 }
 
 /// Shows the next or the previous press, or else turns the slide. Returns false if there is neither.
-pub fn click(store: Store, is_forward: bool) -> bool {
+pub fn go(store: Store, is_forward: bool) -> bool {
     let press = store.player.read_value().adjacent_press(is_forward);
     press.inspect(|press| store.dispatch(Action::ShowPress(*press))).is_some()
         || deck::turn(store, is_forward)
@@ -46,7 +63,9 @@ pub fn direction(store: Store, event: &KeyboardEvent) -> Option<bool> {
         _ if event.default_prevented() => None,
         "PageDown" => Some(true),
         "PageUp" => Some(false),
-        _ if !takes_arrows(store) || has_modifier || is_needed_by_target(event) => None,
+        _ if has_modifier || is_needed_by_target(event) => None,
+        key @ ("ArrowRight" | "ArrowLeft") if leads_lecture(store) => Some(key == "ArrowRight"),
+        _ if !takes_arrows(store) => None,
         "ArrowRight" | " " => Some(true),
         "ArrowLeft" => Some(false),
         "Enter" if store.slide_step.get_untracked() == Some(QuestionStep::Question) => Some(true),

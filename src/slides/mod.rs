@@ -4,5 +4,6 @@ pub mod clicker;
 pub mod deck;
 pub mod export;
 pub mod lecture_bar;
+mod lecture_keys;
 pub mod question;
 pub mod stepping;

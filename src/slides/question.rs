@@ -44,7 +44,7 @@ pub fn install_listeners(store: Store) {
     window_event_listener(leptos::ev::click, move |event| {
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         if target.is_some_and(|target| matches!(target.closest("#try"), Ok(Some(_)))) {
-            clicker::click(store, true);
+            clicker::go(store, true);
         }
     });
     // The answer run already contains its moves, so resume automatically whenever the game pauses for
@@ -63,7 +63,7 @@ pub fn install_listeners(store: Store) {
 }
 
 fn next_step_callback(store: Store) -> Callback<()> {
-    Callback::new(move |()| _ = clicker::click(store, true))
+    Callback::new(move |()| _ = clicker::go(store, true))
 }
 
 /// The button below the game that goes to the answer.
@@ -79,8 +79,11 @@ pub fn AnswerButton(store: Store) -> impl IntoView {
 #[component]
 pub fn CorrectAnswer(store: Store) -> impl IntoView {
     let Question { right, answer, fix, .. } = shown(store);
-    let has_ended =
-        frame_memo(store, move |frame| frame.game.is_none() || answer.is_none() || is_replay_over(frame));
+    let has_ended = frame_memo(store, move |frame| {
+        // A prepared run opens at its end, and is then rewound.
+        let is_over = is_replay_over(frame) && !store.player.read_value().has_answer_to_finish();
+        frame.game.is_none() || answer.is_none() || is_over
+    });
     let right = StoredValue::new(right);
     let revealed = move || right.get_value().filter(|_| has_ended.get());
     view! {

@@ -4,7 +4,7 @@ use leptos::prelude::*;
 
 use super::{clicker, deck};
 use crate::store::Store;
-use crate::widgets::Icon;
+use crate::widgets::{Icon, clock_memo};
 
 /// After the last press of a prepared animation, a link leads to the list of all of them.
 #[component]
@@ -25,8 +25,12 @@ pub fn Stepper(store: Store) -> impl IntoView {
 #[component]
 pub fn Step(store: Store, is_forward: bool, #[prop(optional)] has_label: bool) -> impl IntoView {
     let (key, icon) = if is_forward { ("button.step", "step") } else { ("button.back", "back") };
+    let has_answer_to_finish = clock_memo(store, move |_| store.player.read_value().has_answer_to_finish());
     let is_at_end = move || {
         store.press.track();
+        if is_forward && has_answer_to_finish.get() {
+            return false;
+        }
         store.player.read_value().adjacent_press(is_forward).is_none()
             && deck::adjacent_slide(store, is_forward).is_none()
     };

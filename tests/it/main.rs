@@ -28,6 +28,7 @@ mod host;
 mod hunt;
 mod layers;
 mod leases;
+mod lectures;
 mod lesson_pictures;
 mod machines;
 mod network;

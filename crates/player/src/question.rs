@@ -90,6 +90,33 @@ impl Visit {
 }
 
 impl Player {
+    /// Whether the page is a slide of a lecture (`?deck=…`), and no host counts its presses.
+    pub fn is_in_lecture(&self) -> bool {
+        let settings = &self.visit.settings;
+        !settings.deck.is_empty() && !settings.deck_counts && self.press().is_some()
+    }
+
+    /// Whether a lecture's next press must show the end of the answer, which the class would otherwise never see.
+    pub fn has_answer_to_finish(&self) -> bool {
+        if !self.is_in_lecture() {
+            return false;
+        }
+        let Some((question, press)) = self.visit.question().zip(self.coming_press()) else { return false };
+        let step = question.step(press);
+        if !step.is_replay() || self.visit.answer_link(step).is_none() {
+            return false;
+        }
+
+        // The frame does not show the effect of presses that are still waiting.
+        let of_waiting_press = self.actions.iter().rev().find_map(|action| match action {
+            Action::ShowPress(_) => Some(true),
+            Action::FinishAnswer => Some(false),
+            _ => None,
+        });
+        let is_opening = self.tasks.iter().any(|task| matches!(task, Task::Do(Action::Play)));
+        of_waiting_press.unwrap_or(is_opening || self.frame.at < self.frame.end)
+    }
+
     pub(crate) fn source_of(&self, step: QuestionStep) -> Source {
         self.visit.answer_link(step).map_or_else(|| self.visit.source(), Source::Link)
     }

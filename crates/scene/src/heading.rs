@@ -11,7 +11,7 @@ use crate::story_view::lesson_pictures::bet::bet_headline;
 use crate::text::Wording;
 use crate::text::episode::{EpisodeView, LineView};
 use crate::text::explanation::rule_line;
-use crate::text::headline::headline;
+use crate::text::headline::{headline, sentences};
 use crate::text::log_marks;
 
 /// What the page knows beyond the frame.
@@ -20,6 +20,8 @@ pub struct Context {
     pub lesson: Option<LessonId>,
     /// Present while a question slide plays a prepared run.
     pub replay: Option<Replay>,
+    /// A lecture goes on with its next slide, and not with what the lesson would ask next.
+    pub is_in_lecture: bool,
     /// The lecturer asks the lesson's question aloud.
     pub hides_question: bool,
     /// The queue length that the user has bet on in lesson 1.
@@ -85,11 +87,18 @@ fn of_game(frame: &Frame, context: &Context, words: &Words) -> Option<Wording> {
         Some(Replay::Answer(_)) if !game.moves.is_empty() => {
             prompt().map(|prompt| Wording::alone(prompt.sentence))
         }
+        Some(_) if context.is_in_lecture => prompt().map(without_follow_up),
         _ if context.hides_question && game.ending.is_none() => {
             Some(Wording::alone(words.text(&format!("{}.link", game.lesson))))
         }
         _ => prompt(),
     }
+}
+
+fn without_follow_up(ending: Wording) -> Wording {
+    let mut statements = sentences(&ending.explanation);
+    statements.retain(|sentence| !sentence.ends_with('?'));
+    Wording { explanation: statements.join(" "), ..ending }
 }
 
 /// A challenge keeps its goal as the heading, and ends with what it teaches. The Raft view tells each step instead of

@@ -1,0 +1,53 @@
+//! Keeps Right and Left for a lecture's clicker while a server, a menu or a slider has the focus only because of a
+//! pointer or the page itself. Somebody who has reached it by keyboard keeps its arrows.
+
+use leptos::prelude::*;
+use leptos::web_sys::KeyboardEvent;
+use wasm_bindgen::prelude::*;
+
+use super::clicker;
+use crate::store::Store;
+use crate::widgets::around_target;
+
+/// These need their arrows however they got the focus.
+const FIELDS: &str = "dialog, select, textarea, input:not([type=range], [type=checkbox])";
+
+/// These keep their arrows if they were reached by keyboard.
+const USES_ARROWS: &str =
+    ".servers, .selection, .queue, .timeline, #panels, input, [role=slider], [role=menu]";
+
+pub fn listen(store: Store) {
+    let is_by_keyboard = StoredValue::new(false);
+    window_event_listener(leptos::ev::pointerdown, move |_| is_by_keyboard.set_value(false));
+
+    let before_key = move |event: KeyboardEvent| {
+        let key = event.key();
+        if moves_focus(&key) {
+            is_by_keyboard.set_value(true);
+        }
+        let has_modifier = event.shift_key() || event.alt_key() || event.ctrl_key() || event.meta_key();
+        if !["ArrowRight", "ArrowLeft"].contains(&key.as_str()) || has_modifier {
+            return;
+        }
+        let is_in = |selector| around_target(&event, selector).is_some();
+        if is_in(FIELDS) || (is_by_keyboard.get_value() && is_in(USES_ARROWS)) {
+            return;
+        }
+
+        // The next step may focus a server by itself.
+        is_by_keyboard.set_value(false);
+        if clicker::click(store, key == "ArrowRight") {
+            event.prevent_default();
+            event.stop_propagation();
+        }
+    };
+    // This listener captures the key, and so runs before those of the elements.
+    let listener = Closure::<dyn Fn(KeyboardEvent)>::new(before_key).into_js_value();
+    let added = window().add_event_listener_with_callback_and_bool("keydown", listener.unchecked_ref(), true);
+    added.expect("windows have listeners");
+}
+
+/// A digit goes to a server.
+fn moves_focus(key: &str) -> bool {
+    ["Tab", "ArrowUp", "ArrowDown"].contains(&key) || key.parse::<u8>().is_ok()
+}
