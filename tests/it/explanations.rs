@@ -170,6 +170,7 @@ fn value_problems(before: &Frame, frame: &Frame, explanation: &Explanation) -> V
     let facts = [
         ("vote", named("vote").is_none_or(|vote| new.voted_for == Some(vote))),
         ("not-voted", !has("not-voted") || old.term < new.term || old.voted_for.is_none()),
+        ("reads-no-vote", !has("reads-no-vote") || new.voted_for.is_none()),
         ("role", decision != "leads" || new.role == Role::Leader),
         ("pins", explanation.grounds.iter().flat_map(|ground| &ground.pins).all(holds)),
         ("skipped", !is_right || explanation.grounds.iter().all(|ground| !ground.is_skipped)),

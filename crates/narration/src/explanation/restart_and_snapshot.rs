@@ -21,15 +21,11 @@ impl Context<'_> {
         let snapshot = [Pin::Snapshot(self.server)];
         Some(match *note {
             Note::Recovers { last, .. } if self.rules.reads == Reads::Lease && self.node.term() > Term(0) => {
-                Draft::dissertation("restarts", "§3.8")
-                    .with("own-last", last)
-                    .because("reads-disk", [Pin::Term(self.server)].into_iter().chain(self.own_entry(last)))
-                    .because("waits-for-lease", [])
+                self.restart(last).because("waits-for-lease", [])
             }
-            Note::Recovers { snapshot, last } => Draft::dissertation("restarts", "§3.8")
-                .with("own-last", last)
+            Note::Recovers { snapshot, last } => self
+                .restart(last)
                 .with("commit", snapshot)
-                .because("reads-disk", [Pin::Term(self.server)].into_iter().chain(self.own_entry(last)))
                 .because("commit-not-stored", [Pin::CommitIndex(self.server)]),
             Note::CutsTornRecord { index } => Draft::new("cuts-torn-record")
                 .with("entry", index)
@@ -56,6 +52,17 @@ impl Context<'_> {
                 .because("applied-upto", [Pin::LastApplied(self.server)]),
             _ => return None,
         })
+    }
+
+    /// Names the three things that Raft keeps on disk: the term, the vote and the log.
+    fn restart(&self, last: Index) -> Draft {
+        let draft = Draft::dissertation("restarts", "§3.8").with("own-last", last);
+        let pins =
+            [Pin::Term(self.server), Pin::VotedFor(self.server)].into_iter().chain(self.own_entry(last));
+        match self.node.voted_for() {
+            Some(vote) => draft.with("vote", vote).because("reads-disk", pins),
+            None => draft.because("reads-no-vote", pins),
+        }
     }
 
     fn installation(&self, upto: Index) -> Draft {
