@@ -42,6 +42,7 @@ mod recordings;
 mod recovery;
 mod released;
 mod results;
+mod roles;
 mod sandbox_latency;
 mod scripts;
 mod selecting;

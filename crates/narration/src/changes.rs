@@ -1,13 +1,14 @@
 //! Remembers what the state of a server does not show: what it was like before the current event, and the
 //! entry at which it saved each reply. From that it tells what each event has changed.
 
-use model::frame::{self, Change, ChangeKind, LOG_COLUMNS, REQUESTS_MAX};
+use model::frame::{self, Change, ChangeKind, LOG_COLUMNS, REQUESTS_MAX, Role, Transition};
 use model::ids::{ClientId, Index, RequestNumber, SERVERS_MAX, ServerId, Term};
 use model::sorted::{SortedMap, SortedSet};
-use raft::{Entry, Node, Note};
+use raft::{Entry, Node, Note, StepDown};
 
 use super::crashes::Crashes;
 use super::entries::entry;
+use super::frame::role;
 use simulation::sim::{Sim, TraceEvent};
 
 /// Part of a run's checkpoints, so it is correct after seeking and undo.
@@ -24,7 +25,8 @@ pub(super) struct Remembered {
     pub term: Term,
     pub commit_index: Index,
     pub applied: Index,
-    pub is_pre_candidate: bool,
+    /// `None` before its first event.
+    role: Option<Role>,
     /// The voters of a candidate. A leader no longer keeps them.
     voters: SortedSet<ServerId>,
     /// The last [`LOG_COLUMNS`] entries of its log.
@@ -32,16 +34,20 @@ pub(super) struct Remembered {
 }
 
 impl Remembered {
+    pub(super) fn is_pre_candidate(&self) -> bool {
+        self.role == Some(Role::PreCandidate)
+    }
+
     pub(super) fn entries_from(&self, index: Index) -> Vec<frame::Entry> {
         self.tail.iter().filter(|old| old.id.index >= index).map(entry).collect()
     }
 
     fn update(&mut self, node: &Node) {
-        self.is_pre_candidate = matches!(node.role(), raft::Role::PreCandidate(_));
+        self.role = Some(role(node.role()));
         (self.term, self.commit_index, self.applied) =
             (node.term(), node.commit_index(), node.last_applied());
         // A late vote can still win the previous election, in which pre-votes do not count.
-        if !self.is_pre_candidate {
+        if !self.is_pre_candidate() {
             self.voters = node.votes().into_iter().collect();
         }
         let entries = node.log().entries_from(Index(1));
@@ -77,6 +83,8 @@ impl ChangeTracker {
                 self.servers[usize::from(server.index())].voters.insert(*from);
             }
             changes.extend(self.change(server, note).map(|kind| Change { server, kind }));
+            let transition = self.transition(server, note, event);
+            changes.extend(transition.map(|it| Change { server, kind: ChangeKind::Role(it) }));
             self.remember_saved_reply(server, note);
         }
         let mut previous = None;
@@ -107,6 +115,32 @@ impl ChangeTracker {
             Note::Leads { .. } => ChangeKind::Elected { voters: before.voters.iter().copied().collect() },
             _ => return None,
         })
+    }
+
+    /// `None` also for the changes of role that Figure 4 lacks: those by check-quorum, by a transfer of leadership or
+    /// by a late vote, and the start of a pre-vote. A won pre-vote completes the follower's timeout.
+    fn transition(&self, server: ServerId, note: &Note, event: &TraceEvent) -> Option<Transition> {
+        let has_timed_out =
+            || event.notes().any(|(id, it)| id == server && matches!(it, Note::TimesOut { .. }));
+        let before = self.remembered(server);
+        match (before.role, note) {
+            (_, Note::Recovers { .. }) => Some(Transition::Starts),
+            (Some(Role::Candidate), Note::Campaigns { .. }) => {
+                has_timed_out().then_some(Transition::TimesOutAgain)
+            }
+            (_, Note::Campaigns { .. }) => {
+                let has_won_pre_vote =
+                    event.notes().any(|(_, it)| matches!(it, Note::CountsVote { is_pre_vote: true, .. }));
+                (has_timed_out() || has_won_pre_vote).then_some(Transition::TimesOut)
+            }
+            (Some(Role::Candidate), Note::Leads { .. }) => Some(Transition::Wins),
+            (
+                Some(Role::Candidate),
+                Note::StepsDown { why: StepDown::NewerTerm | StepDown::AnotherLeads(_) },
+            ) => Some(Transition::GivesUp),
+            (Some(Role::Leader), Note::StepsDown { why: StepDown::NewerTerm }) => Some(Transition::IsDeposed),
+            _ => None,
+        }
     }
 
     fn remember_saved_reply(&mut self, server: ServerId, note: &Note) {

@@ -18,6 +18,7 @@
 //! | 2 | [`playback`] | The time slider, the names of keys, and the playback of counterexamples |
 //! | | [`text`] | The sentences that tell facts, commands and promises. Pictures and panels look up their own labels |
 //! | 3 | [`cluster`] | The parts that all views share: servers, customers, messages, their layout and their motion |
+//! | | [`role_diagram`] | The paper's Figure 4, in which each server stands in the box of its role |
 //! | 4 | [`story_view`], `view_model` | The Story view, and the [`Scene`]. They import each other, because a scene holds that view's parts |
 //! | 5 | [`paint`] | Turns the scene of any view into shapes |
 //! | | [`lesson_prompt`] | What a lesson asks and answers |
@@ -50,6 +51,7 @@ pub mod panels;
 pub mod playback;
 pub mod queries;
 pub mod ring_and_logs;
+pub mod role_diagram;
 pub mod rulebook;
 pub mod sandbox;
 pub mod selection;

@@ -10,6 +10,7 @@ use crate::cluster::{Floor, LinkShape, PacketShape, ServerShape};
 use crate::graphics::arrow::Arrow;
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::Shape;
+use crate::role_diagram::{Orientation, RoleDiagram};
 use crate::story_view::center::Center;
 use crate::story_view::episode_notes::Note;
 use crate::story_view::goods::{PriceList, Shelf};
@@ -44,6 +45,8 @@ pub struct Scene {
     pub machines: Vec<MachineShape>,
     /// A lesson's own picture, without its servers and machines.
     pub lesson_picture: Option<LessonPicture>,
+    /// If present, the servers stand in its boxes, and the scene has nothing else.
+    pub roles: Option<RoleDiagram>,
     /// If present, the scene has no servers.
     pub operations: Option<OperationTimeline>,
     pub clients: Vec<ClientShape>,
@@ -59,6 +62,21 @@ pub struct Scene {
 }
 
 impl Scene {
+    /// The paper's Figure 4, for a frame that [`crate::role_diagram::can_show`].
+    pub fn of_roles(frame: &Frame, orientation: Orientation, tells_step: bool) -> Scene {
+        let diagram = RoleDiagram::new(frame, orientation, tells_step);
+        let size = orientation.size();
+        let servers = diagram.servers(frame);
+        Scene {
+            at: frame.at,
+            width: size.x,
+            height: size.y,
+            servers,
+            roles: Some(diagram),
+            ..Scene::default()
+        }
+    }
+
     pub(crate) fn empty(frame: &Frame, layout: &Layout) -> Scene {
         Scene { at: frame.at, width: layout.width, height: layout.height, ..Scene::default() }
     }

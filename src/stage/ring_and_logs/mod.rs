@@ -61,7 +61,7 @@ pub fn RingAndLogs(store: Store) -> impl IntoView {
         if let Some(previous) = previous {
             scene.dropped = dropped(frame, previous, reduced_motion);
         }
-        if focus.selected == Some(Selection::Split) && layout.panels.ring {
+        if focus.selected == Some(Selection::Split) && layout.panels.ring && !layout.panels.roles {
             scene.overlay.extend(planned_split(frame, &layout.stage, &store.planned_groups.read()));
         }
         scene
@@ -132,7 +132,7 @@ pub fn QuestionPicture(store: Store) -> impl IntoView {
         let ring = frame.servers.iter().all(|server| server.last_index <= ENTRIES_BESIDE_RING);
         let chosen =
             Some(store.settings.with_value(|settings| settings.panels)).filter(|it| *it != Panels::ALL);
-        let panels = chosen.unwrap_or(Panels { ring, logs: true, caches: false });
+        let panels = chosen.unwrap_or(Panels { ring, ..Panels::LOGS });
         let viewport = Viewport::of_slide(width, height, panels);
         Some(ring_and_logs::picture(&frame, viewport, Focus::default(), &store.words()))
     };

@@ -58,7 +58,7 @@ pub use past_action::{ActionObject, PastAction};
 pub use quorum::{CommitQuorum, Quorum, Stuck};
 pub use rpc::{EntryId, RPC_ENTRIES_MAX, ReadFields, RpcFields, TradeFields};
 pub use sandbox::{Condition, Purchase, Region, SandboxMeasurements};
-pub use step::{Arrival, Change, ChangeKind, Outlook, PassedStep, Step, Stride};
+pub use step::{Arrival, Change, ChangeKind, Outlook, PassedStep, Step, Stride, Transition};
 pub use turning_point::TurningPoint;
 
 /// How many entries of each log a frame holds, counted from the end.

@@ -4,7 +4,7 @@
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
-use super::{Entry, Explanation, Fact, Ground, Line, MessageKind};
+use super::{Entry, Explanation, Fact, Ground, Line, MessageKind, Role};
 use crate::ids::{ClientId, Endpoint, ServerId};
 use crate::time::Time;
 
@@ -98,4 +98,35 @@ pub enum ChangeKind {
     Voted,
     /// It won an election with the votes of these servers.
     Elected { voters: Vec<ServerId> },
+    /// It took an arrow of the paper's Figure 4. Other changes of its role are not listed.
+    Role(Transition),
+}
+
+/// An arrow of Figure 4 in the Raft paper. Variant names become text keys.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case", const_into_str)]
+pub enum Transition {
+    /// A server starts or restarts as a follower.
+    Starts,
+    /// A follower becomes a candidate.
+    TimesOut,
+    /// A candidate starts another election.
+    TimesOutAgain,
+    /// A candidate becomes the leader.
+    Wins,
+    /// A candidate hears of a leader or a newer term.
+    GivesUp,
+    /// A leader hears of a newer term.
+    IsDeposed,
+}
+
+impl Transition {
+    /// The role at the tip of the arrow.
+    pub const fn target(self) -> Role {
+        match self {
+            Transition::Starts | Transition::GivesUp | Transition::IsDeposed => Role::Follower,
+            Transition::TimesOut | Transition::TimesOutAgain => Role::Candidate,
+            Transition::Wins => Role::Leader,
+        }
+    }
 }

@@ -126,7 +126,7 @@ impl Context<'_> {
     }
 
     fn noting_late_vote(&self, draft: Draft) -> Draft {
-        let is_late = self.before.is_pre_candidate && self.before.term == self.node.term();
+        let is_late = self.before.is_pre_candidate() && self.before.term == self.node.term();
         if is_late { draft.because("late-vote", []) } else { draft }
     }
 

@@ -139,6 +139,8 @@ pub enum Face {
         text: String,
         is_cited: bool,
     },
+    /// The term as that line, in the language in which the scene is painted.
+    Term,
     Plain,
 }
 

@@ -1,7 +1,7 @@
 //! Turns the view model of one server into SVG shapes: its face, crown, badges and timer.
 
 use model::frame::Role;
-use model::words::Words;
+use model::words::{Words, plain};
 
 use super::bubble::tag;
 use super::{Face, Gaze, ServerShape, Speech, clock_badges};
@@ -10,6 +10,7 @@ use crate::graphics::label::{FONT, Label};
 use crate::graphics::shape::{
     Shape, circle, group, path_shape, rectangle, rounded_square, term_class, text, translate, units,
 };
+use crate::text::labels::args;
 
 /// Half the side length of a server.
 pub(crate) const SERVER_HALF_SIZE: f64 = 34.0;
@@ -49,7 +50,7 @@ pub(crate) fn class_with_state(class: &str, server: &ServerShape) -> String {
 /// The contents of a server's group, with its centre at the origin.
 pub fn server(server: &ServerShape, words: &Words) -> Vec<Shape> {
     let mut head = vec![rounded_square("body", Point::default(), SERVER_HALF_SIZE, 22.0)];
-    head.extend(face(server));
+    head.extend(face(server, words));
     head.push(path_shape("crown", CROWN));
     let mut shapes = vec![rounded_square("target", Point::default(), 48.0, 34.0)];
     shapes.push(group("head", head));
@@ -85,19 +86,33 @@ pub fn server(server: &ServerShape, words: &Words) -> Vec<Shape> {
 }
 
 /// The letter with the eyes above it or a caption below it. Texts keep their size when the server shrinks.
-fn face(server: &ServerShape) -> Vec<Shape> {
+fn face(server: &ServerShape, words: &Words) -> Vec<Shape> {
     let least = (FONT / server.scale + 0.05).max(15.0);
     let letter = |y: f64, size: f64| {
         Label::new(server.id, 0.0, y).size(size.max(least)).bold().class("letter").shape()
     };
+    let captioned = |text: &str, is_cited: bool| {
+        let caption = Label::new(text, 0.0, 15.0).size(least).class("caption");
+        let outline = is_cited.then(|| rectangle("cited", caption.rect().grown(CITED_MARGIN), 7.0));
+        [letter(-11.0, 26.0), caption.shape()].into_iter().chain(outline).collect()
+    };
     match &server.face {
         Face::Eyes(gaze) => [eyes(*gaze), vec![letter(16.5, 24.0)]].concat(),
-        Face::Caption { text, is_cited } => {
-            let caption = Label::new(text, 0.0, 15.0).size(least).class("caption");
-            let outline = is_cited.then(|| rectangle("cited", caption.rect().grown(CITED_MARGIN), 7.0));
-            [letter(-11.0, 26.0), caption.shape()].into_iter().chain(outline).collect()
-        }
+        Face::Caption { text, is_cited } => captioned(text, *is_cited),
+        Face::Term => captioned(&term_caption(server, words), false),
         Face::Plain => vec![letter(0.0, 34.0)],
+    }
+}
+
+fn term_caption(server: &ServerShape, words: &Words) -> String {
+    /// The body has no room for a word beside three digits.
+    const NAMED_TERM_MAX: u64 = 99;
+    if server.role == Role::Down {
+        words.text("role.down").to_string()
+    } else if server.term > NAMED_TERM_MAX {
+        server.term.to_string()
+    } else {
+        words.fill("roles.term", &args([("term", plain(server.term))]))
     }
 }
 

@@ -34,8 +34,8 @@ pub fn counts(scene: &Scene, words: &Words) -> Vec<Shape> {
         .collect()
 }
 
-/// Draws what lies on the floor: the strips, the goods and the arrows of requests, or a lesson's own picture or the
-/// timeline of two operations.
+/// Draws what lies on the floor: the strips, the goods and the arrows of requests, or a lesson's own picture, the
+/// timeline of two operations, or the boxes of the roles.
 pub fn props(scene: &Scene, words: &Words) -> Vec<Shape> {
     let strips =
         scene.strips.iter().map(|it| strip::paint(it, words)).chain(scene.arrows.iter().map(Arrow::shape));
@@ -43,7 +43,8 @@ pub fn props(scene: &Scene, words: &Words) -> Vec<Shape> {
     let operations = scene.operations.iter().map(|timeline| operation_timeline::paint(timeline, words));
     let goods =
         scene.shelves.iter().map(|it| it.paint(words)).chain(scene.prices.iter().map(|it| it.paint(words)));
-    strips.chain(goods).chain(lesson_picture).chain(operations).collect()
+    let roles = scene.roles.iter().map(|diagram| diagram.paint(words));
+    strips.chain(goods).chain(lesson_picture).chain(operations).chain(roles).collect()
 }
 
 pub fn customers(scene: &Scene, words: &Words) -> Vec<Shape> {

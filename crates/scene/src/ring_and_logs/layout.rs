@@ -27,6 +27,7 @@ use crate::cluster::layout::Layout;
 use crate::cluster::majority;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::LINE;
+use crate::role_diagram::Orientation;
 use crate::slide::panels::Panels;
 
 /// The space above and below the footer's contents.
@@ -77,7 +78,9 @@ impl RaftLayout {
         let table = Table::new(frame, space.room_for_table(areas.table), panels, viewport);
 
         let customers = if panels.caches { count_customers(frame, customer) } else { 0 };
-        let places = if panels.ring {
+        let places = if panels.roles {
+            Places::in_role_diagram(viewport)
+        } else if panels.ring {
             Places::on_ring(frame, &space, areas.ring, customers)
         } else {
             Places::along_table(frame, &space, &table, areas.table, customers)
@@ -226,6 +229,13 @@ struct Places {
 }
 
 impl Places {
+    /// The diagram has a size of its own, and moves its servers in each frame.
+    fn in_role_diagram(viewport: Viewport) -> Places {
+        let size = Orientation::fitting(viewport.width, viewport.height).size();
+        let stage = Layout::of_servers(size, 1.0, Vec::new());
+        Places { stage, seats: Vec::new(), lanes: Lanes::default(), count_corners: Vec::new() }
+    }
+
     fn on_ring(frame: &Frame, space: &Space, area: Rect, customers: usize) -> Places {
         let RingPlace { ring, left_corner, right_corner } =
             ring_place::fit(space.servers, area, space.panels.caches);

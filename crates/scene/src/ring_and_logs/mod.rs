@@ -63,6 +63,7 @@ use model::words::Words;
 use crate::Scene;
 use crate::cluster::twins;
 use crate::graphics::shape::group;
+use crate::role_diagram::Orientation;
 use canvas::Canvas;
 pub use canvas::Focus;
 use counts::Counts;
@@ -74,6 +75,11 @@ pub use still::{description, heading_height, picture, still, thumbnail};
 pub use viewport::{Playback, Viewport};
 
 pub fn draw(frame: &Frame, layout: &RaftLayout, focus: Focus, words: &Words) -> Scene {
+    if layout.panels.roles {
+        let orientation = Orientation::fitting(layout.stage.width, layout.stage.height);
+        return Scene::of_roles(frame, orientation, focus.is_explained);
+    }
+
     let canvas = &Canvas::new(frame, layout, focus, words);
     let servers = servers::shapes(canvas);
     let network = Network::new(canvas);

@@ -21,6 +21,8 @@ use crate::text::slide::Caption;
 const THUMBNAIL_WIDTH: f64 = 480.0;
 const WIDE_THUMBNAIL_WIDTH: f64 = 760.0;
 const THUMBNAIL_HEIGHT_PER_WIDTH: f64 = 0.6;
+/// Low enough for the roles to stand side by side.
+const ROLES_HEIGHT_PER_WIDTH: f64 = 0.4;
 
 /// A whole slide: the picture between its heading and its footer. `slide_text.rs` has the diagram.
 pub fn still(frame: &Frame, caption: &Caption, panels: Panels, words: &Words) -> String {
@@ -66,7 +68,8 @@ pub fn picture(frame: &Frame, viewport: Viewport, focus: Focus, words: &Words) -
 /// A small picture without a legend, for a card that has its own title.
 pub fn thumbnail(frame: &Frame, panels: Panels, words: &Words) -> String {
     let width = if panels == Panels::ALL { WIDE_THUMBNAIL_WIDTH } else { THUMBNAIL_WIDTH };
-    let viewport = Viewport::of_slide(width, THUMBNAIL_HEIGHT_PER_WIDTH * width, panels);
+    let height_per_width = if panels.roles { ROLES_HEIGHT_PER_WIDTH } else { THUMBNAIL_HEIGHT_PER_WIDTH };
+    let viewport = Viewport::of_slide(width, height_per_width * width, panels);
     let of_slide = RaftLayout::new(frame, viewport);
 
     // The footer stays empty. It is cropped, unless the ring reaches down beside it.

@@ -19,6 +19,7 @@ use super::layout::{FOOTER_HEIGHT, RING_HEIGHT_MIN};
 use super::table::Table;
 use crate::graphics::geometry::Point;
 use crate::graphics::label::FONT;
+use crate::role_diagram;
 use crate::slide::panels::Panels;
 
 /// The smallest type that is comfortable to read.
@@ -137,6 +138,10 @@ impl Viewport {
     /// The panels to draw. A space that is too small for both shows the ring during an election, and otherwise the
     /// logs.
     pub fn panels_for(&self, frame: &Frame) -> Panels {
+        if self.panels.roles {
+            return if role_diagram::can_show(frame) { Panels::ROLES } else { Panels::RING };
+        }
+
         // Without clients there are no replies, so the logs take the place of the caches.
         let wanted = if self.panels.caches && frame.clients.is_empty() {
             Panels { logs: true, caches: false, ..self.panels }
@@ -151,7 +156,7 @@ impl Viewport {
 
         // A slide without the caches was made for its logs, so it keeps them during an election.
         if self.panels.caches && shows_election(frame) {
-            return Panels { ring: true, logs: false, caches: false };
+            return Panels::RING;
         }
         Panels { ring: false, ..wanted }
     }
