@@ -61,12 +61,14 @@ pub fn named_note(frame: &Frame, words: &Words) -> Option<RuleNote> {
     })
 }
 
-/// The same on a slide. A topic can name its variant itself, such as one whose method is not in the paper.
+/// The same on a slide. A topic can word its wrong rule itself, or name its variant, such as one whose method is not in
+/// the paper.
 pub fn slide_note(frame: &Frame, topic: Option<&str>, words: &Words) -> Option<RuleNote> {
     let note = named_note(frame, words)?;
-    match topic.and_then(|topic| words.get(&format!("topic.{topic}.variant"))) {
-        Some(text) if !note.is_warning => Some(RuleNote { text: text.to_string(), ..note }),
-        _ => Some(note),
+    let part = if note.is_warning { "warning" } else { "variant" };
+    match topic.and_then(|topic| words.get(&format!("topic.{topic}.{part}"))) {
+        Some(text) => Some(RuleNote { text: text.to_string(), ..note }),
+        None => Some(note),
     }
 }
 

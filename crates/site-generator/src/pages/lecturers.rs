@@ -17,10 +17,11 @@ use crate::routes::PageKind;
 
 /// The ready lectures, as the ids of their cards. A question comes before the slides that explain its answer.
 const LECTURES: [&str; 2] = [
-    "heartbeat election heartbeats majority-quorum replication leader-completeness idempotent-receiver retry",
-    "write-ahead-log leader-and-followers heartbeat election generation-clock heartbeats majority-quorum \
-     replication log-repair leader-completeness boss figure-8 figure-8-e new-machines add-server \
-     idempotent-receiver retry linearizable-read github-2018",
+    "leader-and-followers roles majority-quorum replication election split-vote forgotten-vote election-timeout \
+     heartbeats two-logs leader-completeness retry",
+    "leader-and-followers heartbeat roles majority-quorum replication election split-vote forgotten-vote \
+     election-timeout heartbeats two-logs log-repair leader-completeness boss figure-8 figure-8-e \
+     idempotent-receiver retry linearizable-read add-server github-2018",
 ];
 
 /// The time that a lecture plans for one slide.

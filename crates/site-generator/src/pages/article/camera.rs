@@ -14,6 +14,7 @@ use scene::Scene;
 use scene::cluster::layout::{Form, Layout, LessonPictureKind};
 use scene::cluster::majority::{Counted, Majority};
 use scene::cluster::{LinkKind, Speech};
+use scene::role_diagram::Orientation;
 use scene::story_view::episode_notes::Note;
 use scene::story_view::{self};
 use scene::text::description::{Detail, describe};
@@ -38,6 +39,8 @@ enum Part {
     Receipts,
     /// The entry that a message names as preceding its own, in the rows of logs.
     Preceding,
+    /// The paper's Figure 4, instead of the ring.
+    Roles,
 }
 
 pub(super) struct Camera {
@@ -61,7 +64,18 @@ impl Camera {
         Ok(Camera { parts: parts.collect::<Result<_>>()?, logs: logs.transpose()?, layout: None })
     }
 
-    pub(super) fn shows_logs(&self) -> bool {
+    /// The URL parameters with which the sandbox shows a similar picture, each followed by `&`.
+    pub(super) fn parameters(&self) -> &'static str {
+        if self.shows(Part::Roles) {
+            "view=raft&panels=roles&"
+        } else if self.shows_logs() {
+            "view=raft&panels=logs&"
+        } else {
+            ""
+        }
+    }
+
+    fn shows_logs(&self) -> bool {
         self.logs.is_some()
     }
 
@@ -70,6 +84,10 @@ impl Camera {
     }
 
     pub(super) fn draw(&mut self, whole: &Frame) -> Scene {
+        if self.shows(Part::Roles) {
+            return Scene::of_roles(whole, Orientation::Upright, true);
+        }
+
         let frame = self.simplified(whole);
         let ids: Vec<_> = frame.server_ids().collect();
         let layout = match self.layout.take() {
@@ -119,7 +137,13 @@ impl Camera {
 
     /// The picture in words.
     pub(super) fn describe(&self, frame: &Frame, words: &Words) -> String {
-        let detail = if self.shows_logs() { Detail::Entries } else { Detail::Orders };
+        let detail = if self.shows(Part::Roles) {
+            Detail::Roles
+        } else if self.shows_logs() {
+            Detail::Entries
+        } else {
+            Detail::Orders
+        };
         describe(&self.simplified(frame), detail, words).join(" ")
     }
 

@@ -26,9 +26,9 @@ macro_rules! scripts {
 
 #[rustfmt::skip]
 const SCRIPTS: &[(&str, &str)] = scripts![
-    "opening", "no-leader", "one-order", "copies", "told", "takeover", "timers", "two-crowns", "returner", "append",
-    "repair", "figure-7", "elect", "refusal", "survivor", "no-op", "figure-8", "lost-reply", "failover", "read",
-    "snapshot", "forgotten", "members",
+    "opening", "no-leader", "one-order", "copies", "told", "takeover", "timers", "two-crowns", "roles", "returner",
+    "append", "repair", "figure-7", "elect", "refusal", "survivor", "no-op", "figure-8", "lost-reply", "failover",
+    "read", "snapshot", "forgotten", "members",
 ];
 
 /// The comment in the script of a figure that plays its first part as soon as it is in view.
@@ -115,10 +115,7 @@ impl Film {
     fn live(&self, run: &Run) -> Result<String> {
         let share = slide::share(run.start.clone())
             .with_context(|| format!("{} is too long for a link", self.name))?;
-        Ok(format!(
-            "../sandbox/?{}s={share}",
-            if self.camera.shows_logs() { "view=raft&panels=logs&" } else { "" }
-        ))
+        Ok(format!("../sandbox/?{}s={share}", self.camera.parameters()))
     }
 
     /// The stops of a run after the shared ones, beside its last picture.

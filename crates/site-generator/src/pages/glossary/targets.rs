@@ -22,9 +22,11 @@ impl Target {
         use Concept::*;
         use Target::{Figure, Page, Slide};
         Some(match concept {
-            Election | Candidate | RequestVote => Slide("election"),
-            SplitVote | Vote | ElectionTimeout => Slide("split-vote"),
-            Heartbeat | Partition | Term => Slide("heartbeats"),
+            Follower | Candidate | Leader | Term => Slide("roles"),
+            Election | RequestVote => Slide("election"),
+            SplitVote | Vote => Slide("split-vote"),
+            ElectionTimeout => Slide("election-timeout"),
+            Heartbeat | Partition => Slide("heartbeats"),
             Log | Entry | LogReplication | AppendEntries | Acknowledgement | Committed => {
                 Slide("majority-commit")
             }
@@ -45,7 +47,6 @@ impl Target {
             Latency | Load | Queue => Page("single-server"),
             Stateless | Bottleneck | Throughput => Page("stateless-web-servers"),
             WriteAheadLog => Page("write-ahead-log"),
-            Leader | Follower => Page("leader-and-followers"),
             TimeOut => Page("heartbeat"),
             Majority | Quorum | Durability => Page("majority-quorum"),
             HighWaterMark => Page("high-water-mark"),
