@@ -2,7 +2,7 @@
 import { Playground } from '../support/page.mjs';
 import { test, expect } from '../support/test.mjs';
 
-test('"Step by step" leads to an animation, which stops at its last press and leads to the list again', async ({ page }) => {
+test('"Step by step" leads to an animation, which stops at its last press and leads to the next and to the list', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('en/glossary/');
   await page.getByRole('button', { name: 'Learn' }).click();
@@ -20,6 +20,10 @@ test('"Step by step" leads to an animation, which stops at its last press and le
   await expect(page.locator('.presses .done')).toHaveCount(5);
 
   await forward.click();
+  await page.getByRole('link', { name: 'Next: A split vote' }).click();
+  await expect(page.getByRole('img', { name: /^A split vote/ })).toBeVisible();
+  await new Playground(page).ready();
+  while (await forward.isEnabled()) await page.keyboard.press('ArrowRight');
   await page.getByRole('link', { name: 'All animations' }).click();
   await expect(page.getByRole('heading', { name: 'Step by step' })).toBeInViewport({ ratio: 1 });
 });

@@ -5,8 +5,10 @@ use leptos::prelude::*;
 use super::{clicker, deck};
 use crate::store::Store;
 use crate::widgets::{Icon, clock_memo};
+use model::words::plain;
+use scene::text::labels::args;
 
-/// After the last press of a prepared animation, a link leads to the list of all of them.
+/// After the last press of a prepared animation, links lead to the list of all of them, and to the next one.
 #[component]
 pub fn Stepper(store: Store) -> impl IntoView {
     let is_finished = move || {
@@ -17,9 +19,25 @@ pub fn Stepper(store: Store) -> impl IntoView {
         <div class="stepper" role="group" aria-label=store.text("controls.playback")>
             <Step store is_forward=false/>
             <Step store is_forward=true has_label=true/>
-            <Show when=is_finished><a href="../how-raft-works/#step-by-step">{store.text("raft.all-animations")}</a></Show>
+            <Show when=is_finished>
+                <p class="further">
+                    <a href="../how-raft-works/#step-by-step">{store.text("raft.all-animations")}</a>
+                    {next_animation(store)}
+                </p>
+            </Show>
         </div>
     }
+}
+
+fn next_animation(store: Store) -> Option<impl IntoView> {
+    if !store.settings.read_value().has_links {
+        return None;
+    }
+    let topic = store.presses()?.topic?;
+    let next = store.player.read_value().visit().data.animation_after(&topic)?.clone();
+    let title = store.text(&format!("topic.{}.title", next.topic));
+    let label = store.fill("raft.next-animation", &args([("title", plain(title))]));
+    Some(view! { <a class="next-animation" href=next.url>{label}</a> })
 }
 
 #[component]

@@ -71,7 +71,7 @@ pub fn visit_with_warnings(url: &str) -> (Visit, Vec<String>) {
         fix: None,
     });
     let wrong_word = (name == "one-of-five").then(|| (name.to_string(), ONE_OF_FIVE.clone()));
-    let data = PageData { page, first: Vec::new(), question, wrong_word };
+    let data = PageData { page, first: Vec::new(), question, wrong_word, animations: Vec::new() };
     let code = (page == Page::Write).then(|| Rule::written(&majority(">=")));
     let early = player::Early::default();
     (Visit { data, settings, link, session: None, random_seed: 1, early, code }, warnings)

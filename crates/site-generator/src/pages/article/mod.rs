@@ -111,11 +111,7 @@ fn animations(words: &Words) -> Result<Markup> {
     Ok(html! {
         h2 #step-by-step { (words.text("navigation.step-by-step")) }
         p { (text("animations", words)) }
-        ol.animations {
-            @for topic in prepared_slides::topics() {
-                li { a href=(prepared_slides::url_to_watch(topic)?) { (words.text(&format!("topic.{topic}.title"))) } }
-            }
-        }
+        ol.cards.animations { (prepared_slides::course_cards(words)?) }
     })
 }
 
