@@ -6,7 +6,6 @@ use wasm_bindgen_futures::spawn_local;
 
 use crate::browser::fresh_saboteur_seed;
 use crate::browser::history::go_back;
-use crate::browser::page_config::attribute;
 use crate::browser::site;
 use crate::share::share_or_copy;
 use crate::stage::counterexample::WhyAtTheEnd;
@@ -117,9 +116,7 @@ pub fn ShareButtons(store: Store) -> impl IntoView {
             spawn_local(share_or_copy(store, text, link, None));
         }
     };
-    // The root page is above the language's folder, and the page of a wrong word is below it.
-    let up = if store.player.read_value().visit().data.wrong_word.is_some() { "../" } else { "" };
-    let root = attribute("data-choose").map_or_else(|| up.to_string(), |lang| lang + "/");
+    let root = store.language_folder();
     let rulebook = format!("{root}rulebook/");
     let case = format!("{rulebook}?saboteur={}", fresh_saboteur_seed());
     view! {

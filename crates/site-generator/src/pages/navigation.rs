@@ -6,6 +6,7 @@ use model::lesson::LessonId;
 use model::words::toml_loader::Language;
 use player::host::url_params::FREE_PLAY;
 
+use super::noscript_note;
 use crate::routes::{PageKind, Route};
 
 /// Without a question, the page of exercises opens with its answers showing.
@@ -78,14 +79,19 @@ impl Navigation<'_> {
         }
     }
 
-    /// The link "Start lesson 1" on the home page's first screen, and the one that takes its place after the story.
+    /// The home page's heading, which leads to the article.
+    pub(super) fn home_heading(&self) -> Markup {
+        html! {
+            h1 #heading { a.article-link href=(self.url(PageKind::Article)) { (self.text("home.heading")) } }
+            (noscript_note(&self.language.words))
+        }
+    }
+
+    /// The link "Start lesson 1" on the home page's first screen.
     pub(super) fn first_lesson(&self) -> Markup {
         html! {
             a.first-lesson href=(self.url(PageKind::Lesson(LessonId::ALL[0]))) {
                 (self.text("home.first-lesson")) (icon("M4 12H19M13 6L19 12L13 18"))
-            }
-            a.first-lesson.to-article href=(self.url(PageKind::Article)) {
-                (self.text("how-raft-works.link")) (icon("M4 12H19M13 6L19 12L13 18"))
             }
         }
     }
