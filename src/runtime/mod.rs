@@ -140,6 +140,7 @@ fn publish(store: Store, player: &Player) {
     set(store.pace, player.pace());
     set(store.view, player.view());
     set(store.experiment, player.experiment());
+    set(store.has_acted_in_experiment, player.has_acted_in_experiment());
     set(store.shows_raft, player.shows_raft());
     set(store.shows_logs, player.shows_logs());
     set(store.shows_episode, player.shows_episode());

@@ -106,7 +106,7 @@ fn Card(store: Store, experiment: Experiment) -> impl IntoView {
                 <Icon name="previous"/>
             </button>
             <span class="position" prop:textContent=move || (!is_answer()).then(|| format!("{}/{count}", step.get() + 1))></span>
-            <button type="button" id="experiment-next" aria-describedby=move || (step.get() == 0).then_some("experiment-step") on:click=go_on>
+            <button type="button" id="experiment-next" class:suggested=move || store.has_acted_in_experiment.get() aria-describedby=move || (step.get() == 0).then_some("experiment-step") on:click=go_on>
                 <span prop:textContent=next_name></span><Icon name="next"/>
             </button>
             <button type="button" class="close" aria-label=store.text("experiment.close") on:click=move |_| store.dispatch(Action::ShowExperiment(None))>

@@ -130,3 +130,16 @@ fn a_task_offers_the_previous_run_only_if_the_user_has_acted_in_it() {
     screen.press(Action::StartExperiment(3));
     assert!(screen.notice.is_some());
 }
+
+#[test]
+fn next_is_suggested_once_the_student_has_acted_in_a_step() {
+    let mut screen = Screen::at("sandbox?view=raft&paper=1");
+    screen.press(Action::StartExperiment(7));
+    assert!(!screen.player.has_acted_in_experiment());
+    screen.press(Action::Crash);
+    assert!(screen.player.has_acted_in_experiment());
+
+    screen.press(Action::ShowExperiment(Some(player::ExperimentPage { number: 7, step: 1 })));
+    screen.watch_for(&tests::words("en"), 1);
+    assert!(!screen.player.has_acted_in_experiment(), "time alone is no action");
+}

@@ -29,6 +29,22 @@ impl Player {
         self.experiment
     }
 
+    pub fn has_acted_in_experiment(&self) -> bool {
+        self.has_acted_in_experiment
+    }
+
+    /// Any action on the run counts. Whether it is the one that the step asks for is for the user to judge.
+    pub(crate) fn note_for_experiment(&mut self, action: &Action) {
+        use Action::*;
+        match action {
+            ShowExperiment(_) => self.has_acted_in_experiment = false,
+            Command(_) | Commands(_) | Crash | BringBack | StartEmpty | SetUp { .. } | Play | Step => {
+                self.has_acted_in_experiment = true;
+            }
+            _ => {}
+        }
+    }
+
     pub(crate) fn start_experiment(&mut self, number: u8) {
         self.pause();
         self.then_send(ToWorker::Save, Purpose::Experiment(number));

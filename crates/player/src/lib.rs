@@ -106,6 +106,8 @@ pub struct Player {
     hold: Option<Hold>,
     view: StageView,
     experiment: Option<ExperimentPage>,
+    /// Whether the user has acted on the run since that page was shown.
+    has_acted_in_experiment: bool,
     /// The run that a new set-up has replaced. Undo brings it back.
     replaced: Option<Box<Bookmark>>,
     /// The newest frame. It is empty until the first run is open.
@@ -132,6 +134,7 @@ impl Player {
             replaced: None,
             view: visit.settings.view,
             experiment: visit.settings.experiment.map(ExperimentPage::first),
+            has_acted_in_experiment: false,
             frame: Frame::default(),
             clock: Clock::new(visit.settings.speed),
             worker: WorkerState::default(),
