@@ -197,15 +197,13 @@ fn progress_of(leader: &Server, follower: ServerId) -> Option<&Progress> {
 }
 
 fn progress_marks(frame: &Frame, layout: &RaftLayout, focus: Focus, pins: &[Pin]) -> ProgressMarks {
-    if focus.is_story || !layout.panels.logs {
+    // No mark is drawn without its key, which stands in the footer.
+    if focus.is_story || !layout.panels.logs || layout.footer.is_none() {
         return ProgressMarks::default();
     }
-    if layout.playback.is_live() {
+    // A phone's only row of legend explains the tiles, unless a step cites a mark.
+    if layout.playback.is_live() && !layout.has_phone_footer() {
         return ProgressMarks::BOTH;
-    }
-    // A slide draws no mark without its key, which stands in the footer.
-    if layout.footer.is_none() {
-        return ProgressMarks::default();
     }
     pins.iter().fold(frame.cited_progress, ProgressMarks::with)
 }

@@ -35,8 +35,9 @@ const FOOTER_MARGIN: f64 = 3.0;
 /// The height of a footer with a count and the legend, and of one with only the legend.
 pub(super) const FOOTER_HEIGHT: f64 = majority::HEIGHT + 2.0 * FOOTER_MARGIN;
 const LOW_FOOTER_HEIGHT: f64 = LINE + 9.0;
-/// An upright picture with a ring needs this height for a footer. A phone is lower.
+/// An upright picture with a ring needs this height for such a footer. A phone is lower, and has a bare row for the legend.
 const UPRIGHT_HEIGHT_FOR_FOOTER: f64 = 470.0;
+const PHONE_FOOTER_HEIGHT: f64 = LINE + FOOTER_MARGIN;
 
 /// The height that the ring needs above the table.
 pub(super) const RING_HEIGHT_MIN: f64 = 170.0;
@@ -69,6 +70,10 @@ pub struct RaftLayout {
 impl RaftLayout {
     pub fn new(frame: &Frame, viewport: Viewport) -> RaftLayout {
         RaftLayout::for_customer(frame, viewport, ClientId::of_customer(1))
+    }
+
+    pub(super) fn has_phone_footer(&self) -> bool {
+        self.footer.is_some_and(|footer| footer.height <= PHONE_FOOTER_HEIGHT - 2.0 * FOOTER_MARGIN)
     }
 
     pub fn for_customer(frame: &Frame, viewport: Viewport, customer: ClientId) -> RaftLayout {
@@ -206,7 +211,8 @@ impl Space {
             return FOOTER_HEIGHT;
         }
         if self.viewport.is_upright() && self.size.y < UPRIGHT_HEIGHT_FOR_FOOTER {
-            return 0.0;
+            let spare = self.size.y - RING_HEIGHT_MIN - Table::height_min(self.servers);
+            return if spare >= PHONE_FOOTER_HEIGHT { PHONE_FOOTER_HEIGHT } else { 0.0 };
         }
         if self.viewport.playback.is_live() { LOW_FOOTER_HEIGHT } else { FOOTER_HEIGHT }
     }
