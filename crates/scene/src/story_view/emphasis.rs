@@ -1,7 +1,7 @@
 //! Makes the picture follow its episode. A part appears when the story first needs it, and whatever
 //! the newest line is not about is dimmed.
 
-use model::frame::{Answer, Episode, EventKind, Fact, Frame, Question, Takeaway};
+use model::frame::{Answer, EntryKind, Episode, EventKind, Fact, Frame, Question, Request, Takeaway};
 use model::ids::{ClientId, Endpoint, ServerId};
 
 use super::Center;
@@ -157,9 +157,11 @@ fn in_episode(client: ClientShape, episode: &Episode, layout: &Layout) -> Client
     let is_unsure = request.is_some_and(|it| !it.waiting && it.answer == Some(Answer::Unknown));
     // On a phone, a longer bubble would cover the crown.
     let relief = if layout.form.is_small() { "say.paid-once-short" } else { "say.paid-once" };
+    // Beside the balance of two purchases, that bubble would be false.
+    let is_relieved = is_subject && client.requests.iter().filter(|it| may_be_charged(it)).count() <= 1;
     let slogan = match episode.takeaway {
-        Some(Takeaway::SavedReceipt | Takeaway::PaidOnce { .. }) if is_subject => Some(relief),
-        Some(Takeaway::Done) if is_subject && is_hit(episode) => Some(relief),
+        Some(Takeaway::SavedReceipt | Takeaway::PaidOnce { .. }) if is_relieved => Some(relief),
+        Some(Takeaway::Done) if is_relieved && is_hit(episode) => Some(relief),
         Some(_) if is_unsure => Some("say.did-i-pay"),
         _ => None,
     };
@@ -176,6 +178,11 @@ fn in_episode(client: ClientShape, episode: &Episode, layout: &Layout) -> Client
         _ => is_idle && (is_open || subject.is_some() && !is_subject),
     };
     ClientShape { is_dimmed, speech: read(&client, episode, layout).or(slogan.map(Speech::Slogan)), ..client }
+}
+
+fn may_be_charged(request: &Request) -> bool {
+    request.kind == EntryKind::Buy
+        && matches!(request.answer, None | Some(Answer::Done | Answer::Accepted | Answer::Unknown))
 }
 
 /// The result of a customer's read, while that is the newest line about any customer.

@@ -124,7 +124,7 @@ impl EpisodeView {
             let text = match episode.question {
                 // There is only one order so far.
                 Question::Arrival => line::unnamed(line, words),
-                _ => line::named(line, detail, words),
+                _ => line::named(line, episode, detail, words),
             };
             LineView { event_number: line.event_number, at: line.at, parts: parts(&text, &line.chips) }
         };

@@ -15,7 +15,8 @@ pub enum Prominence {
     Deciding,
     /// The press that has asked the question. It stands before the deciding line wherever there is room.
     Asking,
-    /// Says why the user's attempt was refused or redirected, or that a vote split. A short result has it if a row is free.
+    /// Says why the user's attempt was refused or redirected, that a vote split, or that the leader changed.
+    /// A short result has it if a row is free.
     Detour,
     Kept,
     /// The least important of five kept lines, and so the first to go where they do not fit.
@@ -111,7 +112,9 @@ fn detour(episode: &Episode) -> Option<&EpisodeLine> {
         let failure = lines().find(|line| {
             matches!(line.fact, Fact::Copies { reach: Reach::TooFew, .. } | Fact::Detour { .. })
         });
-        return failure.or_else(|| lines().find(|line| matches!(line.fact, Fact::Redirects { .. })));
+        let redirection = || lines().find(|line| matches!(line.fact, Fact::Redirects { .. }));
+        let takeover = || lines().rfind(|line| matches!(line.fact, Fact::Wins { .. }));
+        return failure.or_else(redirection).or_else(takeover);
     }
 
     let has_lost = |server| {
