@@ -56,7 +56,7 @@ test('Back leaves a comparison for the page that has linked to it', async ({ pag
 
 test('a lesson opens with the problem that the previous one has left', async ({ page }) => {
   await Playground.open(page, 'en/leader-and-followers/', {});
-  const sentence = page.getByText('So the shop gets five servers.');
+  const sentence = page.getByText('Disks can break, so there are five servers.');
   await expect(sentence).toBeInViewport();
   await page.locator('.moves .main').click();
   await expect(sentence).toBeHidden();

@@ -11,6 +11,8 @@ use model::words::placeholders;
 use scene::text::commands::describe_options;
 use simulation::sim::Options;
 
+use model::lesson::LessonId;
+use scene::graphics::label::regular_width;
 use tests::{CHEOLSU, World, rule, words};
 
 /// Plays an eventful run. Each line of its event list must have a text and all of its arguments.
@@ -152,6 +154,7 @@ fn lesson_texts_are_complete_and_short() {
             needed.extend(needed_by(game).into_iter().map(|name| format!("{table}.{name}")));
         }
         needed.extend(games().map(|(table, _)| format!("{table}.question")));
+        needed.extend(LessonId::ALL[1..].contains(&lesson.id).then(|| "lead-in".to_string()));
         needed.extend(lesson.second_game.as_ref().map(|_| "game.to-second".to_string()));
         let optional = |part: &str| {
             let in_game =
@@ -182,6 +185,18 @@ fn lesson_texts_are_complete_and_short() {
             }
             let name = words.text(&format!("pattern.{}", lesson.id)).to_string();
             assert!(text("link").ends_with(&format!(" · {name}")), "{lang} {}: one name", lesson.id);
+        }
+    }
+}
+
+#[test]
+fn a_lead_in_is_a_statement_that_fits_one_row_of_a_narrow_phone() {
+    const ROW_PX: f64 = 360.0 - 44.0;
+    for lang in ["en", "ko"] {
+        let words = words(lang);
+        for lesson in &LessonId::ALL[1..] {
+            let text = words.text(&format!("{lesson}.lead-in"));
+            assert!(!text.contains('?') && regular_width(text, 14.0) <= ROW_PX, "{text}");
         }
     }
 }
