@@ -53,7 +53,7 @@ on read_balance:
 every second, if is_leader:
   send(followers, heartbeat)
 
-on heartbeat or vote:
+on heartbeat or granted vote:
   timer = random(3 s, 6 s) #
 
 on timeout:
@@ -61,6 +61,7 @@ on timeout:
   if ask_for_votes() >= 3: lead() #
 
 on vote_request(candidate):
+  if its_term < term: return no #
   if its_term > term: join_term() #
 !  if voted_for_other: return no #
   if its_log_is_behind: return no
@@ -76,7 +77,7 @@ on receive(message):
 !  if message.term < term:
 !    return refuse(term) #
 !  if message.term > term:
-!    term = message.term
+!    term = message.term; vote = none
 !    become_follower() #
   handle(message)",
         LessonId::MajorityQuorum => "

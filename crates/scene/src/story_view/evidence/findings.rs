@@ -62,9 +62,17 @@ fn two_winners(frame: &Frame, episode: &Episode, leader: &Server) -> Option<Evid
     let winners = [rival(frame, leader).filter(|it| it.term == leader.term)?, leader];
     let sets = winners.map(|it| voters(frame, episode, it)).to_vec();
     let both = servers(frame, |it| sets.iter().all(|set| set.contains(&it.id)));
-    let mut captions = Vec::from(
-        [0, 1].map(|nth| caption("votes-for", SETS[nth], [named(winners[nth].id), listed(&sets[nth])])),
-    );
+    let votes_for =
+        |nth: usize, class| caption("votes-for", class, [named(winners[nth].id), listed(&sets[nth])]);
+
+    // Two outlines around the same servers would mix into one color. The second is narrower, and so clear of the text.
+    if sets[0] == sets[1] {
+        let captions =
+            vec![votes_for(0, SETS[1]), votes_for(1, SETS[1]), caption("all-voted-twice", ALARM, [])];
+        return Some(Evidence { sets: vec![Vec::new(), both], captions, ..Evidence::default() });
+    }
+
+    let mut captions = vec![votes_for(0, SETS[0]), votes_for(1, SETS[1])];
     captions.extend((!both.is_empty()).then(|| caption("voted-twice", ALARM, [listed(&both)])));
     Some(Evidence { sets, captions, ..Evidence::default() })
 }

@@ -85,7 +85,8 @@ impl Evidence {
     }
 
     pub(super) fn bands(&self, servers: &[ServerShape]) -> Vec<Shape> {
-        self.sets.iter().enumerate().map(|(nth, set)| band(servers, set, nth)).collect()
+        let sets = self.sets.iter().enumerate().filter(|(_, set)| !set.is_empty());
+        sets.map(|(nth, set)| band(servers, set, nth)).collect()
     }
 
     /// The captions, and those of the episode's notes that do not compete with them.
