@@ -214,7 +214,10 @@ fn deleted(trades: &[Entry], words: &Words) -> String {
             Entry {
                 kind: EntryKind::Buy, client: Some(client), item: Some(item), count: Some(count), ..
             },
-        ] => purchase(*client, (*item, *count), words),
+        ] => {
+            let purchase = purchase(*client, (*item, *count), words);
+            words.fill("fact.deleted-purchase", &args([("purchase", plain(purchase))]))
+        }
         _ => words.fill("fact.trades", &args([("count", plain(trades.len()))])),
     }
 }
@@ -257,6 +260,6 @@ mod tests {
         assert_eq!(sentence(1, vec![swords(1)], "en"), "A deletes Cheolsu’s sword.");
         assert_eq!(sentence(3, vec![swords(2)], "en"), "A, B and C delete Cheolsu’s 2 swords.");
         assert_eq!(sentence(1, vec![swords(1), swords(1)], "en"), "A deletes 2 orders.");
-        assert_eq!(sentence(3, vec![swords(2)], "ko"), "A, B, C가 철수의 검 2자루를 지웁니다.");
+        assert_eq!(sentence(3, vec![swords(2)], "ko"), "A, B, C가 철수의 검 2자루 주문을 지웁니다.");
     }
 }

@@ -101,7 +101,10 @@ fn overlap(frame: &Frame, episode: &Episode, leader: &Server) -> Option<Evidence
     let refused = servers(frame, |server| {
         facts(episode).any(|it| matches!(it, Fact::Refuses { servers, candidate, why: Objection::LogBehind } if *candidate == server.id && *servers == both))
     });
-    captions.extend((!refused.is_empty()).then(|| caption("refused", "", [listed(&refused)])));
+    captions.extend(
+        (!refused.is_empty())
+            .then(|| caption("refused", "", [("server", listed(&both).1), listed(&refused)])),
+    );
     Some(Evidence { sets, captions, ..Evidence::default() })
 }
 
