@@ -7,6 +7,8 @@ use model::rules::{
     MemberRule, PreVote, Queue, Quorum, Reads, Rule, TermRule, Votes, Writes,
 };
 
+use crate::text::concepts::Concept;
+
 /// An editable position in a sentence, and its choices. The first choice is the correct rule or the
 /// default option.
 pub struct Slot {
@@ -30,6 +32,16 @@ pub enum Change {
 }
 
 impl Choice {
+    /// The extension of Raft that this word switches on.
+    pub fn extension(self) -> Option<Concept> {
+        match self.change {
+            Change::Rule(Rule::PreVote(PreVote::On)) => Some(Concept::PreVote),
+            Change::Rule(Rule::CheckQuorum(CheckQuorum::On)) => Some(Concept::CheckQuorum),
+            Change::Rule(Rule::Reads(Reads::Lease)) => Some(Concept::Lease),
+            _ => None,
+        }
+    }
+
     /// Whether the choice makes the protocol wrong.
     pub fn is_mistake(self) -> bool {
         matches!(self.change, Change::Rule(rule) if rule.is_non_default() && !rule.is_variant())
