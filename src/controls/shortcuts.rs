@@ -62,7 +62,9 @@ pub fn listen_without_focus(store: Store, stage: NodeRef<Div>) {
         return;
     }
     let listener = window_event_listener(leptos::ev::keydown, move |event| {
-        let is_unfocused = document().active_element().is_none_or(|focused| focused.tag_name() == "BODY");
+        // A heading has the focus only to keep the keyboard's place.
+        let is_unfocused =
+            document().active_element().is_none_or(|focused| focused.matches("body, h1") == Ok(true));
         let is_in_view = stage.get_untracked().is_some_and(|stage| {
             let edges = stage.get_bounding_client_rect();
             edges.top() + edges.bottom() > 0.0

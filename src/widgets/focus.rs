@@ -29,6 +29,19 @@ pub fn focus_stage_if_lost() {
     }
 }
 
+/// Call this when a view changes. If the focused element is then gone or hidden, or is just the stage, the first
+/// visible one of these gets the focus.
+pub fn keep_focus(selectors: &'static [&'static str]) {
+    let is_visible = |element: &Element| element.get_bounding_client_rect().width() > 0.0;
+    request_animation_frame(move || {
+        let is_no_place = |active: Element| !is_visible(&active) || active.matches(".stage") == Ok(true);
+        if document().active_element().is_some_and(is_no_place) || is_focus_lost() {
+            let found = selectors.iter().flat_map(|selector| elements(selector)).find(is_visible);
+            found.iter().for_each(focus_without_scroll);
+        }
+    });
+}
+
 /// Moves the focus from the stage to an element in it. Returns false while there is no such element.
 pub fn pass_focus_to(selector: &str) -> bool {
     let Some(button) = document().query_selector(selector).ok().flatten() else { return false };
