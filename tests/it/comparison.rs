@@ -65,11 +65,13 @@ fn each_side_of_a_comparison_has_made_the_decision_that_it_shows() {
     let mut shown = 0;
     for Comparison { rule, found, last } in COMPARISONS.iter() {
         for (side, rules) in [(Side::Correct, Vec::new()), (Side::Changed, found.start.rules.clone())] {
-            // A badge alone claims nothing.
-            let Some(text) = decision(last, side, &words).map(|it| it.line.text()).filter(|it| it.len() > 1)
-            else {
+            let Some(text) = decision(last, side, &words).and_then(|it| it.line).map(|it| it.text()) else {
                 continue;
             };
+            // The words that introduce a check claim no decision.
+            if text.ends_with(':') {
+                continue;
+            }
             shown += 1;
             let until = last.turning_point.as_ref().expect("a decision").at;
             let made = decisions_until(&Start { rules, ..found.start.clone() }, until);
@@ -85,7 +87,7 @@ fn each_side_of_a_comparison_has_made_the_decision_that_it_shows() {
 #[test]
 fn playback_holds_at_the_decision_until_a_rewind_or_an_action_takes_it_away() {
     let words = words("en");
-    let pinned = |screen: &Screen, side| Some(decision(&screen.frame, side, &words)?.line.text());
+    let pinned = |screen: &Screen, side| Some(decision(&screen.frame, side, &words)?.line?.text());
     let mut screen = opened(tests::rule("votes:many"));
     assert!(screen.player.is_playing() && screen.frame.turning_point.is_none());
     assert!((0..600).any(|_| screen.tick() && pinned(&screen, Side::Changed).is_some()));

@@ -6,7 +6,7 @@ use scene::rulebook::changes::Changes;
 use scene::text::comparison;
 use scene::text::concepts::Concept;
 use scene::text::promises::violation;
-use scene::text::turning_point::{Side, decision};
+use scene::text::turning_point::{Side, decision, risk_alone};
 use search::evidence::has_linearizable_history;
 
 use super::{Row, Transcript, in_both_languages};
@@ -43,8 +43,9 @@ fn rows(Comparison { found, last: changed, .. }: &Comparison, side: Side, words:
     };
 
     let mut rows = Vec::new();
-    if let Some(decided) = decision(changed, side, words) {
-        rows.push(("decision", decided.line.text()));
+    let risk = if side == Side::Changed { risk_alone(changed, words) } else { None };
+    if let Some(decided) = decision(changed, side, words).or(risk) {
+        rows.extend(decided.line.map(|line| ("decision", line.text())));
         rows.extend(decided.check.map(|it| (if it.is_skipped { "skipped" } else { "check" }, it.text())));
     }
     rows.extend(lines.iter().map(|(_, line)| ("kept", line.text())));

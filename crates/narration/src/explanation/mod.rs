@@ -104,10 +104,13 @@ impl Context<'_> {
             _ => None,
         });
         Some(match stale {
-            Some(theirs) => draft
-                .with("message-term", theirs)
-                .skipping("same-term", [Pin::Term(self.server)])
-                .decided_by(Decision::OnMessage),
+            Some(theirs) => {
+                let check = if theirs > self.node.term() { "newer-term" } else { "same-term" };
+                draft
+                    .with("message-term", theirs)
+                    .skipping(check, [Pin::Term(self.server)])
+                    .decided_by(Decision::OnMessage)
+            }
             None => draft,
         })
     }

@@ -320,7 +320,8 @@ mod tests {
             for slot in &SLOTS {
                 slot.choices.iter().for_each(|choice| has(format!("word.{}.{}", slot.name, choice.name)));
                 for choice in slot.choices.iter().filter(|choice| choice.is_mistake()) {
-                    has(format!("effect.{}.{}", slot.name, choice.name));
+                    let Change::Rule(rule) = choice.change else { continue };
+                    has(format!("effect.{}.{}", rule.pattern(), rule.value()));
                 }
             }
             for bug in named_bugs() {

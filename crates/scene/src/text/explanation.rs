@@ -70,7 +70,7 @@ impl Reason {
         self.parts.iter().map(|(text, _)| text.as_str()).collect()
     }
 
-    fn plain(text: String) -> Reason {
+    pub(super) fn plain(text: String) -> Reason {
         Reason { parts: vec![(text, false)], is_skipped: false }
     }
 }

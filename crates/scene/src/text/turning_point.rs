@@ -4,10 +4,12 @@
 //! left side is correct from the start. So the left side shows a decision only if its own run has made it.
 
 use model::frame::{Explanation, Frame};
-use model::words::Words;
+use model::rules::Rules;
+use model::words::{Words, plain};
 
 use super::episode::LineView;
 use super::explanation::{Reason, reason};
+use super::labels::{args, rule_effect};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Side {
@@ -17,9 +19,9 @@ pub enum Side {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Decision {
-    /// Only the server's badge if this side has decided nothing that tells it apart.
-    pub line: LineView,
-    /// The check that the changed rule skips, or else this side's last reason.
+    /// The decision or, if this side has decided nothing that tells it apart, the words that introduce the check.
+    pub line: Option<LineView>,
+    /// The check that the changed rule skips. Without one, the changed rule's risk, and the correct side's main reason.
     pub check: Option<Reason>,
 }
 
@@ -38,12 +40,37 @@ pub fn decision(changed: &Frame, side: Side, words: &Words) -> Option<Decision> 
         let ground = wrong.grounds.iter().find(|ground| ground.is_skipped)?;
         Some(Reason { is_skipped: side == Side::Changed, ..reason(ground, &wrong.args, words) })
     });
-    let check = skipped.or_else(|| Some(reason(made?.grounds.last()?, &made?.args, words)));
 
+    // The only server's picture has no log of which a decision could speak.
     let reads_alike = point.wrong.as_ref().map(text) == expected;
-    let told = if reads_alike { None } else { made };
-    if told.is_none() && check.is_none() {
-        return None;
-    }
-    Some(Decision { line: LineView::of_decision(point.server, told, changed, words), check })
+    let told = if reads_alike || changed.servers.len() == 1 { None } else { made };
+    let line = match (told, &skipped, side) {
+        (Some(told), ..) => Some(LineView::of_decision(&told.decision, &told.args, changed, words)),
+        (None, Some(_), side) => {
+            let key = if side == Side::Changed { "comparison.skips" } else { "comparison.rule-for" };
+            Some(LineView::of_decision(key, &args([("server", plain(point.server))]), changed, words))
+        }
+        (None, None, _) => None,
+    };
+
+    let main_reason = || Some(reason(told?.grounds.first()?, &told?.args, words));
+    let check = match side {
+        Side::Correct => skipped.or_else(main_reason),
+        Side::Changed => skipped.or_else(|| risk(&changed.rules, words)).or_else(main_reason),
+    };
+    (line.is_some() || check.is_some()).then_some(Decision { line, check })
+}
+
+/// The changed side's words once a promise is broken, if no single decision is to blame, as for a delay.
+pub fn risk_alone(changed: &Frame, words: &Words) -> Option<Decision> {
+    Some(Decision { line: None, check: Some(risk(&changed.rules, words)?) })
+}
+
+/// What can go wrong under the only wrong rule. `None` for user code, which has no such sentence.
+fn risk(rules: &Rules, words: &Words) -> Option<Reason> {
+    let mut mistakes = rules.non_default();
+    mistakes.retain(|rule| !rule.is_variant());
+    let [rule] = mistakes[..] else { return None };
+    let effect = rule_effect(rule, words)?;
+    Some(Reason::plain(words.fill("comparison.risk", &args([("effect", plain(effect))]))))
 }

@@ -4,11 +4,11 @@ mod answer;
 mod line;
 mod trimming;
 
-use model::frame::{Chip, EpisodeLine, Explanation, Extension, Fact, Frame, Question, Step, Stride};
+use model::frame::{Chip, EpisodeLine, Extension, Fact, Frame, Question, Step, Stride};
 use model::ids::ServerId;
 use model::lesson::LessonId;
 use model::time::Time;
-use model::words::{Words, plain};
+use model::words::{Args, Words, plain};
 
 use super::description::Detail;
 use super::explanation::{Reason, Source, reason, reasons_of_fact, source};
@@ -63,15 +63,9 @@ impl LineView {
         }
     }
 
-    /// A decision or, without one, only its server. The badges are plain, because each run of a comparison has its own roles.
-    pub(super) fn of_decision(
-        server: ServerId,
-        decided: Option<&Explanation>,
-        frame: &Frame,
-        words: &Words,
-    ) -> LineView {
-        let text =
-            decided.map_or(marked(server), |it| words.fill(&it.decision, &with_letters(&it.args, marked)));
+    /// The badges are plain, because each run of a comparison has its own roles.
+    pub(super) fn of_decision(key: &str, values: &Args, frame: &Frame, words: &Words) -> LineView {
+        let text = words.fill(key, &with_letters(values, marked));
         let mut parts = parts(&text, &chips(frame));
         for class in parts.iter_mut().filter_map(|(_, class)| class.as_mut()) {
             *class = "server-chip".to_string();
