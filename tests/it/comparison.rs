@@ -42,10 +42,7 @@ fn each_world_tells_its_own_run() {
         comparison::lines(own, other, &words).iter().map(|(_, line)| line.text()).collect()
     };
     let [correct, changed] = frames.last().unwrap();
-    assert_eq!(
-        lines(correct, changed)[1..],
-        ["3 of 5 servers have it: committed.", "B tells Cheolsu: “Bought!”"]
-    );
+    assert_eq!(lines(correct, changed)[1..], ["B commits with 3 of 5 copies.", "B tells Cheolsu: “Bought!”"]);
     let lost =
         ["A commits with 1 of 5 copies.", "A tells Cheolsu: “Bought!”", "B wins, but lacks Cheolsu’s sword."];
     assert_eq!(lines(changed, correct), lost);

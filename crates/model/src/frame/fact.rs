@@ -42,8 +42,8 @@ pub enum Fact {
     Served { count: u32, of: u32 },
     LosesReply { client: ClientId, number: u64 },
     GivesUp { client: ClientId },
-    /// A read returns a value that another server has replaced already.
-    ShowsOld { server: ServerId, client: ClientId, value: Reading },
+    /// A read returns a value that another server has replaced already. The `latest` one is named if no takeaway gives it.
+    ShowsOld { server: ServerId, client: ClientId, value: Reading, latest: Option<Reading> },
     FindsInCache { server: ServerId, client: ClientId, number: u64 },
     /// A cache hit that has not spared the customer a second charge, because of a retry under a new number.
     AnswersRetry { server: ServerId, client: ClientId, number: u64 },
@@ -60,6 +60,8 @@ pub enum Fact {
 
     Crashes { servers: Vec<ServerId>, has_led: bool },
     Restarts { server: ServerId, log: RecoveredLog },
+    /// Under a wrong rule, a server restarts without the vote that it has cast.
+    ForgetsVote { server: ServerId },
     /// The smaller of two groups.
     CutOff { servers: Vec<ServerId> },
     /// Followers get entries that are committed already.

@@ -12,6 +12,7 @@
 //! 4. `accounts.rs`: a change of an account that no line explains gets a line instead of the fact. Of the stages 5 to 7,
 //!    only `own_story.rs` and the limit apply to it.
 //! 5. `context.rs` drops what adds nothing to the earlier lines, and `own_story.rs` what is only a lesson's background.
+//!    `counterexample.rs` rewords or drops what would mislead in a comparison.
 //! 6. `is_listed` asks `ranking.rs` in free play. Otherwise it decides on some copies, timers and refused votes itself,
 //!    and asks `kinds.rs` about the rest.
 //! 7. `lines.rs` counts or drops a repetition, folds equal lines, and limits a long list.
@@ -27,6 +28,7 @@
 
 mod accounts;
 mod context;
+mod counterexample;
 mod extensions;
 mod kinds;
 mod lines;
@@ -162,7 +164,10 @@ impl Episodes {
         };
         match (line, press, fact) {
             (Some(line), Some(origin), Some(fact)) => {
-                let fact = self.as_press(sim, event, fact, line.kind);
+                let mut fact = self.as_press(sim, event, fact, line.kind);
+                if self.is_counterexample() {
+                    fact = self.in_counterexample(sim, event, fact.clone()).unwrap_or(fact);
+                }
                 self.add(sim, EpisodeLine { origin, ..self.line_of(sim, event, fact, line) });
             }
             (Some(line), None, fact) => self.tell(sim, ledger, event, fact, line),
@@ -254,7 +259,10 @@ impl Episodes {
         let reason = difference.as_ref().and_then(|it| self.reason_for(it, sim, event, fact.as_ref()));
         let fact = fact.and_then(|fact| self.in_context(sim, event, fact));
         let reason = reason.and_then(|reason| self.in_own_story(sim, reason));
-        let fact = fact.and_then(|fact| self.in_own_story(sim, fact));
+        let mut fact = fact.and_then(|fact| self.in_own_story(sim, fact));
+        if self.is_counterexample() {
+            fact = fact.and_then(|fact| self.in_counterexample(sim, event, fact));
+        }
         if let Some(reason) = reason {
             let orders = difference.and_then(|it| self.orders_of_reason(&it, event, &reason));
             let line = self.line_of(sim, event, reason, line);

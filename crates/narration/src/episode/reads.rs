@@ -9,10 +9,21 @@ use simulation::sim::{Detail, Sim, TraceEvent};
 
 /// `None` unless the event shows a customer an old value.
 pub(super) fn stale_read(sim: &Sim, event: &TraceEvent) -> Option<Fact> {
+    let Fact::ShowsOld { server, client, value, .. } = contradicted_read(sim, event)? else { return None };
+    Some(Fact::ShowsOld { server, client, value, latest: None })
+}
+
+/// The same with the latest value.
+pub(super) fn contradicted_read(sim: &Sim, event: &TraceEvent) -> Option<Fact> {
     event.details.iter().find_map(|detail| {
         let Detail::Saw { client, server, ref view, .. } = *detail else { return None };
-        let is_old = matches!(verdict(sim, client, view), Takeaway::Outdated(_));
-        is_old.then(|| Fact::ShowsOld { server, client, value: reading(view.target, &view.account) })
+        let Takeaway::Outdated(latest) = verdict(sim, client, view) else { return None };
+        Some(Fact::ShowsOld {
+            server,
+            client,
+            value: reading(view.target, &view.account),
+            latest: Some(latest),
+        })
     })
 }
 

@@ -26,7 +26,8 @@ pub fn customer(changed: &Frame) -> Vec<ClientId> {
     Vec::from_iter(harmed.or_else(active).or(changed.clients.first()).map(|client| client.id))
 }
 
-/// The lines of one run, oldest first, each with its time. The turning point replaces those before it.
+/// The lines of one run, oldest first, each with its time. The turning point replaces those before it, but a free
+/// row tells the fault that has led there.
 pub fn lines(own: &Frame, other: &Frame, words: &Words) -> Vec<(Time, LineView)> {
     let since = own.turning_point.as_ref().or(other.turning_point.as_ref()).map(|point| point.at);
     let all = |frame: &Frame| -> Vec<(Time, LineView)> {
@@ -44,7 +45,7 @@ pub fn lines(own: &Frame, other: &Frame, words: &Words) -> Vec<(Time, LineView)>
     let is_silent = lines.iter().all(|(_, line)| has(&theirs, line));
     if is_silent && theirs.iter().any(|(_, line)| !has(&lines, line)) {
         let since = theirs.last().map_or(own.at, |(at, _)| *at);
-        let doing = state(own).map(|fact| LineView::of_fact(&fact, own, words));
+        let doing = state(own, words);
         lines.extend(doing.filter(|it| !has(&lines, it)).map(|it| (since, it)));
     }
     while lines.len() > LINES_MAX {
@@ -52,17 +53,38 @@ pub fn lines(own: &Frame, other: &Frame, words: &Words) -> Vec<(Time, LineView)>
         let shared = lines[..lines.len() - 1].iter().position(|(_, line)| has(&theirs, line));
         lines.remove(shared.unwrap_or(0));
     }
-    lines
+
+    let mut faults = earlier_faults(own, since, words);
+    let surplus = (faults.len() + lines.len()).saturating_sub(LINES_MAX);
+    faults.drain(..surplus);
+    faults.extend(lines);
+    faults
 }
 
-/// A fact about the present that lasts long enough to be read, unlike the headline of a step.
-fn state(frame: &Frame) -> Option<Fact> {
-    let waiting = frame.clients.iter().find(|client| client.requests.iter().any(|request| request.waiting));
-    match (waiting, frame.leader()) {
-        (Some(client), _) => Some(Fact::Waiting { client: client.id }),
-        (None, None) => frame.has_cluster().then_some(Fact::NoLeader),
-        (None, Some(_)) => None,
+/// The crashes, restarts and cuts before the turning point. A counterexample is shrunk, so it needs each of them.
+fn earlier_faults(frame: &Frame, since: Option<Time>, words: &Words) -> Vec<(Time, LineView)> {
+    use EventKind::{ClockRate, Crash, Cut, Damage, Partition, PauseServer, Restart};
+    let views = EpisodeView::of(frame, words).unwrap_or_default().lines;
+    let mut faults = Vec::new();
+    for (line, view) in frame.episode.iter().flat_map(|episode| &episode.lines).zip(views) {
+        let is_fault =
+            matches!(line.kind, Crash | Restart | Partition | Cut | PauseServer | Damage | ClockRate)
+                || matches!(line.fact, Fact::Restarts { .. } | Fact::ForgetsVote { .. });
+        if is_fault && Some(line.at) < since {
+            faults.push((line.at, view));
+        }
     }
+    faults
+}
+
+/// A line about the present that lasts long enough to be read, unlike the headline of a step.
+fn state(frame: &Frame, words: &Words) -> Option<LineView> {
+    let waiting = frame.clients.iter().find(|client| client.requests.iter().any(|request| request.waiting));
+    if let Some(client) = waiting {
+        return Some(LineView::of_fact(&Fact::Waiting { client: client.id }, frame, words));
+    }
+    let is_open = frame.has_cluster() && frame.leader().is_none();
+    is_open.then(|| LineView::of_decision("comparison.no-winner", &Args::new(), frame, words))
 }
 
 /// The clause of the worst promise that the changed rule has broken by now.

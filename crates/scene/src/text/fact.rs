@@ -60,6 +60,8 @@ pub(super) fn text_name(fact: &Fact) -> &'static str {
         Fact::Tells { is_cached: true, .. } => "charged-once",
         Fact::Tells { named: Some(_), answer: Answer::Done, .. } => "confirms-named",
         Fact::Tells { named: Some(_), .. } => "refuses-named",
+        Fact::ShowsOld { latest: Some(Reading::SwordsInStock(_)), .. } => "shows-stale-stock",
+        Fact::ShowsOld { latest: Some(_), .. } => "shows-stale-balance",
         Fact::ShowsOld { value: Reading::SwordsInStock(_), .. } => "shows-old-stock",
         Fact::SaleLost { winner: Some(_), .. } => "wins-without-sale",
         Fact::SaleLost { newer_leader: Some(_), .. } => "leader-lacks-sale",
@@ -157,8 +159,14 @@ pub(super) fn values(fact: &Fact, letter: fn(ServerId) -> String, words: &Words)
         Fact::Wins { leader, votes, of, term, .. } => {
             args([at(leader), ("have", plain(votes)), ("of", plain(of)), ("term", plain(term))])
         }
-        Fact::ShowsOld { server, client, value: Reading::Balance(value) | Reading::SwordsInStock(value) } => {
-            args([at(server), name(client), ("value", plain(grouped(value)))])
+        Fact::ShowsOld { server, client, value, latest } => {
+            let number = |(Reading::Balance(it) | Reading::SwordsInStock(it))| plain(grouped(it));
+            args([
+                at(server),
+                name(client),
+                ("value", number(value)),
+                ("latest", number(latest.unwrap_or(value))),
+            ])
         }
         Fact::Served { count, of } => args(share(count, of)),
         Fact::Stuck(Stuck::FewRunning { running, of }) => args(share(running.into(), of.into())),
@@ -197,6 +205,7 @@ pub(super) fn values(fact: &Fact, letter: fn(ServerId) -> String, words: &Words)
         | Fact::Heartbeats { leader }
         | Fact::Alone { leader } => args([at(leader)]),
         Fact::Restarts { server, .. }
+        | Fact::ForgetsVote { server }
         | Fact::ArrivesLate { server }
         | Fact::PreVote { server }
         | Fact::CannotCampaign { server, .. }
