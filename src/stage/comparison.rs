@@ -24,6 +24,7 @@ use scene::text::announcement::Sentence;
 use scene::text::comparison;
 use scene::text::episode::LineView;
 use scene::text::promises::violation;
+use scene::text::turning_point::Side;
 
 /// Builds the home page's rule with the word of one side, which can be pressed.
 pub type RuleBuilder = fn(store: Store, is_changed: bool) -> AnyView;
@@ -106,9 +107,21 @@ fn CorrectPicture(
 #[component]
 fn Title(store: Store, is_changed: bool, home_rule: RuleBuilder) -> impl IntoView {
     let is_home = Memo::new(move |_| store.changed_word.with(Option::is_some));
+    let side = if is_changed { Side::Changed } else { Side::Correct };
+    let name = frame_memo(store, move |frame| {
+        // While the home page searches, its run does not have the changed rule yet.
+        if is_home.get() {
+            return store.text(if is_changed {
+                "comparison.changed.rule"
+            } else {
+                "comparison.correct.rule"
+            });
+        }
+        comparison::side_name(&frame.rules, side, &store.words())
+    });
     view! {
         <h2>
-            <b>{store.text(if is_changed { "comparison.changed-rule" } else { "comparison.rafts-rule" })}</b>" "
+            <b prop:textContent=name></b>" "
             {move || is_home.get().then(|| home_rule(store, is_changed))}
         </h2>
         {(store.page() == Page::Rulebook).then(|| view! { <PinnedDecision store is_changed/> })}
@@ -146,16 +159,18 @@ fn Lines(store: Store, is_changed: bool) -> impl IntoView {
 #[component]
 fn Takeaway(store: Store, is_changed: bool) -> impl IntoView {
     let broken = broken(store);
-    let text = Memo::new(move |_| {
-        let clause = broken.get()?;
-        let words = store.words();
-        if is_changed {
-            return Some(violation(clause, &words).headline);
-        }
-        if !store.is_compared.get() {
+    let kept = Memo::new(move |_| {
+        if is_changed || !store.is_compared.get() {
             return None;
         }
-        comparison::kept(&store.comparison.read(), &store.frame.read(), clause, &words)
+        comparison::kept(&store.comparison.read(), &store.frame.read(), broken.get()?, &store.words())
+    });
+    let text = Memo::new(move |_| {
+        if is_changed {
+            Some(violation(broken.get()?, &store.words()).headline)
+        } else {
+            Some(kept.get()?.sentence)
+        }
     });
     let own = if is_changed { store } else { store.comparison_store() };
     let count = frame_memo(own, move |frame| {
@@ -164,8 +179,12 @@ fn Takeaway(store: Store, is_changed: bool) -> impl IntoView {
     });
     let count = Signal::derive(move || Vec::from_iter(count.get().map(|count| count.paint(&store.words()))));
     let verdict = move || {
-        let clause = broken.get()?;
-        is_changed.then(|| view! { <VerdictTag store clause/> })
+        if is_changed {
+            let clause = broken.get()?;
+            return Some(view! { <VerdictTag store clause/> }.into_any());
+        }
+        let verdict = kept.get()?.verdict?;
+        Some(view! { <span class="concept verdict-tag holds"><b>{verdict}</b></span> }.into_any())
     };
     move || {
         match text.get() {

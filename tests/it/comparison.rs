@@ -47,7 +47,7 @@ fn each_world_tells_its_own_run() {
         ["A commits with 1 of 5 copies.", "A tells Cheolsu: “Bought!”", "B wins, but lacks Cheolsu’s sword."];
     assert_eq!(lines(changed, correct), lost);
     let broken = comparison::broken(changed, None).unwrap();
-    assert_eq!(comparison::kept(correct, changed, broken, &words).unwrap(), "He gets his sword.");
+    assert_eq!(comparison::kept(correct, changed, broken, &words).unwrap().sentence, "He gets his sword.");
 
     // The sale is lost before Raft's rule has served him, and until then that side claims nothing.
     let [correct, changed] =

@@ -33,12 +33,14 @@ fn the_comparisons_are_up_to_date() {
 fn rows(Comparison { found, last: changed, .. }: &Comparison, side: Side, words: &Words) -> Vec<Row> {
     let correct: &Frame = changed.comparison.as_ref().expect("two runs");
     let clause = comparison::broken(changed, Some(found)).expect("a violation");
-    let (lines, answer) = match side {
+    let (lines, answer, verdict) = match side {
         Side::Correct => {
-            (comparison::lines(correct, changed, words), comparison::kept(correct, changed, clause, words))
+            let kept = comparison::kept(correct, changed, clause, words);
+            let verdict = kept.as_ref().and_then(|it| it.verdict.clone());
+            (comparison::lines(correct, changed, words), kept.map(|it| it.sentence), verdict)
         }
         Side::Changed => {
-            (comparison::lines(changed, correct, words), Some(violation(clause, words).headline))
+            (comparison::lines(changed, correct, words), Some(violation(clause, words).headline), None)
         }
     };
 
@@ -50,6 +52,7 @@ fn rows(Comparison { found, last: changed, .. }: &Comparison, side: Side, words:
     }
     rows.extend(lines.iter().map(|(_, line)| ("kept", line.text())));
     rows.push(("answer", answer.unwrap_or_default()));
+    rows.extend(verdict.map(|text| ("", text)));
     rows
 }
 

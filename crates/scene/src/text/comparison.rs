@@ -2,19 +2,21 @@
 //! a takeaway.
 
 use model::clause::Clause;
-use model::frame::{Client, Fact, Frame, Verdict};
+use model::frame::{Answer, Client, EventKind, Fact, Frame, Verdict};
 use model::ids::ClientId;
 use model::promise::PromiseId;
+use model::rules::Rules;
 use model::shop::Item;
 use model::time::Time;
 use model::wire::Counterexample;
-use model::words::{Words, word};
+use model::words::{Args, Words, word};
 
 use super::concepts::Concept;
 use super::episode::{EpisodeView, LineView};
 use super::labels::args;
-use crate::queries::Mood;
-use crate::queries::worst;
+use super::promises::violation;
+use super::turning_point::Side;
+use crate::queries::{Mood, worst};
 
 const LINES_MAX: usize = 3;
 
@@ -95,9 +97,17 @@ pub fn broken(changed: &Frame, counterexample: Option<&Counterexample>) -> Optio
     worst(&changed.promises).and_then(|promise| promise.failed_clause).or(delay.map(|found| found.clause))
 }
 
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Kept {
+    /// What Raft has prevented, in plain words.
+    pub sentence: String,
+    /// Such as "Durability holds." A mere delay has no property.
+    pub verdict: Option<String>,
+}
+
 /// The takeaway of the correct run, where the changed rule has broken a promise. `None` while its customer still waits,
 /// and if it has broken the promise too.
-pub fn kept(correct: &Frame, changed: &Frame, clause: Clause, words: &Words) -> Option<String> {
+pub fn kept(correct: &Frame, changed: &Frame, clause: Clause, words: &Words) -> Option<Kept> {
     let broken = clause.promise();
     let shown = customer(changed);
     let [here, there] =
@@ -110,13 +120,70 @@ pub fn kept(correct: &Frame, changed: &Frame, clause: Clause, words: &Words) -> 
     let has_sword = |client: Option<&Client>| {
         client.is_some_and(|it| it.account.items.get(&Item::LegendarySword).is_some_and(|count| *count > 0))
     };
-    Some(match clause {
-        Clause::LateReply => words.text("comparison.faster").to_string(),
-        Clause::OldBalance => words.text("comparison.newer").to_string(),
-        Clause::OrderDropped | Clause::OrderTurnedAway => words.text("comparison.served").to_string(),
-        _ if shown == [ClientId::of_customer(1)] && has_sword(here) && !has_sword(there) => {
-            words.text("episode.takeaway.bought").to_string()
+    let is_cheolsu = shown == [ClientId::of_customer(1)];
+    let has_given_up =
+        here.is_some_and(|it| it.requests.iter().any(|request| request.answer == Some(Answer::Unknown)));
+    let key = match clause {
+        Clause::LateReply => "comparison.faster",
+        Clause::OldBalance => "comparison.newer",
+        Clause::OrderDropped | Clause::OrderTurnedAway => "comparison.served",
+        _ if is_cheolsu && has_sword(here) && !has_sword(there) => {
+            if has_sold_since_decision(correct, changed) {
+                "episode.takeaway.bought"
+            } else {
+                "comparison.keeps-sword"
+            }
         }
-        _ => words.fill("comparison.kept", &args([("property", word(Concept::of_promise(broken).key()))])),
+        _ if broken == PromiseId::DoneIsKept && has_given_up => "comparison.nothing-promised",
+        _ => prevented(broken),
+    };
+    let property = violation(clause, words).property;
+    let verdict = (property != PromiseId::WaitsLonger).then(|| {
+        words.fill("comparison.kept", &args([("property", word(Concept::of_promise(property).key()))]))
+    });
+    Some(Kept { sentence: words.text(key).to_string(), verdict })
+}
+
+fn has_sold_since_decision(correct: &Frame, changed: &Frame) -> bool {
+    let since = changed.turning_point.as_ref().map(|point| point.at);
+    let mut lines = correct.episode.iter().flat_map(|episode| &episode.lines);
+    lines.any(|line| {
+        let is_sale =
+            matches!(line.fact, Fact::Commits { .. } | Fact::Tells { .. } | Fact::AccountChanges { .. });
+        is_sale && Some(line.at) >= since
     })
+}
+
+/// The text key of what a kept promise has prevented.
+fn prevented(promise: PromiseId) -> &'static str {
+    use PromiseId::*;
+    match promise {
+        OneLeaderPerTerm | OneVotePerTerm => "comparison.one-leader",
+        LeaderAppendsOnly | LogsMatch | SameOrder | OldLeadersAreRefused => "comparison.same-logs",
+        CommittedStays
+        | ServersKeepCommitted
+        | CommitIndexNeverFalls
+        | RestartsForgetNothing
+        | MajorityHasCommitted => "comparison.entries-stay",
+        DoneIsKept => "comparison.nothing-lost",
+        AtMostOnce => "comparison.applied-once",
+        MoneyAndGoods => "comparison.accounts-add-up",
+        SameAccounts => "comparison.same-accounts",
+        LatestIsLatest | LeaseIsExclusive => "comparison.nothing-stale",
+        ServesAgain => "comparison.stays-open",
+        WaitsLonger => "comparison.faster",
+    }
+}
+
+/// The title of a side, in a comparison and under "Why?". `changed` are the rules of the changed side.
+pub fn side_name(changed: &Rules, side: Side, words: &Words) -> String {
+    let kind = if changed.written.is_some() {
+        "code"
+    } else if changed.non_default().iter().all(|rule| rule.is_variant()) {
+        "variant"
+    } else {
+        "rule"
+    };
+    let table = if side == Side::Changed { "changed" } else { "correct" };
+    words.text(&format!("comparison.{table}.{kind}")).to_string()
 }

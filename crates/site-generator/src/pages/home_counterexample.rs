@@ -75,7 +75,7 @@ impl HomeCounterexample {
             };
             html! {
                 h2 {
-                    b { (words.text(if word.is_some() { "comparison.changed-rule" } else { "comparison.rafts-rule" })) }
+                    b { (words.text(if word.is_some() { "comparison.changed.rule" } else { "comparison.correct.rule" })) }
                     span { (before) }
                     span.gold.wrong[word.is_some()] { (home_rule::text(word, words)) }
                     span { (after) }
