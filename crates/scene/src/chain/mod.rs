@@ -5,8 +5,8 @@ mod receipt;
 
 use crate::slide::panels::Panels;
 use model::chain::{Chain, Input, Stop};
-use model::frame::{EventKind, Frame, Pin, Role};
-use model::ids::ServerId;
+use model::frame::{EventKind, Frame, MessageKind, Pin, Role};
+use model::ids::{Endpoint, ServerId};
 use model::promise::PromiseId;
 use model::words::{Words, plain};
 
@@ -115,7 +115,28 @@ pub fn picture(
 ) -> String {
     let viewport =
         Viewport { has_large_type: false, ..Viewport::of_slide(width, height, panels(chain, nth)) };
-    ring_and_logs::picture(frame, viewport, Focus { is_explained: true, ..Focus::default() }, words)
+    let mut frame = frame.clone();
+    // Beside a refused vote, the tick of a pre-vote would read as a second vote.
+    if !concerns_pre_vote(&chain.stops[nth]) {
+        frame.packets.retain(|packet| !is_pre_vote(packet.kind));
+    }
+    // Both sides were the same until the decision, so another server's vote may itself come from the wrong rule.
+    if nth == 0 {
+        let decider = Endpoint::Server(chain.server);
+        frame.packets.retain(|packet| packet.kind != MessageKind::VoteAnswer || packet.from == decider);
+    }
+    ring_and_logs::picture(&frame, viewport, Focus { is_explained: true, ..Focus::default() }, words)
+}
+
+fn is_pre_vote(kind: MessageKind) -> bool {
+    matches!(kind, MessageKind::PreVote | MessageKind::PreVoteAnswer)
+}
+
+fn concerns_pre_vote(stop: &Stop) -> bool {
+    let mut steps = stop.wrong.step.iter().chain(&stop.correct.step);
+    steps.any(|step| {
+        step.line.kind == EventKind::StartsPreVote || step.arrival.is_some_and(|it| is_pre_vote(it.kind))
+    })
 }
 
 /// Both sides show the same panel: the ring if the counterexample is only about elections, and otherwise the
