@@ -22,7 +22,7 @@ mod idempotent_receiver;
 mod incidents;
 mod leader_and_followers;
 mod majority_quorum;
-mod membership_change;
+mod new_machines;
 mod single_server;
 mod stale_reads;
 mod stateless_web_servers;
@@ -120,7 +120,7 @@ impl Lesson {
         update_queue::LESSON,
         idempotent_receiver::LESSON,
         boss::LESSON,
-        membership_change::LESSON,
+        new_machines::LESSON,
         stale_reads::LESSON,
     ];
 
