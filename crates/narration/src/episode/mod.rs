@@ -76,6 +76,8 @@ pub struct Episodes {
     by_timer: bool,
     /// The servers whose timers the user has made fire, until the next election starts.
     timed_out: Vec<ServerId>,
+    /// The servers that have granted a vote.
+    voters: Vec<ServerId>,
     /// The value that was read since the press.
     read: Option<ReadResult>,
     /// Whether so many customers have ordered at once that single orders are not told.
@@ -196,6 +198,9 @@ impl Episodes {
                 }
                 &Detail::Noted { server, note: Note::CountsVote { from, is_pre_vote: false, .. } } => {
                     self.episode.votes.push((server, from))
+                }
+                &Detail::Noted { server, note: Note::Votes { .. } } if !self.voters.contains(&server) => {
+                    self.voters.push(server)
                 }
                 &Detail::Learned { client, number, answer, from: Some(_), .. }
                     if answer != Answer::Accepted =>

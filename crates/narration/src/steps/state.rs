@@ -107,7 +107,7 @@ pub(crate) fn is_true(sim: &Sim, fact: &Fact) -> bool {
         | Fact::SaleLost { .. }
         | Fact::Crashes { .. }
         | Fact::Restarts { .. }
-        | Fact::ForgetsVote { .. }
+        | Fact::RestartsAfterVote { .. }
         | Fact::CutOff { .. }
         | Fact::CatchesUp { .. }
         | Fact::Deletes { .. }

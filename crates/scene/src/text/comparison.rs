@@ -2,7 +2,7 @@
 //! a takeaway.
 
 use model::clause::Clause;
-use model::frame::{Answer, Client, EventKind, Fact, Frame, Verdict};
+use model::frame::{Answer, Client, EpisodeLine, EventKind, Fact, Frame, Verdict};
 use model::ids::ClientId;
 use model::promise::PromiseId;
 use model::rules::Rules;
@@ -56,27 +56,30 @@ pub fn lines(own: &Frame, other: &Frame, words: &Words) -> Vec<(Time, LineView)>
         lines.remove(shared.unwrap_or(0));
     }
 
-    let mut faults = earlier_faults(own, since, words);
-    let surplus = (faults.len() + lines.len()).saturating_sub(LINES_MAX);
-    faults.drain(..surplus);
-    faults.extend(lines);
-    faults
+    let mut causes = earlier_causes(own, since, words);
+    causes.truncate(LINES_MAX - lines.len());
+    causes.sort_by_key(|(_, line)| line.event_number);
+    causes.extend(lines);
+    causes
 }
 
-/// The crashes, restarts and cuts before the turning point. A counterexample is shrunk, so it needs each of them.
-fn earlier_faults(frame: &Frame, since: Option<Time>, words: &Words) -> Vec<(Time, LineView)> {
-    use EventKind::{ClockRate, Crash, Cut, Damage, Partition, PauseServer, Restart};
+/// The lines before the turning point that have led there, the most telling first: the last crash, restart or cut, the
+/// election that followed a fault, and the last repeated request. A counterexample is shrunk, so it needs each fault.
+fn earlier_causes(frame: &Frame, since: Option<Time>, words: &Words) -> Vec<(Time, LineView)> {
+    use EventKind::*;
     let views = EpisodeView::of(frame, words).unwrap_or_default().lines;
-    let mut faults = Vec::new();
-    for (line, view) in frame.episode.iter().flat_map(|episode| &episode.lines).zip(views) {
-        let is_fault =
-            matches!(line.kind, Crash | Restart | Partition | Cut | PauseServer | Damage | ClockRate)
-                || matches!(line.fact, Fact::Restarts { .. } | Fact::ForgetsVote { .. });
-        if is_fault && Some(line.at) < since {
-            faults.push((line.at, view));
-        }
-    }
-    faults
+    let all = frame.episode.iter().flat_map(|episode| &episode.lines).zip(views);
+    let earlier: Vec<(&EpisodeLine, LineView)> = all.filter(|(line, _)| Some(line.at) < since).collect();
+
+    let is_fault = |line: &EpisodeLine| {
+        matches!(line.kind, Crash | Restart | Recovers | Partition | Cut | PauseServer | Damage | ClockRate)
+    };
+    let fault = earlier.iter().rfind(|(line, _)| is_fault(line));
+    let election =
+        earlier.iter().skip_while(|(line, _)| !is_fault(line)).filter(|(line, _)| line.kind == Leads).last();
+    let repetition =
+        earlier.iter().rfind(|(line, _)| matches!(line.kind, Retry | TriesAgain | Duplicate | Release));
+    [fault, election, repetition].into_iter().flatten().map(|(line, view)| (line.at, view.clone())).collect()
 }
 
 /// A line about the present that lasts long enough to be read, unlike the headline of a step.
