@@ -102,7 +102,7 @@ pub fn broken(changed: &Frame, counterexample: Option<&Counterexample>) -> Optio
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Kept {
-    /// What Raft has prevented, in plain words.
+    /// Names the harm that Raft has prevented, such as "No term has two leaders."
     pub sentence: String,
     /// Such as "Durability holds." A mere delay has no property.
     pub verdict: Option<String>,

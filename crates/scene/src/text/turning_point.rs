@@ -66,7 +66,7 @@ pub fn risk_alone(changed: &Frame, words: &Words) -> Option<Decision> {
     Some(Decision { line: None, check: Some(risk(&changed.rules, words)?) })
 }
 
-/// What can go wrong under the only wrong rule. `None` for user code, which has no such sentence.
+/// The risk of the only wrong rule, as a sentence. `None` for user code, which has none.
 fn risk(rules: &Rules, words: &Words) -> Option<Reason> {
     let mut mistakes = rules.non_default();
     mistakes.retain(|rule| !rule.is_variant());

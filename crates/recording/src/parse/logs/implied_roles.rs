@@ -64,7 +64,7 @@ fn has_other_facts(parsed: &ParsedLine) -> bool {
     parsed.symptom.is_some() || parsed.is_about_pre_vote
 }
 
-/// What a server's lines so far say about its role.
+/// A server's role, as far as its earlier log lines reveal it.
 #[derive(Default)]
 struct KnownRole {
     role: Option<Role>,

@@ -82,7 +82,7 @@ fn campaigns(lines: &[Line], process: &[usize]) -> Vec<Campaign> {
     campaigns
 }
 
-/// What a campaign's lines, and the line of the next role, show about the term.
+/// Whether a campaign has raised the term. `None` if neither its lines nor the line of the next role tell.
 fn raises_term(lines: &[Line], campaign: &[usize], next: Option<&ParsedLine>) -> Option<bool> {
     let term = lines[campaign[0]].parsed.term;
     // Versions that log no term have no pre-votes either.
