@@ -201,6 +201,10 @@ fn compress(files: &[PathBuf]) -> Result<Vec<PathBuf>> {
         .collect())
 }
 
+/// The splitter gives each part an empty list of label names. `wasm-opt` cannot read such a list, and says so even with
+/// `--quiet` (WebAssembly/binaryen#7707). Nothing is lost, because a release keeps no names.
+const UNREAD_LABELS: &str = "warning: unknown name subsection with id 3 ";
+
 /// Runs `wasm-opt`, which is installed with the npm packages of the browser tests.
 fn optimize(wasm: &Path, opt_level: &str) -> Result<()> {
     let wasm_opt = Path::new(ROOT).join("end2end/node_modules/binaryen/bin/wasm-opt");
@@ -210,8 +214,13 @@ fn optimize(wasm: &Path, opt_level: &str) -> Result<()> {
     node.arg(wasm_opt).arg(wasm).arg(opt_level);
     // Puts the copies of each generic function side by side, where gzip sees how alike they are.
     node.arg("--reorder-functions-by-name").arg("--output").arg(wasm);
-    match node.status() {
-        Ok(status) if status.success() => Ok(()),
-        _ => Err(anyhow!("wasm-opt failed; `cargo xtask setup` installs it")),
+    let failure = "wasm-opt failed; `cargo xtask setup` installs it";
+    let output = node.output().context(failure)?;
+    for line in String::from_utf8_lossy(&output.stderr).lines() {
+        if !line.starts_with(UNREAD_LABELS) {
+            eprintln!("{line}");
+        }
     }
+    ensure!(output.status.success(), failure);
+    Ok(())
 }
