@@ -30,6 +30,18 @@ test('an old browser gets a sentence and plain text, without black shapes', { ta
   await expect(page.getByRole('main').locator('svg, .live').filter({ visible: true })).toHaveCount(0);
 });
 
+// Firefox leaves such a page when a deck unloads a frame that is still loading.
+for (const address of ['en/sandbox/?embed=1&presses=3&topic=election', 'en/heartbeat/?ask=1', 'en/exercises/']) {
+  test(`half of a page starts nothing: ${address}`, async ({ page, request }) => {
+    const whole = await (await request.get(address)).text();
+    const body = whole.slice(0, whole.indexOf('<main'));
+    await page.route(url => url.href.endsWith(address), route => route.fulfill({ contentType: 'text/html', body }));
+    await page.goto(address);
+    const hasWaited = () => Promise.race([window.playground.parsed.then(() => false), new Promise(resolve => setTimeout(resolve, 1_000, true))]);
+    expect(await page.evaluate(hasWaited)).toBe(true);
+  });
+}
+
 test('without workers the simulation runs on the page', { tag: '@core' }, async ({ page }) => {
   await page.addInitScript(() => { delete window.Worker; });
   const playground = await Playground.open(page, 'en/');

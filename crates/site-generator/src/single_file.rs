@@ -79,7 +79,7 @@ pub(crate) fn file(site: &Site, pages: &[(Route, Page)], texts: &[(&str, String)
         }
         let _ = writeln!(html, ">{}</template>", gzip_base64(&path, page.body.0.as_bytes())?);
     }
-    html.push_str("</body>\n</html>\n");
+    html.push_str("<template id=\"end-of-page\"></template>\n</body>\n</html>\n");
     Ok(html)
 }
 
