@@ -82,7 +82,10 @@ fn the_marks_equal_the_values_of_the_selected_or_else_the_newest_leader() {
         let owner = Some(&selected).filter(|it| it.role == Role::Leader).or(frame.leader());
         of_old_leader += usize::from(owner != frame.leader());
         let focus = Focus { selected: Some(Selection::Server(selected.id)), ..Focus::default() };
-        let shapes = draw(frame, &RaftLayout::new(frame, pick(rng, &[LAPTOP, PHONE])), focus, &WORDS).overlay;
+        let viewport = pick(rng, &[LAPTOP, PHONE]);
+        let shapes = draw(frame, &RaftLayout::new(frame, viewport), focus, &WORDS).overlay;
+        // A phone has no room for the key of these marks, so it leaves them out.
+        let owner = if viewport == PHONE { None } else { owner };
         let headings = children(with_class(&shapes, "headings")[0]);
         for (server, row) in frame.servers.iter().zip(with_class(&shapes, "log")) {
             let progress = owner.and_then(|owner| owner.progress.iter().find(|it| it.server == server.id));
