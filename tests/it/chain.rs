@@ -92,6 +92,17 @@ fn a_wrong_vote_leads_to_a_leader_that_overwrites_the_confirmed_purchase() {
 }
 
 #[test]
+fn sides_that_do_the_same_are_told_apart_by_the_check_and_by_who_still_waits() {
+    let (chain, words) = (chain_of("queue:answer-on-enqueue"), words("en"));
+    let first = &chain.stops[0];
+    let decision = |frame| caption(&chain, 0, frame, &words).decision;
+    assert_eq!(decision(&first.correct), "It may reply “bought” only after the commit.");
+    assert!(decision(&first.wrong).ends_with("skips this check:"));
+    let receipt = receipt(&chain, &chain.stops.last().unwrap().correct, &words).unwrap();
+    assert_eq!(receipt.told, [("1 × Legendary Sword (#1): no reply yet".to_string(), false)]);
+}
+
+#[test]
 fn a_later_decision_names_the_check_that_was_skipped_earlier() {
     let first = &chain_of("bug:vote-forgotten-on-step-down").stops[0];
     let grounds: Vec<&str> =

@@ -86,6 +86,11 @@ fn letters(servers: &[ServerId], separator: &str) -> String {
 
 /// The sentence below one side's picture, with its reasons.
 pub fn caption(chain: &Chain, nth: usize, frame: &Frame, words: &Words) -> RuleLine {
+    if nth == 0
+        && let Some(line) = differing_check(chain, frame, words)
+    {
+        return line;
+    }
     let wording = match rule_line(frame, words) {
         // The Story view's words for a reply may praise the shop, although the reply is the trouble here.
         Some(_)
@@ -103,6 +108,25 @@ pub fn caption(chain: &Chain, nth: usize, frame: &Frame, words: &Words) -> RuleL
         None => headline(frame, words).unwrap_or_default(),
     };
     RuleLine::plain(wording.sentence, wording.explanation)
+}
+
+/// If both sides' decisions read alike, the check that one of them skips is what tells them apart.
+fn differing_check(chain: &Chain, frame: &Frame, words: &Words) -> Option<RuleLine> {
+    let first = &chain.stops[0];
+    let wrong = rule_line(&first.wrong, words)?;
+    let correct = rule_line(&first.correct, words)?;
+    if wrong.decision != correct.decision {
+        return None;
+    }
+    let skipped = wrong.reasons.into_iter().find(|reason| reason.is_skipped)?;
+    if frame.rules != first.wrong.rules {
+        return Some(RuleLine {
+            source: correct.source,
+            ..RuleLine::plain(skipped.text(), correct.decision)
+        });
+    }
+    let decision = words.fill("comparison.skips", &args([("server", plain(chain.server))]));
+    Some(RuleLine { decision, source: wrong.source, reasons: vec![skipped] })
 }
 
 /// One side of a stop as an inline `<svg>` element of this size in pixels.

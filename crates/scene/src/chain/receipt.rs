@@ -73,6 +73,7 @@ type Reply = (EntryKind, Item, String, bool);
 /// The replies to a customer's requests, with equal ones on one line, and the results of their reads.
 fn told(client: &Client, lost: &[&Request], words: &Words) -> Vec<(String, bool)> {
     let status = |request: &Request| match request.answer {
+        None | Some(Answer::Unknown) if request.waiting => "chain.still-waiting".to_string(),
         None | Some(Answer::Unknown) => "chain.no-reply".to_string(),
         Some(Answer::Done) if request.kind == EntryKind::Sell => "answer.sold".to_string(),
         Some(answer) => format!("answer.{}", answer.name()),
