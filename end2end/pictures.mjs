@@ -19,6 +19,7 @@ try {
   await preview();
   await comparison();
   await shareDialog();
+  await rolesSlide();
   await sandbox();
   await parts();
 } finally {
@@ -128,6 +129,20 @@ async function shareDialog() {
   await page.close();
 }
 
+/** The slide with Figure 4, while two servers lead. */
+async function rolesSlide() {
+  const page = await open('en/', 1280, 720);
+  await page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name: 'Teach', exact: true }).click();
+  await page.goto(await page.locator('#roles > a').evaluate(link => /** @type {HTMLAnchorElement} */ (link).href));
+  await page.locator('html[data-ready]').waitFor();
+  for (let press = 0; press < 8; press++) {
+    await page.keyboard.press('PageDown');
+    await page.waitForTimeout(2_500);
+  }
+  await save(page, 'docs/roles.png', 1280);
+  await page.close();
+}
+
 /**
  * @param {string} path
  * @param {number} width
@@ -155,7 +170,8 @@ function press(page, name) {
  */
 async function save(page, path, width) {
   await page.mouse.move(0, 0);
-  await page.waitForTimeout(1_000);
+  // A slide shows its buttons until the pointer has rested for 2.5 s.
+  await page.waitForTimeout(3_000);
   await sharp(await page.screenshot()).resize({ width }).png({ palette: true }).toFile(file(path));
 }
 
