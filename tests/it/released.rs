@@ -100,6 +100,7 @@ fn released_slides_keep_every_press() {
         include_str!("../released/3cedbc3b/presses.txt"),
         include_str!("../released/a276a4f0/presses.txt"),
         include_str!("../released/1.3.0/presses.txt"),
+        include_str!("../released/1.8.0/presses.txt"),
     ];
     let (mut changed, words) = (Vec::new(), words("en"));
     for row in lists.into_iter().flat_map(rows) {
