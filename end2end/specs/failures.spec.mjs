@@ -42,6 +42,22 @@ for (const address of ['en/sandbox/?embed=1&presses=3&topic=election', 'en/heart
   });
 }
 
+test('a page whose download broke off can be read, and the single file asks for a new download', async ({ page, request }) => {
+  const openCutOff = async address => {
+    const whole = await (await request.get(address)).text();
+    const body = whole.slice(0, whole.lastIndexOf('<template id="end-of-page">'));
+    await page.route(url => url.href.endsWith(address), route => route.fulfill({ contentType: 'text/html', body }));
+    await page.goto(address);
+  };
+  // The root page hides itself until it has changed its language.
+  for (const address of ['?lang=ko', 'en/heartbeat/']) {
+    await openCutOff(address);
+    await expectReadable(page);
+  }
+  await openCutOff('playground.html');
+  await expect(page.getByText('This file cannot start here. Download it')).toBeVisible();
+});
+
 test('without workers the simulation runs on the page', { tag: '@core' }, async ({ page }) => {
   await page.addInitScript(() => { delete window.Worker; });
   const playground = await Playground.open(page, 'en/');
