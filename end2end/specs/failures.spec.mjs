@@ -7,6 +7,7 @@ async function expectReadable(page) {
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
   await expect(main.getByRole('img').first(), 'the still picture').toBeVisible();
   expect((await main.innerText()).length).toBeGreaterThan(150);
+  await expect(page.locator('.live').filter({ visible: true }), 'buttons that do nothing').toHaveCount(0);
 }
 
 test('without scripts the text and a picture are there', { tag: '@core' }, async ({ browser, browserName }) => {
