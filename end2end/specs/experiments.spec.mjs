@@ -30,6 +30,15 @@ for (const viewport of [{ width: 1280, height: 680 }, { width: 390, height: 664 
   });
 }
 
+test('on a phone, "Next" takes a press over the whole height of its bar', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await Playground.open(page, 'en/sandbox/', { ...FREE_PLAY, try: 3 });
+  const bar = await page.locator('.experiment').boundingBox();
+  const next = await page.locator('#experiment-next').boundingBox();
+  await page.mouse.click(next.x + next.width / 2, bar.y + bar.height - 3);
+  await expect(page.locator('.experiment .position')).toHaveText(/^2/);
+});
+
 test('a reload offers the previous run with its step, unless the stored run is damaged', async ({ page }) => {
   await Playground.open(page, 'en/sandbox/', { ...FREE_PLAY, try: 7 });
   await button(page, 'Next').click();
