@@ -1,4 +1,4 @@
-//! Checks that the texts use one name for each of Raft's concepts.
+//! Checks that the texts use one name for each of Raft's concepts, and for each button.
 
 use tests::words;
 
@@ -47,6 +47,25 @@ fn no_text_uses_an_avoided_word() {
         }
     }
     assert!(problems.is_empty(), "{}", problems.join("\n"));
+}
+
+#[test]
+fn a_text_that_quotes_a_label_in_english_quotes_the_same_label_in_korean() {
+    let english = words("en");
+    let korean = words("ko");
+    let in_korean = |key: &str| korean.text(key).replace('\u{a0}', " ");
+    // What the characters say may be retold in other words.
+    let labels: Vec<_> = english.iter().filter(|(key, _)| !key.starts_with("say.")).collect();
+
+    for (key, text) in english.iter() {
+        let quotes = text.split(['“', '”']).skip(1).step_by(2);
+        for quote in quotes.filter(|quote| quote.starts_with(char::is_uppercase)) {
+            let quoted_labels = labels.iter().filter(|(_, label)| *label == quote);
+            let names: Vec<String> = quoted_labels.map(|(key, _)| in_korean(key)).collect();
+            let is_quoted = names.iter().any(|name| in_korean(key).contains(name));
+            assert!(names.is_empty() || is_quoted, "ko {key}: “{quote}” is one of {names:?}");
+        }
+    }
 }
 
 /// At the start of a line, the 대만 of "한 대만" would read as Taiwan.
