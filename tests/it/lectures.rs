@@ -1,7 +1,7 @@
 //! The questions of a lecture (`?deck=…`), whose answers the class must see to their ends.
 
 use lessons::Lesson;
-use player::Action;
+use player::{Action, Input};
 use scene::heading::{Context, Replay, heading, is_replay_over};
 use tests::words;
 
@@ -35,4 +35,26 @@ fn a_single_question_has_no_answer_to_finish() {
     let mut screen = Screen::at("heartbeat?ask=1");
     screen.press(Action::ShowPress(ANSWER));
     assert!(screen.player.is_playing() && !screen.player.has_answer_to_finish());
+}
+
+#[test]
+fn one_press_finishes_an_answer_however_late_the_worker_replies() {
+    // The press comes while the answer opens, and at last while it plays.
+    for replies_before_press in 0..8 {
+        let mut screen = Screen::at("heartbeat?ask=1&deck=heartbeat");
+        screen.input(Input::Action(Action::ShowPress(ANSWER)));
+        for _ in 0..replies_before_press {
+            screen.reply();
+        }
+        assert!(screen.player.has_answer_to_finish(), "after {replies_before_press} replies");
+
+        screen.input(Input::Action(Action::FinishAnswer));
+        loop {
+            assert!(!screen.player.has_answer_to_finish(), "the next press would be lost");
+            if !screen.reply() {
+                break;
+            }
+        }
+        assert!(is_replay_over(&screen.frame));
+    }
 }

@@ -8,6 +8,7 @@ use strum::IntoStaticStr;
 
 use crate::host::url_params::Page;
 use crate::task::Task;
+use crate::worker::Purpose;
 use crate::{Action, Mode, Player, Source, Visit};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, Serialize, Deserialize)]
@@ -107,14 +108,20 @@ impl Player {
             return false;
         }
 
-        // The frame does not show the effect of presses that are still waiting.
+        // The frame does not show the effect of presses that still wait for their turn, or for the worker.
         let of_waiting_press = self.actions.iter().rev().find_map(|action| match action {
             Action::ShowPress(_) => Some(true),
             Action::FinishAnswer => Some(false),
             _ => None,
         });
         let is_opening = self.tasks.iter().any(|task| matches!(task, Task::Do(Action::Play)));
-        of_waiting_press.unwrap_or(is_opening || self.frame.at < self.frame.end)
+        let is_finishing = self.worker.pending.iter().any(|purpose| matches!(purpose, Purpose::FinishAnswer));
+        of_waiting_press.unwrap_or(is_opening || (!is_finishing && self.frame.at < self.frame.end))
+    }
+
+    pub(crate) fn finish_answer(&mut self) {
+        self.pause();
+        self.then_send(ToWorker::Seek { at: self.frame.end }, Purpose::FinishAnswer);
     }
 
     pub(crate) fn source_of(&self, step: QuestionStep) -> Source {
