@@ -2,8 +2,8 @@
 
 use leptos::prelude::*;
 
-use crate::selection::{PANEL_ID, toggle};
 use crate::store::Store;
+use crate::store::selection::{PANEL_ID, toggle};
 use crate::store::types::ShareTab;
 use crate::widgets::focus::focus_without_scroll;
 use crate::widgets::{Icon, around_target, frame_memo};

@@ -4,8 +4,7 @@ use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlDialogElement;
 
-use crate::selection;
-use crate::store::Store;
+use crate::store::{Store, selection};
 
 /// `www/slide-element.js` keeps the keyboard, and sends this string for Escape while something is open.
 pub const FROM_SLIDE_ELEMENT: &str = "consensus-slide:escape";

@@ -4,8 +4,8 @@ use leptos::prelude::*;
 use leptos::web_sys::{KeyboardEvent, MouseEvent};
 
 use super::details::DETAILS_ID;
-use super::end_choice;
 use crate::store::Store;
+use crate::store::selection::end_choice;
 use crate::widgets::focus::{elements, move_among};
 use crate::widgets::tap_guard::ClickSeries;
 use player::Action;

@@ -3,8 +3,8 @@
 
 use leptos::prelude::*;
 
-use super::{PANEL_ID, toggle};
 use crate::store::Store;
+use crate::store::selection::{PANEL_ID, toggle};
 use crate::widgets::Icon;
 use crate::widgets::focus::{elements, focus_on, focus_stage_if_lost, move_among};
 use crate::widgets::screen_state::state_on_screen;

@@ -1,5 +1,5 @@
 //! The page's one selection, and the panel that shows it. `scene::selection` supplies the contents. This file
-//! selects and makes time wait; everything else here is loaded with the first selection.
+//! makes time wait; everything else here is loaded with the first selection.
 //!
 //! In a wide sandbox, the panel has its own place, which otherwise lists the messages in flight. Everywhere else it covers
 //! only captions (`www/css/layout/selection.css`). It never moves the ring or the logs.
@@ -25,46 +25,11 @@ use leptos::prelude::*;
 use crate::lazy::{PanelView, panel_view};
 use crate::stage::announcer::{Speaker, speak};
 use crate::store::Store;
+use crate::store::selection::close;
 use crate::store::types::Aim;
 use player::Action;
 use scene::selection::Selection;
 use scene::text::announcement::Sentence;
-
-/// The id of the panel's element.
-pub const PANEL_ID: &str = "selection";
-
-/// A second press on the same thing closes the panel.
-pub fn toggle(store: Store, target: Selection) {
-    store.selected.update(|selected| *selected = (*selected != Some(target)).then_some(target));
-}
-
-pub fn close(store: Store) {
-    if store.selected.get_untracked().is_some() {
-        store.selected.set(None);
-    }
-}
-
-/// Closes the panel, unless it is one that stays open while the run plays.
-pub fn end_choice(store: Store) {
-    if store.selected.get_untracked().is_some_and(Selection::stops_time) {
-        close(store);
-    }
-}
-
-/// A button must show its effect, and a lesson or a slide its next words. The scissors send `Commands`, and so keep the
-/// selection.
-pub fn make_way_for(store: Store, action: &Action) {
-    match action {
-        Action::Command(_) | Action::Crash | Action::BringBack => end_choice(store),
-        Action::Host(_, request) if request.moves_run() => end_choice(store),
-        Action::MakeMove(_)
-        | Action::ShowPress(_)
-        | Action::FinishAnswer
-        | Action::Signal(_)
-        | Action::ShowCause => close(store),
-        _ => {}
-    }
-}
 
 #[component]
 pub fn SelectionPanel(store: Store) -> impl IntoView {

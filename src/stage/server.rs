@@ -4,8 +4,8 @@
 use leptos::prelude::*;
 use leptos::web_sys::KeyboardEvent;
 
-use crate::selection::{PANEL_ID, toggle};
 use crate::store::Store;
+use crate::store::selection::{PANEL_ID, toggle};
 use crate::widgets::focus::{focus_server, server_element_id};
 use crate::widgets::frame_memo;
 use crate::widgets::shapes::ShapeGroup;

@@ -4,8 +4,8 @@
 use leptos::prelude::*;
 
 use crate::controls::dropdowns::Customer;
-use crate::selection::toggle;
 use crate::store::Store;
+use crate::store::selection::toggle;
 use crate::widgets::{Icon, frame_memo};
 use model::ids::ClientId;
 use scene::graphics::geometry::Rect;
