@@ -47,7 +47,7 @@ const early = (() => {
   const hasPresses = () => !isQuestion() && query.get('view') === 'raft' && Number(query.get('presses') ?? query.get('steps')) > 0;
   const takesClicker = () => (isQuestion() || hasPresses()) && !(query.get('host') === 'deck' && html.matches('.framed'));
 
-  /** Speaks until `src/stage/announcer.rs` does. */
+  /** Speaks until `src/widgets/announcer.rs` does. */
   const announcer = element('div', { className: 'unseen', ariaLive: 'polite' });
 
   /**

@@ -23,10 +23,10 @@ mod split;
 use leptos::prelude::*;
 
 use crate::lazy::{PanelView, panel_view};
-use crate::stage::announcer::{Speaker, speak};
 use crate::store::Store;
 use crate::store::selection::close;
-use crate::store::types::Aim;
+use crate::store::types::{Aim, Speaker};
+use crate::widgets::announcer::speak;
 use player::Action;
 use scene::selection::Selection;
 use scene::text::announcement::Sentence;

@@ -5,10 +5,11 @@
 use leptos::html::Div;
 use leptos::prelude::*;
 
-use super::announcer::{Speaker, speak};
 use super::pinned_decision::PinnedDecision;
 use super::{Picture, form, layout, ratio, scene_of};
 use crate::store::Store;
+use crate::store::types::Speaker;
+use crate::widgets::announcer::speak;
 use crate::widgets::concept::VerdictTag;
 use crate::widgets::shapes::ShapeGroup;
 use crate::widgets::{Icon, clock_memo, frame_memo};

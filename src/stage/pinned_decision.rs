@@ -2,10 +2,11 @@
 
 use leptos::prelude::*;
 
-use super::announcer::{Speaker, speak};
 use super::comparison::broken;
 use super::ring_and_logs::rule_line::reason;
 use crate::store::Store;
+use crate::store::types::Speaker;
+use crate::widgets::announcer::speak;
 use crate::widgets::frame_memo;
 use model::frame::Frame;
 use scene::text::announcement::Sentence;

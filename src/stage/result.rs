@@ -3,10 +3,11 @@
 
 use leptos::prelude::*;
 
-use super::announcer::{Speaker, speak};
 use super::episode::detail;
 use crate::browser::page_config::attribute;
 use crate::store::Store;
+use crate::store::types::Speaker;
+use crate::widgets::announcer::speak;
 use crate::widgets::frame_memo;
 use model::frame::{Question, Stride};
 use player::host::url_params::Page;

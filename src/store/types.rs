@@ -1,5 +1,9 @@
 //! Types that the store holds on behalf of views. Defining them here keeps the store from importing views.
 
+use std::collections::BTreeMap;
+
+use scene::text::announcement::Sentence;
+
 /// The tabs of the share dialog.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ShareTab {
@@ -24,3 +28,15 @@ pub enum Panel {
 pub struct Aim {
     pub message: Option<u64>,
 }
+
+/// The parts of the page that have something to say, in the order in which they say it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Speaker {
+    Decision,
+    Episode,
+    Step,
+    Headline,
+    Clock,
+}
+
+pub type Spoken = BTreeMap<Speaker, Vec<Sentence>>;

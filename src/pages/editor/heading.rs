@@ -5,9 +5,10 @@ use leptos::prelude::*;
 
 use super::text::with_bold;
 use super::{EditorState, Outcome};
-use crate::stage::announcer::{Speaker, speak};
 use crate::stage::chain::StopButtons;
 use crate::store::hunt::HuntState;
+use crate::store::types::Speaker;
+use crate::widgets::announcer::speak;
 use model::wire::{HuntStatus, Violation};
 use model::words::plain;
 use scene::text::announcement::Sentence;

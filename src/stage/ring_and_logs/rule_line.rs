@@ -2,8 +2,9 @@
 
 use leptos::prelude::*;
 
-use crate::stage::announcer::{Speaker, speak};
 use crate::store::Store;
+use crate::store::types::Speaker;
+use crate::widgets::announcer::speak;
 use crate::widgets::concept::source_link;
 use scene::text::announcement::Sentence;
 use scene::text::explanation::{Reason, RuleLine as Contents, rule_line};

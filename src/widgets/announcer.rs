@@ -4,29 +4,17 @@
 //! Their components hand whole sentences to the announcer, which says those that are new. The description of a picture
 //! comes from `crates/scene/src/text/description.rs`.
 
-use std::collections::BTreeMap;
 use std::time::Duration;
 
 use leptos::prelude::*;
 
 use crate::store::Store;
+use crate::store::types::Speaker;
 use scene::text::announcement::{Sentence, news};
 
 /// A new step also changes the picture's description, the tables and the list of messages. Orca drops a live update
 /// that arrives in a flood of other changes, so the announcement waits until the browser has passed those on.
 const DELAY: Duration = Duration::from_millis(400);
-
-/// The parts of the page that have something to say, in the order in which they say it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Speaker {
-    Decision,
-    Episode,
-    Step,
-    Headline,
-    Clock,
-}
-
-pub type Spoken = BTreeMap<Speaker, Vec<Sentence>>;
 
 /// Announces each of these sentences when it appears, for as long as the calling component is shown.
 pub fn speak(store: Store, speaker: Speaker, sentences: impl Fn() -> Vec<Sentence> + 'static) {
