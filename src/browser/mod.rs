@@ -1,6 +1,7 @@
 //! Wrappers for browser APIs: the URL, storage, files and the connection to the worker. They contain no
 //! views.
 
+pub mod character_shortcuts;
 pub mod files;
 pub mod handover;
 pub mod history;

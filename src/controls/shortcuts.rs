@@ -8,7 +8,7 @@ use leptos::web_sys::{Element, KeyboardEvent};
 use wasm_bindgen::JsCast;
 
 use super::buttons;
-use crate::browser::{local_storage, toggle_full_screen};
+use crate::browser::{character_shortcuts, toggle_full_screen};
 use crate::store::Store;
 use crate::widgets::focus::focus_server;
 use model::frame::Frame;
@@ -18,20 +18,9 @@ use player::host::url_params::SPEEDS;
 use scene::playback::keys::normalize_key;
 use scene::selection::focus_target;
 
-/// Present in `localStorage` while the shortcuts of single characters are turned off.
-const CHARACTERS_OFF: &str = "playground.shortcuts-off";
-
-pub fn are_characters_on() -> bool {
-    local_storage().and_then(|storage| storage.get_item(CHARACTERS_OFF).ok()?).is_none()
-}
-
-/// Without storage, the choice lasts until the page is left.
 pub fn switch_characters(store: Store, is_on: bool) {
     store.letter_shortcuts.set(is_on);
-    if let Some(storage) = local_storage() {
-        let _ =
-            if is_on { storage.remove_item(CHARACTERS_OFF) } else { storage.set_item(CHARACTERS_OFF, "1") };
-    }
+    character_shortcuts::save(is_on);
 }
 
 /// Runs the shortcut, unless the focused element needs the key itself.
