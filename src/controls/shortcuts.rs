@@ -4,13 +4,13 @@
 
 use leptos::html::Div;
 use leptos::prelude::*;
-use leptos::web_sys::{Element, KeyboardEvent};
-use wasm_bindgen::JsCast;
+use leptos::web_sys::KeyboardEvent;
 
 use super::buttons;
 use crate::browser::{character_shortcuts, toggle_full_screen};
 use crate::store::Store;
 use crate::widgets::focus::focus_server;
+use crate::widgets::keys::is_needed_by_target;
 use model::frame::Frame;
 use model::time::Time;
 use player::Action;
@@ -64,23 +64,6 @@ pub fn listen_without_focus(store: Store, stage: NodeRef<Div>) {
         }
     });
     on_cleanup(move || listener.remove());
-}
-
-/// Whether the focused element needs this key. Form fields and dialogs need every key; sliders and
-/// buttons need only those that move or press them. In a menu, "c" would be meant for its item "Crash".
-pub fn is_needed_by_target(event: &KeyboardEvent) -> bool {
-    const MOVE: [&str; 8] =
-        ["ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown", "Home", "End", "PageUp", "PageDown"];
-    let key = event.key();
-    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    let is_in = |selector: &str| {
-        target.as_ref().is_some_and(|target| matches!(target.closest(selector), Ok(Some(_))))
-    };
-    is_in("dialog, select, input:not([type=range])")
-        || is_in("input") && MOVE.contains(&key.as_str())
-        || is_in(".details") && ["Home", "End", " "].contains(&key.as_str())
-        || is_in("[role=menu]") && key.len() == 1 && !event.ctrl_key() && !event.meta_key()
-        || is_in("button, summary") && [" ", "Enter"].contains(&key.as_str())
 }
 
 type Shortcut = Option<Box<dyn Fn()>>;

@@ -8,10 +8,10 @@ use wasm_bindgen::prelude::*;
 use web_sys::{HtmlElement, KeyboardEvent, PointerEvent};
 
 use super::escape;
-use crate::controls::shortcuts::is_needed_by_target;
 use crate::slides::clicker::{self, must_keep_focus};
 use crate::store::Store;
 use crate::widgets::around_target;
+use crate::widgets::keys::is_needed_by_target;
 use scene::selection::Selection;
 
 /// The elements that need the keyboard for as long as they have the focus.

@@ -6,8 +6,8 @@ use leptos::web_sys::KeyboardEvent;
 
 use super::{deck, lecture_keys};
 use crate::browser::page_config::is_framed;
-use crate::controls::shortcuts::is_needed_by_target;
 use crate::store::Store;
+use crate::widgets::keys::is_needed_by_target;
 use player::{Action, QuestionStep};
 
 /// For how many animation frames a slide asks for the focus. Firefox grants it in the second.
