@@ -1,5 +1,5 @@
 // Saves the lecture, or one card of it, for PowerPoint, on paper or as one file. The app draws the pictures of a
-// slide (`src/slides/export.rs`), and a question's card has its own.
+// slide (`src/share/slide_pictures.rs`), and a question's card has its own.
 /* global lecture, loader, shareDialog, site */
 /* exported lectureExport */
 

@@ -7,9 +7,9 @@ use web_sys::HtmlTextAreaElement;
 
 use super::destinations::Parts;
 use super::form::Form;
+use super::slide_pictures;
 use crate::browser::site::{self, Embedding};
 use crate::browser::{files, fresh_seed};
-use crate::slides::export;
 use crate::widgets::Icon;
 use crate::widgets::shapes::StaticPicture;
 use model::words::plain;
@@ -60,7 +60,7 @@ pub fn code(form: Form) -> Parts {
     };
     let save_files = move |_| {
         let results = (Some("share.saved"), "share.not-exported");
-        form.run(results, || Box::pin(export::save_deck_files()));
+        form.run(results, || Box::pin(slide_pictures::save_deck_files()));
     };
     let first_step = view! {
         <Show when=needs_files>

@@ -1,8 +1,7 @@
-//! What a slide needs besides the stage: the clicker, the way to the next slide, a question, and pictures to export.
+//! What a slide needs besides the stage: the clicker, the way to the next slide, and a question.
 
 pub mod clicker;
 pub mod deck;
-pub mod export;
 pub mod lecture_bar;
 mod lecture_keys;
 pub mod question;

@@ -2,7 +2,7 @@
 //! an action of the presenter never gets the slide's words.
 //!
 //! The picture thus depends only on the number of presses, so the deck can do the counting: `www/slide-element.js`
-//! counts its fragments and sends the command `press`. `src/slides/export.rs` draws the same presses for PowerPoint
+//! counts its fragments and sends the command `press`. `src/share/slide_pictures.rs` draws the same presses for PowerPoint
 //! and paper.
 
 use model::wire::{Start, ToWorker};

@@ -10,7 +10,7 @@ use leptos::prelude::*;
 use crate::browser::site;
 use crate::share::form::{Form, Work};
 use crate::share::picture;
-use crate::slides::export::{draw, save_powerpoint};
+use crate::share::slide_pictures::{draw, save_powerpoint};
 use model::words::Words;
 use player::host::embed_code::with_parameters;
 use player::host::offer::{Choices, Export, Kind, Offer};

@@ -8,11 +8,11 @@ use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, HtmlElement, MessagePort};
 
+use super::static_page::{self, Subject};
 use crate::browser::page_config::{attribute, set_attribute};
 use crate::browser::worker::{OnReply, WorkerClient};
 use crate::browser::{files, image_export, site};
 use crate::lazy;
-use crate::share::static_page::{self, Subject};
 use crate::store::Store;
 use model::frame::Frame;
 use model::wire::{FromWorker, Start, ToWorker};
