@@ -6,10 +6,9 @@ use web_sys::HtmlInputElement;
 use super::destinations::Destinations;
 use super::dialog::PresentLink;
 use super::form::{Form, Work};
-use super::picture;
+use super::{picture, timeline};
 use crate::browser::page_config::{attribute, is_framed};
 use crate::browser::{files, image_export, site, start_script};
-use crate::stage::timeline;
 use crate::store::Store;
 use model::wire::ExportedRun;
 use player::host::embed_code::{EmbedCode, EmbedTarget};
@@ -173,7 +172,7 @@ fn export(store: Store, shared: &ExportedRun, form: Form, export: Export) -> Wor
     let saved = match export {
         Export::Run => save(&shared.file),
         Export::Script => save(&shared.script),
-        Export::Mermaid | Export::Shiviz => timeline::export::save(store, export, |key| form.report(key)),
+        Export::Mermaid | Export::Shiviz => timeline::save(store, export, |key| form.report(key)),
         _ => {
             return picture::export(
                 export,
