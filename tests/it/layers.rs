@@ -1,4 +1,4 @@
-//! Checks that the modules of `scene` import each other only in the order that its `lib.rs` gives.
+//! Checks that the modules of `scene` and of the page import each other only in the order of their tables.
 
 use std::fs;
 use std::path::Path;
@@ -6,6 +6,7 @@ use std::path::Path;
 use crate::support::sources::{source_files, without_tests_and_comments};
 
 const SCENE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../crates/scene/src");
+const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../src");
 
 fn names(text: &str) -> impl Iterator<Item = &str> {
     text.split(|it: char| !it.is_alphanumeric() && it != '_').filter(|name| !name.is_empty())
@@ -42,26 +43,42 @@ fn first_names(paths: &str) -> Vec<&str> {
     found
 }
 
-#[test]
-fn a_module_of_scene_imports_only_those_above_it() {
-    let lib = fs::read_to_string(Path::new(SCENE).join("lib.rs")).unwrap();
-    let rows = rows(&lib);
+/// Each import from a later row of the table in the crate's `root` file, as the importing module and the name.
+fn upward_imports(folder: &str, root: &str) -> Vec<(String, String)> {
+    let table = fs::read_to_string(Path::new(folder).join(root)).unwrap();
+    let rows = rows(&table);
     let row_of = |name: &str| {
         let row = rows.iter().position(|row| row.contains(&name));
-        row.unwrap_or_else(|| panic!("add `{name}` to the table in crates/scene/src/lib.rs"))
+        row.unwrap_or_else(|| panic!("add `{name}` to the table in {folder}/{root}"))
     };
 
     let mut upwards = Vec::new();
-    for path in source_files(SCENE.into()).into_iter().filter(|path| !path.ends_with("lib.rs")) {
-        let file = path.strip_prefix(SCENE).unwrap().with_extension("");
+    for path in source_files(folder.into()).into_iter().filter(|path| !path.ends_with(root)) {
+        let file = path.strip_prefix(folder).unwrap().with_extension("");
         let modules: Vec<&str> = file.iter().filter_map(|it| it.to_str()).filter(|it| *it != "mod").collect();
         let code = without_tests_and_comments(&fs::read_to_string(&path).unwrap());
         let code = code.replace(&"super::".repeat(modules.len()), "crate::");
         for imported in code.split("crate::").skip(1).flat_map(first_names) {
             if row_of(imported) > row_of(modules[0]) {
-                upwards.push(format!("{} imports {imported}", file.display()));
+                upwards.push((modules.join("::"), imported.to_string()));
             }
         }
     }
+    upwards
+}
+
+#[test]
+fn a_module_of_scene_imports_only_those_above_it() {
+    let upwards = upward_imports(SCENE, "lib.rs");
     assert!(upwards.is_empty(), "move the item down, or its user up: {upwards:#?}");
+}
+
+#[test]
+fn a_module_of_the_page_imports_only_those_above_it() {
+    let mut upwards = upward_imports(PAGE, "main.rs");
+    let is_view = |module: &str| !["browser", "store", "runtime"].iter().any(|it| module.starts_with(it));
+    upwards.retain(|(module, imported)| !(is_view(module) && imported == "lazy"));
+
+    let mount_page = ("runtime".to_string(), "pages".to_string());
+    assert_eq!(upwards, [mount_page], "move the item down, or its user up");
 }
