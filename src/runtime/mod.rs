@@ -133,6 +133,7 @@ fn keep_for_host(store: Store, effect: Effect) {
 /// attributes.
 fn publish(store: Store, player: &Player) {
     let (mode, hold) = (player.mode(), player.hold());
+    set(store.situation, player.situation());
     set(store.playing, player.is_playing());
     set(store.waits, player.waits());
     set(store.can_undo, player.can_undo());
@@ -152,7 +153,7 @@ fn publish(store: Store, player: &Player) {
     if set(store.page, player.page()) {
         set_attribute("data-page", Some(player.page().name()));
     }
-    let step = if let Mode::Question(step) = mode { Some(*step) } else { None };
+    let step = player.question_step();
     if set(store.slide_step, step) {
         set_attribute("data-step", step.map(|step| step.into_str()));
     }

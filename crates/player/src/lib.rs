@@ -5,6 +5,9 @@
 //!
 //! It handles one [`Action`] at a time. An action becomes a few tasks, and each task waits for the worker's reply to
 //! the one before. So the order of the actions decides what is shown, however slow the worker is.
+//!
+//! Plain functions of the frame and the [`Situation`] choose what the page says and offers: [`lesson_buttons`],
+//! [`episode`] and [`rule_note`]. The page, the transcripts, the still pictures and the films all call them.
 
 mod action;
 mod bookmark;
@@ -13,6 +16,7 @@ mod counterexample;
 mod earlier_session;
 mod experiment;
 pub mod host;
+pub mod lesson_buttons;
 mod mode;
 mod notice;
 mod opening;
@@ -20,6 +24,7 @@ pub mod pacer;
 mod page;
 mod question;
 mod repetitions;
+mod situation;
 mod slide;
 mod task;
 mod worker;
@@ -44,6 +49,7 @@ pub use notice::{Notice, NoticeKind};
 pub use opening::{Source, TextFile};
 pub use page::{Animation, ClassQuestion, Early, EarlyButton, PageData, Session, Visit};
 pub use question::{Question, QuestionStep};
+pub use situation::Situation;
 pub use slide::press_request;
 use task::Task;
 use worker::WorkerState;

@@ -6,17 +6,9 @@ use super::game_texts::game_text;
 use crate::store::Store;
 use model::frame::{Frame, Slider};
 use model::words::plain;
-use scene::story_view::lesson_pictures::rows::{index_of_purchase, servers_with_purchases};
+use player::lesson_buttons::number_in_picture;
+use scene::story_view::lesson_pictures::rows::servers_with_purchases;
 use scene::text::labels::args;
-
-/// The number under which the picture shows the purchase that the slider has chosen.
-pub fn number_in_picture(store: Store, frame: &Frame) -> u64 {
-    let count = store.slider_value.get();
-    match index_of_purchase(frame, count as usize) {
-        Some(index) if store.shows_raft() => index,
-        _ => count.into(),
-    }
-}
 
 #[component]
 pub fn MoveSlider(store: Store, slider: Slider) -> impl IntoView {
@@ -40,7 +32,7 @@ pub fn MoveSlider(store: Store, slider: Slider) -> impl IntoView {
         let describe = |frame: &Frame| {
             let (have, of) = (servers_with_purchases(frame, position as usize), frame.servers.len());
             let args = args([
-                ("count", plain(number_in_picture(store, frame))),
+                ("count", plain(number_in_picture(frame, store.situation.get(), position))),
                 ("have", plain(have)),
                 ("of", plain(of)),
             ]);
