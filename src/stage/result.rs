@@ -3,13 +3,13 @@
 
 use leptos::prelude::*;
 
-use super::episode::detail;
 use crate::browser::page_config::attribute;
 use crate::store::Store;
 use crate::store::types::Speaker;
 use crate::widgets::announcer::speak;
 use crate::widgets::frame_memo;
 use model::frame::{Question, Stride};
+use player::episode::detail;
 use player::host::url_params::Page;
 use scene::text::announcement::Sentence;
 use scene::text::episode::{EpisodeView, Prominence};
@@ -33,7 +33,7 @@ pub fn is_shown(store: Store) -> Memo<bool> {
 #[component]
 pub fn EpisodeResult(store: Store) -> impl IntoView {
     let episode = frame_memo(store, move |frame| {
-        EpisodeView::in_detail(frame, detail(store), &store.words()).unwrap_or_default()
+        EpisodeView::in_detail(frame, detail(store.situation.get()), &store.words()).unwrap_or_default()
     });
     let question = Memo::new(move |_| episode.read().question.clone().unwrap_or_default());
     let answer = Memo::new(move |_| episode.read().takeaway.clone());

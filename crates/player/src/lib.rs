@@ -14,6 +14,7 @@ mod bookmark;
 mod clock;
 mod counterexample;
 mod earlier_session;
+pub mod episode;
 mod experiment;
 pub mod host;
 pub mod lesson_buttons;

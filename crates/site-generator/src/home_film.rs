@@ -9,11 +9,11 @@ use model::frame::{Frame, Stride};
 use model::time::Time;
 use model::wire::{FromWorker, Start, ToWorker};
 use model::words::Words;
-use player::EarlyButton;
+use player::host::url_params::Page;
 use player::pacer::{Pacer, Viewer};
+use player::{EarlyButton, Situation, episode};
 use scene::cluster::layout::{Form, Layout};
 use scene::story_view::draw;
-use scene::text::episode::EpisodeView;
 use serde::Serialize;
 
 use crate::Files;
@@ -126,12 +126,14 @@ fn play(button: Option<EarlyButton>) -> Result<Vec<Shown>> {
 }
 
 fn record(played: &Played, layout: &Layout, reel: &mut Reel, words: &Words) -> Film {
+    let situation = Situation::plain(Page::Home);
     let mut shots = Vec::new();
     let mut clock = Vec::new();
     let mut told = Vec::<Told>::new();
     let mut ms = 0;
     for Shown { frame, times } in &played.shown {
-        let heading = EpisodeView::of(frame, words).and_then(|it| it.recall.zip(it.question));
+        let title = episode::title(&episode::shown(frame, situation, words), situation, words);
+        let heading = title.slogan.map(|slogan| (slogan.text, title.heading.text));
         let episode = stills::episode(frame, words).0;
         if told.last().is_none_or(|previous| previous.episode != episode) {
             told.push(Told { from: ms, heading, episode });

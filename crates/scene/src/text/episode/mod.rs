@@ -169,6 +169,11 @@ impl EpisodeView {
         self.lines.iter().find(|line| self.prominence(line.event_number) == Prominence::Deciding)
     }
 
+    /// Whether the deciding line matters more than the last one.
+    pub fn has_result(&self) -> bool {
+        self.deciding_line().is_some() && !self.is_at_step
+    }
+
     /// The positions of the lines that may give way in a small window, the least important first. A lesson has none.
     pub fn dispensable_lines(&self) -> Vec<usize> {
         let position = |number: &u64| self.lines.iter().position(|line| line.event_number == *number);
