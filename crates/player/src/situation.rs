@@ -1,6 +1,8 @@
 //! The part of the player's state that decides, together with the frame, which words and buttons the page shows.
 
 use model::lesson::LessonId;
+use model::time::Time;
+use scene::heading::{Context, Replay};
 
 use crate::host::url_params::Page;
 use crate::{ExperimentPage, Mode, Player, QuestionStep};
@@ -57,6 +59,38 @@ impl Player {
             question_step: self.question_step(),
             is_playing: self.is_playing(),
         }
+    }
+
+    /// `bet` is the queue length that the user has bet on in lesson 1, and `title` the opening text outside lessons.
+    pub fn heading_context(&self, bet: Option<u32>, title: &str) -> Context {
+        let situation = self.situation();
+        let replay = match situation.question_step {
+            Some(QuestionStep::Answer) => self.visit.question().map(|question| Replay::Answer(question.text)),
+            Some(QuestionStep::Fix) => Some(Replay::Fix),
+            _ => None,
+        };
+        Context {
+            lesson: situation.lesson,
+            replay,
+            is_in_lecture: self.is_in_lecture(),
+            hides_question: !self.visit.settings.predict,
+            bet,
+            shows_raft: situation.shows_raft,
+            explains_logs: situation.shows_raft && situation.is_full(Page::Home),
+            shows_episode: situation.shows_episode,
+            is_paused: !situation.is_playing,
+            opened_at: self.opening_text_until(),
+            title: title.to_string(),
+        }
+    }
+
+    fn opening_text_until(&self) -> Option<Time> {
+        // The sandbox has no opening text.
+        if self.page() == Page::Sandbox {
+            return None;
+        }
+        // A counterexample plays from its beginning, whatever time the page opened at.
+        Some(if self.counterexample().is_some() { Time::ZERO } else { self.visit.start().at })
     }
 
     /// `None` unless the page is a question slide.
