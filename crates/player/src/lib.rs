@@ -25,6 +25,7 @@ pub mod pacer;
 mod page;
 mod question;
 mod repetitions;
+pub mod rule_note;
 mod situation;
 mod slide;
 mod task;
