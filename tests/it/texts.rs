@@ -161,6 +161,7 @@ fn lesson_texts_are_complete_and_short() {
                 part.strip_prefix("game.second.").or(part.strip_prefix("game.")).unwrap_or_default();
             let starts = ["ask-", "switch", "rule", "opening-more"];
             starts.iter().any(|start| in_game.starts_with(start))
+                || part.strip_suffix("-follow-up").is_some_and(|ending| needed.contains(ending))
                 || part.starts_with("sketch.")
                 || part.starts_with("term-") && part != "term-1"
                 // Allow the variants of a task that explain a failed attempt.
@@ -176,8 +177,8 @@ fn lesson_texts_are_complete_and_short() {
 
             let (prompt, paragraph) = if lang == "en" { (28, 80) } else { (65, 180) };
             for (key, _) in words.iter().filter(|(key, _)| key.starts_with(&format!("{prefix}game."))) {
-                let length = length(lang, words.text(key))
-                    + words.get(&format!("{key}-more")).map_or(0, |more| length(lang, more));
+                let parts = ["", "-more", "-follow-up"].map(|part| words.get(&format!("{key}{part}")));
+                let length: usize = parts.into_iter().flatten().map(|text| length(lang, text)).sum();
                 assert!(length <= prompt, "{lang} {key}: {length}");
             }
             for part in ["why", "how"] {

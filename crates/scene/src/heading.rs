@@ -11,7 +11,7 @@ use crate::story_view::lesson_pictures::bet::bet_headline;
 use crate::text::Wording;
 use crate::text::episode::{EpisodeView, LineView};
 use crate::text::explanation::rule_line;
-use crate::text::headline::{headline, sentences};
+use crate::text::headline::headline;
 use crate::text::labels::args;
 use crate::text::log_marks;
 
@@ -115,18 +115,12 @@ fn of_game(frame: &Frame, context: &Context, words: &Words) -> Option<Wording> {
         Some(Replay::Answer(_)) if !game.moves.is_empty() => {
             prompt().map(|prompt| Wording::alone(prompt.sentence))
         }
-        Some(_) if context.is_in_lecture => prompt().map(without_follow_up),
+        Some(_) if context.is_in_lecture => lesson_prompt::without_follow_up(frame, words).or_else(question),
         _ if context.hides_question && game.ending.is_none() => {
             Some(Wording::alone(words.text(&format!("{}.link", game.lesson))))
         }
         _ => prompt(),
     }
-}
-
-fn without_follow_up(ending: Wording) -> Wording {
-    let mut statements = sentences(&ending.explanation);
-    statements.retain(|sentence| !sentence.ends_with('?'));
-    Wording { explanation: statements.join(" "), ..ending }
 }
 
 /// A challenge keeps its goal as the heading, and ends with what it teaches. The Raft view tells each step instead of

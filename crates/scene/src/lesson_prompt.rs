@@ -14,6 +14,21 @@ use crate::text::labels::{args, grouped, server_list};
 
 /// The card's sentence and its explanation. `None` while the game plays without offering a move.
 pub fn prompt(frame: &Frame, words: &Words) -> Option<Wording> {
+    let mut prompt = without_follow_up(frame, words)?;
+    if let Some(question) = follow_up(frame, words) {
+        prompt.explanation = format!("{} {question}", prompt.explanation);
+    }
+    Some(prompt)
+}
+
+/// The question with which an ending leads to the lesson's next chapter.
+fn follow_up<'a>(frame: &Frame, words: &'a Words) -> Option<&'a str> {
+    let game = frame.game.as_ref().filter(|game| !game.is_off_course)?;
+    words.get(&game.text_key(&format!("ending-{}-follow-up", game.ending.as_ref()?)))
+}
+
+/// The same as [`prompt`] for a lecture, which goes on with its next slide instead.
+pub(crate) fn without_follow_up(frame: &Frame, words: &Words) -> Option<Wording> {
     let (game, args) = (frame.game.as_ref()?, values(frame, words));
     let text = |part: String| words.fill(&game.text_key(&part), &args);
     if game.is_off_course {
