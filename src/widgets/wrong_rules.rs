@@ -13,8 +13,5 @@ pub fn WrongRules(store: Store) -> impl IntoView {
     let note = frame_memo(store, move |frame| {
         rule_note::note(frame, store.situation.get(), topic.as_deref(), &store.words())
     });
-    move || {
-        note.get()
-            .map(|note| view! { <p class=note.class() class:paper={note.text == store.text("variant.paper")} role="note" prop:textContent=note.text.clone()></p> })
-    }
+    move || note.get().map(|note| view! { <p class=note.class() role="note" prop:textContent=note.text></p> })
 }

@@ -10,16 +10,26 @@ use super::wrong_sentences;
 use crate::queries::is_commit_manual;
 use crate::text::labels::args;
 
+const PAPER_KEY: &str = "variant.paper";
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RuleNote {
     pub text: String,
     pub is_warning: bool,
+    /// It only says that this is Raft as in the paper, which needs less room than other notes.
+    pub is_paper: bool,
 }
 
 impl RuleNote {
     /// The CSS class of its element.
     pub fn class(&self) -> &'static str {
-        if self.is_warning { "wrong" } else { "variant" }
+        if self.is_warning {
+            "wrong"
+        } else if self.is_paper {
+            "variant paper"
+        } else {
+            "variant"
+        }
     }
 }
 
@@ -30,17 +40,22 @@ pub fn mistakes(rules: &Rules) -> Vec<Rule> {
 
 /// The name of a correct setting. `None` for the default rules, and if any rule is wrong.
 pub fn variant_name(rules: &Rules, words: &Words) -> Option<String> {
-    let key = match (rules.reads, rules.pre_vote, rules.check_quorum) {
-        _ if rules.non_default().is_empty() || !mistakes(rules).is_empty() => return None,
+    Some(words.text(variant_key(rules)?).to_string())
+}
+
+fn variant_key(rules: &Rules) -> Option<&'static str> {
+    if rules.non_default().is_empty() || !mistakes(rules).is_empty() {
+        return None;
+    }
+    Some(match (rules.reads, rules.pre_vote, rules.check_quorum) {
         (Reads::Lease, PreVote::Off, CheckQuorum::Off) => "variant.leases-paper",
         (Reads::Lease, PreVote::Off, _) => "variant.leases-no-pre-vote",
         (Reads::Lease, _, CheckQuorum::Off) => "variant.leases-no-check-quorum",
         (Reads::Lease, ..) => "variant.reads",
-        (_, PreVote::Off, CheckQuorum::Off) => "variant.paper",
+        (_, PreVote::Off, CheckQuorum::Off) => PAPER_KEY,
         (_, PreVote::Off, _) => "variant.pre-vote",
         _ => "variant.check-quorum",
-    };
-    Some(words.text(key).to_string())
+    })
 }
 
 /// The note for a lesson or a question, which must not give away which rule is wrong.
@@ -67,24 +82,29 @@ pub fn slide_note(frame: &Frame, topic: Option<&str>, words: &Words) -> Option<R
     let note = named_note(frame, words)?;
     let part = if note.is_warning { "warning" } else { "variant" };
     match topic.and_then(|topic| words.get(&format!("topic.{topic}.{part}"))) {
-        Some(text) => Some(RuleNote { text: text.to_string(), ..note }),
+        Some(text) => Some(RuleNote { text: text.to_string(), is_paper: false, ..note }),
         None => Some(note),
     }
 }
 
 fn note(frame: &Frame, words: &Words, warning: impl FnOnce() -> String) -> Option<RuleNote> {
+    let neutral = |key: &str| RuleNote {
+        text: words.text(key).to_string(),
+        is_warning: false,
+        is_paper: key == PAPER_KEY,
+    };
     // The outcome depends on the user's choice, so a warning would also mark the correct choice as wrong.
     if is_commit_manual(frame) && mistakes(&frame.rules).len() == 1 {
-        return Some(RuleNote { text: words.text("variant.manual-commit").to_string(), is_warning: false });
+        return Some(neutral("variant.manual-commit"));
     }
-    if mistakes(&frame.rules).is_empty() {
-        // In the lesson on reads, "without check-quorum" would seem to undo the fix, which asks a quorum.
-        let is_reads = frame.game.as_ref().is_some_and(|game| game.lesson == LessonId::StaleReads);
-        return variant_name(&frame.rules, words)
-            .filter(|_| !is_reads)
-            .map(|text| RuleNote { text, is_warning: false });
+    if !mistakes(&frame.rules).is_empty() {
+        return Some(RuleNote { text: warning(), is_warning: true, is_paper: false });
     }
-    Some(RuleNote { text: warning(), is_warning: true })
+    // In the lesson on reads, "without check-quorum" would seem to undo the fix, which asks a quorum.
+    if frame.game.as_ref().is_some_and(|game| game.lesson == LessonId::StaleReads) {
+        return None;
+    }
+    variant_key(&frame.rules).map(neutral)
 }
 
 #[cfg(test)]
@@ -100,10 +120,11 @@ mod tests {
             let frame = Frame { rules: rules.iter().copied().collect(), ..tests::frame() };
             [unnamed_note, named_note].map(|note| note(&frame, &words))
         };
-        let neutral =
-            |text: &str| [0; 2].map(|_| Some(RuleNote { text: text.to_string(), is_warning: false }));
+        let note =
+            |text: &str, is_paper| Some(RuleNote { text: text.to_string(), is_warning: false, is_paper });
+        let neutral = |text: &str| [0; 2].map(|_| note(text, false));
         assert_eq!(notes(&[]), [None, None]);
-        assert_eq!(notes(&PAPER), neutral("Raft as in the paper"));
+        assert_eq!(notes(&PAPER), [0; 2].map(|_| note("Raft as in the paper", true)));
         assert_eq!(notes(&PAPER[..1]), neutral("Raft without pre-vote"));
         assert_eq!(notes(&PAPER[1..]), neutral("Raft without check-quorum"));
         assert_eq!(notes(&[Rule::Reads(Reads::Lease)]), neutral("Raft with leader leases"));
