@@ -5,7 +5,7 @@ use model::rules::{Rule, Rules, WebState};
 use model::words::{Words, particle_after};
 
 use super::note::mistakes;
-use super::{Change, RulebookState, SENTENCES, SLOTS, Segment, book_of, named_bugs};
+use super::{Change, RulebookState, SLOTS, Segment, book_of, named_bugs};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Changes {
@@ -35,13 +35,10 @@ impl Changes {
         let is_mistake = !mistakes(rules).is_empty();
         let book = book_of(&rules.non_default(), servers);
         let mut pieces = Vec::new();
-        for number in 1..=SENTENCES {
-            let rule = pieces_of_rule(&book, number, is_mistake, words);
-            let sentences = rule.split_inclusive(|it| matches!(it, Piece::Text(text) if text.ends_with('.')));
-            for sentence in
-                sentences.filter(|it| it.iter().any(|piece| matches!(piece, Piece::Changed { .. })))
-            {
-                pieces.extend_from_slice(sentence);
+        for segments in book.single_sentences(words) {
+            let sentence = pieces_of_sentence(&book, segments, is_mistake, words);
+            if sentence.iter().any(|piece| matches!(piece, Piece::Changed { .. })) {
+                pieces.extend(sentence);
             }
         }
 
@@ -68,17 +65,17 @@ impl Changes {
     }
 }
 
-/// Each sentence of the rule begins with a space, and its full stop ends a piece.
-fn pieces_of_rule(
+/// The sentence begins with a space.
+fn pieces_of_sentence(
     book: &RulebookState,
-    number: usize,
+    segments: Vec<Segment>,
     marks_only_mistakes: bool,
     words: &Words,
 ) -> Vec<Piece> {
     let mut pieces = vec![Piece::Text(" ".into())];
-    for segment in book.sentence(number, words) {
+    for segment in segments {
         match segment {
-            Segment::Text(text) => pieces.extend(text.split_inclusive('.').map(|it| Piece::Text(it.into()))),
+            Segment::Text(text) => pieces.push(Piece::Text(text)),
             Segment::Slot { slot, particle, tail } => {
                 let slot = &SLOTS[slot];
                 let chosen = book.chosen(slot);

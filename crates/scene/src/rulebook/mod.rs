@@ -106,16 +106,13 @@ impl RulebookState {
 
     /// The first sentence that `rule` changes, with the wording that it has in this book.
     fn sentence_with(&self, rule: Rule, words: &Words) -> Option<String> {
-        let (changed, right) =
-            (RulebookState { rules: rule.into(), ..RulebookState::default() }, RulebookState::default());
-        (1..=SENTENCES).find_map(|number| {
-            let [changed, right, current] =
-                [&changed, &right, self].map(|book| book.sentence_text(number, words));
-            let pairs = changed.split_inclusive(". ").zip(right.split_inclusive(". "));
-            let mut sentences = pairs.zip(current.split_inclusive(". "));
-            let found = sentences.find(|((changed, right), _)| changed != right);
-            found.map(|(_, current)| current.trim_end().to_string())
-        })
+        let changed = RulebookState { rules: rule.into(), ..RulebookState::default() };
+        let is_changed = |segment: &Segment| match segment {
+            Segment::Slot { slot, .. } => changed.chosen(&SLOTS[*slot]) != SLOTS[*slot].choices[0],
+            Segment::Text(_) => false,
+        };
+        let sentence = self.single_sentences(words).find(|segments| segments.iter().any(is_changed))?;
+        Some(self.plain_text(sentence, words))
     }
 
     /// The current choice of a slot.
@@ -204,8 +201,17 @@ impl RulebookState {
 
     /// Splits a sentence into fixed text and slots. Sentences are numbered from 1.
     pub fn sentence(&self, number: usize, words: &Words) -> Vec<Segment> {
+        self.segments(&words.text(&format!("rule.{number}")).replace('\n', " "))
+    }
+
+    /// The whole book. Under one number, a text may have several sentences, each on a line of its own.
+    fn single_sentences(&self, words: &Words) -> impl Iterator<Item = Vec<Segment>> {
+        let lines = (1..=SENTENCES).flat_map(|number| words.text(&format!("rule.{number}")).lines());
+        lines.map(|line| self.segments(line))
+    }
+
+    fn segments(&self, template: &str) -> Vec<Segment> {
         let numbers = self.numbers();
-        let template = words.text(&format!("rule.{number}")).to_string();
         let mut segments = Vec::new();
         for (nth, part) in template.split(['{', '}']).enumerate() {
             let (name, particle) = part.split_once(':').unwrap_or((part, ""));
@@ -238,6 +244,10 @@ impl RulebookState {
 
     /// A sentence as plain text, with the slots' choices. Reading user code here would put the lexer into every page.
     pub fn sentence_text(&self, number: usize, words: &Words) -> String {
+        self.plain_text(self.sentence(number, words), words)
+    }
+
+    fn plain_text(&self, segments: Vec<Segment>, words: &Words) -> String {
         let text = |segment| match segment {
             Segment::Text(text) => text,
             Segment::Slot { slot, particle, tail } => {
@@ -245,7 +255,7 @@ impl RulebookState {
                 [&word, particle_after(&word, &particle), &tail].concat()
             }
         };
-        self.sentence(number, words).into_iter().map(text).collect()
+        segments.into_iter().map(text).collect()
     }
 }
 
