@@ -131,6 +131,7 @@ fn lesson_texts_are_complete_and_short() {
         "why",
         "how",
         "term-1",
+        "term-1-more",
         "used",
         "next",
         "hint-1",
@@ -163,7 +164,7 @@ fn lesson_texts_are_complete_and_short() {
             starts.iter().any(|start| in_game.starts_with(start))
                 || part.strip_suffix("-follow-up").is_some_and(|ending| needed.contains(ending))
                 || part.starts_with("sketch.")
-                || part.starts_with("term-") && part != "term-1"
+                || (part.starts_with("term-") && !needed.contains(part))
                 // Allow the variants of a task that explain a failed attempt.
                 || needed.iter().any(|key| key.contains(".task-") && part.starts_with(&format!("{key}-")))
         };

@@ -85,12 +85,16 @@ impl LessonArticle<'_> {
         Ok(html! { a href={ "../" (self.lesson.id) "/?view=raft&s=" (share) } { (ending) } })
     }
 
-    /// The lesson's technical terms. Each text has the form "Name: definition".
+    /// The lesson's technical terms, with their definitions.
     fn terms(&self) -> Markup {
-        let prefix = format!("{}.term-", self.lesson.id);
-        let terms = self.words.iter().filter(|(key, _)| key.starts_with(&prefix));
-        let terms = terms.filter_map(|(_, text)| text.split_once(": "));
-        html! { dl { @for (name, definition) in terms { dt { (name) } dd { (definition) } } } }
+        let keys = (1..).map(|nth| format!("{}.term-{nth}", self.lesson.id));
+        html! {
+            dl {
+                @for key in keys.take_while(|key| self.words.get(key).is_some()) {
+                    dt { (self.words.text(&key)) } dd { (self.words.text(&format!("{key}-more"))) }
+                }
+            }
+        }
     }
 
     /// The link to the next page of `list`, or to the list of incidents after the last one.
