@@ -49,6 +49,8 @@ const ALONE_SHARE_MIN: f64 = 0.25;
 const OVERHANG_MAX: f64 = 45.0;
 
 struct Wave<'a> {
+    /// The kind of its messages, and whether they are refusals.
+    kind: (MessageKind, bool),
     name: &'a str,
     start: f64,
     end: f64,
@@ -80,16 +82,16 @@ impl Diagram {
 
         let mut waves: Vec<Wave> = Vec::new();
         for message in messages {
-            let name = wave_name(message, words);
+            let kind = wave_kind(message);
             let start = self.axis_position(message.from);
             let end = self.axis.at(message.ends);
 
-            if let Some(wave) = waves.iter_mut().rfind(|wave| wave.name == name)
+            if let Some(wave) = waves.iter_mut().rfind(|wave| wave.kind == kind)
                 && start <= wave.end
             {
                 wave.end = wave.end.max(end);
             } else {
-                waves.push(Wave { name, start, end });
+                waves.push(Wave { kind, name: wave_name(message, words), start, end });
             }
         }
         waves
@@ -144,10 +146,18 @@ impl Wave<'_> {
     }
 }
 
-fn wave_name<'a>(message: &Message, words: &'a Words) -> &'a str {
+fn wave_kind(message: &Message) -> (MessageKind, bool) {
     match message.kind {
         // A pre-vote needs no disk, so its replies follow too closely for a name of their own.
-        MessageKind::PreVote | MessageKind::PreVoteAnswer => words.text("history.pre-vote"),
+        MessageKind::PreVote | MessageKind::PreVoteAnswer => (MessageKind::PreVote, false),
+        MessageKind::AppendAnswer | MessageKind::VoteAnswer => (message.kind, message.is_refusal),
+        kind => (kind, false),
+    }
+}
+
+fn wave_name<'a>(message: &Message, words: &'a Words) -> &'a str {
+    match wave_kind(message) {
+        (MessageKind::PreVote, _) => words.text("history.pre-vote"),
         _ => message_name(message, words),
     }
 }
