@@ -20,7 +20,7 @@ const early = (() => {
   const html = document.documentElement;
   const query = new URLSearchParams(playground.search);
 
-  /** The keys of `src/controls/shortcuts.rs`, and those of `src/slides/clicker.rs`. */
+  /** The keys of `src/controls/shortcuts.rs`, and those of the clicker. `crates/player/src/keys.rs` says who owns which. */
   const SHORTCUTS = /^([ bcfr1-9+=?-]|Arrow(Left|Right)|Home|End)$/i;
   /** @type {Record<string, number>} */
   const CLICKER_KEYS = { PageDown: 1, ArrowRight: 1, ' ': 1, PageUp: -1, ArrowLeft: -1 };

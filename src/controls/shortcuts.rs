@@ -10,11 +10,12 @@ use super::buttons;
 use crate::browser::{character_shortcuts, toggle_full_screen};
 use crate::store::Store;
 use crate::widgets::focus::focus_server;
-use crate::widgets::keys::is_needed_by_target;
+use crate::widgets::keys;
 use model::frame::Frame;
 use model::time::Time;
 use player::Action;
 use player::host::url_params::SPEEDS;
+use player::keys::{Focus, Owner};
 use scene::playback::keys::normalize_key;
 use scene::selection::focus_target;
 
@@ -23,10 +24,11 @@ pub fn switch_characters(store: Store, is_on: bool) {
     character_shortcuts::save(is_on);
 }
 
-/// Runs the shortcut, unless the focused element needs the key itself.
+/// Runs the shortcut, unless the key belongs to somebody else.
 pub fn on_key(store: Store, event: &KeyboardEvent) {
-    // The clicker has all the keys of a slide that is only stepped through.
-    if event.default_prevented() || is_needed_by_target(event) || store.is_only_stepped() {
+    // The stage also stands in for a page on which nothing has the focus.
+    let focus = Focus { is_on_stage: true, ..keys::focus(event) };
+    if event.default_prevented() || keys::owner(store, event, focus) != Owner::Shortcuts {
         return;
     }
     let key = normalize_key(event.key(), &event.code());
@@ -91,14 +93,11 @@ fn shift_shortcut(store: Store, key: &str) -> Shortcut {
 fn plain_shortcut(store: Store, key: &str) -> Shortcut {
     let action = move |action: Action| dispatching(store, action);
     match key {
-        // On a slide, these belong to the presenter's clicker.
-        " " | "ArrowRight" | "ArrowLeft" if store.presses().is_some() => None,
-        "ArrowRight" | "ArrowLeft" if store.player.read_value().is_in_lecture() => None,
         " " => action(play_pause_action(store)),
         "ArrowRight" => action(Action::Step),
         "ArrowLeft" => action(Action::Back),
-        "PageDown" if takes_page_keys(store) => action(Action::Step),
-        "PageUp" if takes_page_keys(store) => action(Action::Back),
+        "PageDown" if untrack(|| store.shows_raft()) => action(Action::Step),
+        "PageUp" if untrack(|| store.shows_raft()) => action(Action::Back),
         "Home" => action(Action::Seek(Time::ZERO)),
         "End" => Some(Box::new(move || go_to_end(store))),
         // Speech input types whole words, which would trigger these.
@@ -123,11 +122,6 @@ fn plain_shortcut(store: Store, key: &str) -> Shortcut {
             Some(Box::new(move || focus_nth(store, index - 1)))
         }
     }
-}
-
-/// Whether PageDown and PageUp are shortcuts for stepping. On a slide they belong to the presenter's clicker.
-fn takes_page_keys(store: Store) -> bool {
-    !store.is_any_slide() && untrack(|| store.shows_raft())
 }
 
 /// Seeks to the furthest time that has been simulated.

@@ -10,12 +10,8 @@ use web_sys::{HtmlElement, KeyboardEvent, PointerEvent};
 use super::escape;
 use crate::slides::clicker::{self, must_keep_focus};
 use crate::store::Store;
-use crate::widgets::around_target;
-use crate::widgets::keys::is_needed_by_target;
-use scene::selection::Selection;
-
-/// The elements that need the keyboard for as long as they have the focus.
-const FIELDS: &str = "select, textarea, input:not([type=range], [type=checkbox], [type=radio])";
+use crate::widgets::keys;
+use player::keys::{Control, Focus, Owner, is_forward};
 
 /// The user's most recent input in the iframe.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -82,6 +78,14 @@ impl Keyboard {
             return;
         }
 
+        // A panel that the mouse has opened holds the focus only for Escape's sake.
+        let focus = Focus { is_after_pointer: previous == LastInput::Pointer, ..keys::focus(event) };
+        if keys::owner(self.store, event, focus) == Owner::Deck {
+            event.prevent_default();
+            event.stop_propagation();
+            return turn_slide(is_forward(&event.key()));
+        }
+
         match (event.key().as_str(), previous) {
             ("Escape", _) if escape::is_anything_open(self.store) => {
                 self.last_input.set_value(LastInput::ClosingEscape);
@@ -93,12 +97,6 @@ impl Keyboard {
             ("Escape", LastInput::ClosingEscape) => forward_key(event.key_code()),
             // Such a deck owns the keyboard, and is about to take the focus back.
             ("Escape", _) if self.store.settings.read_value().deck_counts => forward_key(event.key_code()),
-            // Some clickers send these. A panel that the mouse has opened holds the focus only for Escape's sake.
-            (key @ ("ArrowLeft" | "ArrowRight"), LastInput::Pointer) if !self.needs_arrows(event) => {
-                event.prevent_default();
-                event.stop_propagation();
-                turn_slide(key == "ArrowRight");
-            }
             _ => {}
         }
     }
@@ -133,8 +131,8 @@ impl Keyboard {
     /// Passes on a key that the page has no use for, such as the one that blanks the screen. Only reveal.js takes
     /// it as a message. Any other deck gets the focus, so that the next press reaches it.
     fn forward_if_unused(self, event: &KeyboardEvent) {
-        let is_used =
-            event.default_prevented() || is_needed_by_target(event) || event.ctrl_key() || event.meta_key();
+        let is_of_element = keys::owner(self.store, event, keys::focus(event)) == Owner::Element;
+        let is_used = event.default_prevented() || is_of_element || event.ctrl_key() || event.meta_key();
         if is_used || ["Tab", "Shift", "Alt", "Enter"].contains(&event.key().as_str()) {
             return;
         }
@@ -148,7 +146,7 @@ impl Keyboard {
     fn release_unless_needed(self) {
         let decide = move || {
             let is_in_field =
-                document().active_element().is_some_and(|focused| focused.matches(FIELDS) == Ok(true));
+                document().active_element().is_some_and(|focused| keys::control(&focused) == Control::Field);
             if !is_in_field && !self.needs_keys() {
                 release_focus();
             }
@@ -158,12 +156,6 @@ impl Keyboard {
 
     fn needs_keys(self) -> bool {
         escape::is_anything_open(self.store) || must_keep_focus(self.store)
-    }
-
-    fn needs_arrows(self, event: &KeyboardEvent) -> bool {
-        let has_menu = matches!(self.store.selected.get_untracked(), Some(Selection::Server(_)));
-        let is_in_form = around_target(event, &format!("{FIELDS}, dialog")).is_some();
-        has_menu || is_in_form || must_keep_focus(self.store)
     }
 }
 

@@ -7,31 +7,24 @@ use leptos::web_sys::KeyboardEvent;
 use super::{deck, lecture_keys};
 use crate::browser::page_config::is_framed;
 use crate::store::Store;
-use crate::widgets::keys::is_needed_by_target;
-use player::{Action, QuestionStep};
+use crate::widgets::keys;
+use player::Action;
+use player::keys::{Owner, is_forward};
 
 /// For how many animation frames a slide asks for the focus. Firefox grants it in the second.
 const FOCUS_FRAMES: u8 = 10;
 
-fn is_needed(store: Store) -> bool {
-    store.player.read_value().press().is_some() && !store.settings.with_value(|settings| settings.deck_counts)
-}
-
 pub fn listen(store: Store) {
     window_event_listener(leptos::ev::keydown, move |event| {
+        let has_clicker = store.player.read_value().has_clicker();
         // At the end of a slide in a frame, `host` forwards the key to the deck.
-        if direction(store, &event).is_some_and(|is_forward| is_needed(store) && click(store, is_forward)) {
+        if has_clicker && direction(store, &event).is_some_and(|is_forward| click(store, is_forward)) {
             event.prevent_default();
         }
     });
-    if leads_lecture(store) {
+    if store.player.read_value().is_in_lecture() {
         lecture_keys::listen(store);
     }
-}
-
-/// Whether the clicker leads through a whole lecture (`?deck=…`), with the arrow keys as with PageDown and PageUp.
-pub fn leads_lecture(store: Store) -> bool {
-    is_needed(store) && store.player.read_value().is_in_lecture()
 }
 
 /// One press of the clicker. Returns false if it has nothing to do.
@@ -50,39 +43,15 @@ pub fn go(store: Store, is_forward: bool) -> bool {
         || deck::turn(store, is_forward)
 }
 
-/// Whether Left and Right belong to the clicker, where no shortcut has taken them.
-fn takes_arrows(store: Store) -> bool {
-    let is_asking = |step| step == QuestionStep::Question || store.is_in_deck.get_value();
-    store.presses().is_some() || store.slide_step.get_untracked().is_some_and(is_asking)
-}
-
-/// Maps a key to forward (`true`) or back (`false`).
+/// Forward (`true`) or back (`false`), if this is a key of the clicker that nothing else has handled.
 pub fn direction(store: Store, event: &KeyboardEvent) -> Option<bool> {
-    let has_modifier = event.shift_key() || event.alt_key() || event.ctrl_key() || event.meta_key();
-    match event.key().as_str() {
-        _ if event.default_prevented() => None,
-        "PageDown" => Some(true),
-        "PageUp" => Some(false),
-        _ if has_modifier || is_needed_by_target(event) => None,
-        key @ ("ArrowRight" | "ArrowLeft") if leads_lecture(store) => Some(key == "ArrowRight"),
-        _ if !takes_arrows(store) => None,
-        "ArrowRight" | " " => Some(true),
-        "ArrowLeft" => Some(false),
-        "Enter" if store.slide_step.get_untracked() == Some(QuestionStep::Question) => Some(true),
-        _ => None,
-    }
+    // A lecture lets its arrows pass at either end.
+    let is_own = matches!(keys::owner(store, event, keys::focus(event)), Owner::Clicker | Owner::Lecture);
+    (is_own && !event.default_prevented()).then(|| is_forward(&event.key()))
 }
 
-/// Whether this iframe must keep the focus to receive the clicker's keys. A deck that reports its slides
-/// also accepts forwarded keys, so the iframe can keep the focus throughout. Other decks must get it
-/// back at the last step of a question.
 pub fn must_keep_focus(store: Store) -> bool {
-    let is_last = |step| super::question::shown(store).last_step() == step;
-    is_needed(store)
-        && store
-            .slide_step
-            .get_untracked()
-            .is_none_or(|step| !store.settings.read_value().is_in_silent_deck() || !is_last(step))
+    store.player.read_value().must_keep_focus()
 }
 
 /// Takes the focus if the clicker is needed here. Does nothing in a speaker view, where the deck is

@@ -7,14 +7,8 @@ use wasm_bindgen::prelude::*;
 
 use super::clicker;
 use crate::store::Store;
-use crate::widgets::around_target;
-
-/// These need their arrows however they got the focus.
-const FIELDS: &str = "dialog, select, textarea, input:not([type=range], [type=checkbox])";
-
-/// These keep their arrows if they were reached by keyboard.
-const USES_ARROWS: &str =
-    ".servers, .selection, .queue, .timeline, #panels, input, [role=slider], [role=menu]";
+use crate::widgets::keys;
+use player::keys::{Focus, Owner, is_forward};
 
 pub fn listen(store: Store) {
     let is_by_keyboard = StoredValue::new(false);
@@ -25,18 +19,14 @@ pub fn listen(store: Store) {
         if moves_focus(&key) {
             is_by_keyboard.set_value(true);
         }
-        let has_modifier = event.shift_key() || event.alt_key() || event.ctrl_key() || event.meta_key();
-        if !["ArrowRight", "ArrowLeft"].contains(&key.as_str()) || has_modifier {
-            return;
-        }
-        let is_in = |selector| around_target(&event, selector).is_some();
-        if is_in(FIELDS) || (is_by_keyboard.get_value() && is_in(USES_ARROWS)) {
+        let focus = Focus { is_after_pointer: !is_by_keyboard.get_value(), ..keys::focus(&event) };
+        if keys::owner(store, &event, focus) != Owner::Lecture {
             return;
         }
 
         // The next step may focus a server by itself.
         is_by_keyboard.set_value(false);
-        if clicker::click(store, key == "ArrowRight") {
+        if clicker::click(store, is_forward(&key)) {
             event.prevent_default();
             event.stop_propagation();
         }

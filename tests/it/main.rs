@@ -26,6 +26,7 @@ mod headlines;
 mod home;
 mod host;
 mod hunt;
+mod keys;
 mod layers;
 mod leases;
 mod lectures;

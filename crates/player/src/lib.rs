@@ -17,6 +17,7 @@ mod earlier_session;
 pub mod episode;
 mod experiment;
 pub mod host;
+pub mod keys;
 pub mod lesson_buttons;
 mod mode;
 mod notice;
