@@ -103,9 +103,11 @@ fn a_client_gets_one_session() {
     while sim.leader().is_none() {
         sim.step();
     }
-    let mut open = || {
-        sim.open_session(CHEOLSU);
-        sim.leader().and_then(|leader| sim.node(leader)).map(|node| node.log().last())
-    };
-    assert_eq!(open(), open());
+    let last_index = |sim: &Sim| sim.node(sim.leader().unwrap()).unwrap().log().last().index.0;
+    let before = last_index(&sim);
+
+    sim.open_session(CHEOLSU);
+    assert_eq!(last_index(&sim), before + 1, "the session is opened by an entry");
+    sim.open_session(CHEOLSU);
+    assert_eq!(last_index(&sim), before + 1, "the second call adds none");
 }

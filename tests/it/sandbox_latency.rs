@@ -69,6 +69,7 @@ fn the_analysis_survives_sharing() {
     act(&mut world, Command::SlowDisk { server: C, ms: None });
     buy(&mut world);
     let mut other = World::new(1);
+    assert_ne!(now(&other), now(&world));
     other.open(world.share());
     assert_eq!(now(&other), now(&world));
 }

@@ -56,7 +56,9 @@ fn markup_stays_text_in_the_title_the_caption_the_alternative_text_and_the_notes
 #[test]
 fn every_text_names_its_language() {
     for xml in ["ppt/slides/slide1.xml", "ppt/notesSlides/notesSlide1.xml"].map(part) {
-        assert_eq!(xml.matches(r#"<a:rPr lang="ko""#).count(), xml.matches("<a:t>").count(), "{xml}");
+        let texts = xml.matches("<a:t>").count();
+        assert!(texts > 0, "{xml}");
+        assert_eq!(xml.matches(r#"<a:rPr lang="ko""#).count(), texts, "{xml}");
     }
 }
 
