@@ -4,10 +4,12 @@ use driver::counterexample;
 use driver::counterexample::decisions_until;
 use model::frame::Frame;
 use model::wire::{Start, ToWorker};
+use model::words::plain;
 use player::Action;
 use scene::playback::counterexample::{is_violation_shown, with_customer};
 use scene::rulebook::home_rule::WRONG_CHOICES;
 use scene::text::comparison;
+use scene::text::labels::args;
 use scene::text::turning_point::{Side, decision};
 use tests::{World, words};
 
@@ -66,7 +68,9 @@ fn each_side_of_a_comparison_has_made_the_decision_that_it_shows() {
                 continue;
             };
             // The words that introduce a check claim no decision.
-            if text.ends_with(':') {
+            let server = args([("server", plain(last.turning_point.as_ref().expect("a decision").server))]);
+            if ["comparison.skips", "comparison.rule-for"].iter().any(|key| words.fill(key, &server) == text)
+            {
                 continue;
             }
             shown += 1;

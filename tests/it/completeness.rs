@@ -6,7 +6,7 @@ use std::ops::Range;
 use std::sync::Mutex;
 
 use model::command::{Command, Timed};
-use model::frame::{Frame, MessageKind, Stride};
+use model::frame::{Episode, Fact, Frame, MessageKind, Question, Stride, Takeaway};
 use model::ids::ServerId;
 use model::shop::Item;
 use model::time::Time;
@@ -156,7 +156,12 @@ fn repeated_order(command: &Command, frame: &Frame) -> Option<u64> {
 }
 
 /// Each claim that applies to a settled episode, and whether it holds.
-fn claims(episode: &EpisodeView, trace: &Trace, follows_repetition: bool) -> Vec<(String, bool)> {
+fn claims(
+    told: &Episode,
+    episode: &EpisodeView,
+    trace: &Trace,
+    follows_repetition: bool,
+) -> Vec<(String, bool)> {
     let mut claims = Vec::new();
     if let Some(happening) = trace.since_press.first() {
         let is_told = episode.visible_lines().any(|line| happening.is_told_by(&line.text()));
@@ -164,24 +169,24 @@ fn claims(episode: &EpisodeView, trace: &Trace, follows_repetition: bool) -> Vec
     }
 
     let deciding = episode.deciding_line().map(LineView::text).unwrap_or_default();
-    if episode.takeaway.starts_with("New leader.") {
+    if matches!(told.takeaway, Some(Takeaway::NewLeader | Takeaway::SaleSurvived | Takeaway::OrderMissed)) {
         claims.push(("a new leader follows from the votes".into(), deciding.contains("votes and leads")));
     }
-    let has_lost_reply = episode.lines.iter().any(|line| line.text().ends_with("is lost."));
-    if episode.takeaway == "He gets his sword." && !has_lost_reply {
+    let has_lost_reply = told.lines.iter().any(|line| matches!(line.fact, Fact::LosesReply { .. }));
+    if told.takeaway == Some(Takeaway::Bought { count: 1 }) && !has_lost_reply {
         claims.push(("a sword follows from the commit".into(), deciding.contains("commit")));
     }
 
-    let asks = episode.question.as_deref() == Some("Will Cheolsu pay twice?");
+    let asks = told.question == Question::Retry(CHEOLSU);
     if follows_repetition {
         claims.push(("a repetition asks whether he pays twice".into(), asks));
     }
     let debits = trace.debits_of_repeated_order();
     let answer = &episode.takeaway;
-    if asks && answer.starts_with("No.") {
+    if asks && matches!(told.takeaway, Some(Takeaway::SavedReceipt | Takeaway::PaidOnce { .. })) {
         claims.push(("he pays once".into(), debits == 1));
     }
-    if asks && answer.starts_with("Yes.") {
+    if asks && matches!(told.takeaway, Some(Takeaway::PaidAgain { .. })) {
         let phrases =
             if debits == 2 { vec!["twice".into(), "both".into()] } else { vec![format!("{debits} times")] };
         claims.push(("he pays again".into(), phrases.iter().any(|phrase| answer.contains(phrase))));
@@ -244,7 +249,9 @@ fn check_episodes(seeds: Range<u32>) -> usize {
                 repeated: last_repeated,
                 ..Trace::up_to(&frame, &start, world.driver.commands(), provoked)
             };
-            for (claim, holds) in claims(&episode, &trace, repeated.is_some()) {
+            for (claim, holds) in
+                claims(frame.episode.as_ref().unwrap(), &episode, &trace, repeated.is_some())
+            {
                 checked.lock().unwrap().insert(claim.clone());
                 if !holds {
                     let lines: Vec<_> = episode.lines.iter().map(LineView::text).collect();

@@ -745,7 +745,11 @@ fn broken_rules(before: &Frame, frame: &Frame, episode: &EpisodeView) -> Vec<&'s
         || frame.clients.len() > 5;
     let pronoun = lines.iter().position(|line| line.contains("have it") || line.starts_with("It "));
     let names_order = |line: &String| line.contains('#') || line.contains(" for a ");
-    let deletes_sale = lines.iter().any(|line| line.contains(" delete") && !line.contains("conflict"));
+    let deletes_sale = frame
+        .episode
+        .iter()
+        .flat_map(|it| &it.lines)
+        .any(|line| matches!(line.fact, Fact::Deletes { is_sold: true, .. }));
     let is_safe = frame.rules.are_correct() && frame.promises.iter().all(|it| it.broken_at.is_none());
     let rules = [
         ("a line says why an account changes", !has_changed || is_new_episode || is_explained),
