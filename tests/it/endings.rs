@@ -15,7 +15,6 @@ use search::{Rng, parallel_for_each};
 use tests::{World, sample_size, words};
 
 use crate::support::hands::id;
-use crate::support::lessons::{main_press, other_presses};
 use crate::support::screen::Screen;
 
 /// No chapter has more stops.
@@ -26,7 +25,7 @@ fn stops_after_crash(mut screen: Screen, server: ServerId) -> Vec<Frame> {
     screen.press(Action::Commands(vec![Command::Crash { server }]));
     screen.press(Action::Pause);
     let mut stops = vec![screen.frame.clone()];
-    while let Some(press @ (Action::MakeMove(_) | Action::Play)) = main_press(&screen.frame)
+    while let Some(press @ (Action::MakeMove(_) | Action::Play)) = screen.main_press()
         && stops.len() < STOPS_MAX
     {
         screen.press(press);
@@ -165,8 +164,8 @@ fn any_sequence_of_a_lessons_buttons_stays_on_course() {
             Screen::at_stop(lesson, rng.below(16) as usize).unwrap_or_else(|| Screen::at(lesson.name()));
         screen.frame_ms = 100.0;
         for _ in 0..12 {
-            let mut presses = other_presses(&screen.frame);
-            presses.push(main_press(&screen.frame).unwrap_or(Action::PlayAgain));
+            let mut presses = screen.other_presses();
+            presses.push(screen.main_press().unwrap_or(Action::PlayAgain));
             screen.press(presses.swap_remove(rng.below(presses.len() as u64) as usize));
             match rng.below(4) {
                 0 => (0..rng.below(40)).for_each(|_| _ = screen.tick()),
@@ -186,7 +185,7 @@ fn a_lesson_says_that_it_waits_for_a_majority_until_a_restart() {
     for lesson in [LessonId::Heartbeat, LessonId::UpdateQueue, LessonId::IdempotentReceiver] {
         let mut screen = Screen::at(lesson.name());
         screen.press(Action::Commands(servers.map(|server| Command::Crash { server }).into()));
-        while let Some(press @ Action::MakeMove(_)) = main_press(&screen.frame) {
+        while let Some(press @ Action::MakeMove(_)) = screen.main_press() {
             screen.press(press);
         }
         assert!(told(&screen.frame, &words).starts_with("Too few servers are running."), "{lesson}");

@@ -34,6 +34,7 @@ mod lesson_pictures;
 mod machines;
 mod network;
 mod pacing;
+mod page_choices;
 mod partition_recovery;
 mod pictures;
 mod playing;

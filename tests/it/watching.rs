@@ -24,7 +24,6 @@ use search::parallel_for_each;
 use tests::{rule, words};
 
 use crate::support::claims::names_index;
-use crate::support::lessons::main_press;
 use crate::support::screen::{Screen, find};
 
 const FLIGHT_MS_MIN: f64 = 500.0;
@@ -246,7 +245,7 @@ fn play_by_main_button(lesson: LessonId) -> Vec<String> {
     for _ in 0..60 {
         let game = screen.frame.game.clone().expect("a game");
         endings.extend(game.ending.as_ref().map(|it| format!("{it}: {}", lines(&screen.frame).join(" "))));
-        let Some(press) = main_press(&screen.frame) else { break };
+        let Some(press) = screen.main_press() else { break };
         viewing.look_at_rest(&screen.frame);
         viewing.watch(&mut screen, press, |_| false);
     }
@@ -331,7 +330,7 @@ fn skipping_reaches_the_same_stops_as_watching() {
     parallel_for_each(0..lessons.len() as u32, |nth| {
         let [mut watched, mut skipped] = [(); 2].map(|()| open(lessons[nth as usize].name()));
         watched.press(Action::SetSpeed(Some(100.0)));
-        while let Some(press) = main_press(&watched.frame) {
+        while let Some(press) = watched.main_press() {
             watched.press(press.clone());
             while watched.player.is_playing() {
                 watched.tick();
@@ -342,7 +341,7 @@ fn skipping_reaches_the_same_stops_as_watching() {
             skipped.press(Action::SkipToStop);
             assert!(!skipped.player.is_playing());
             assert_eq!(sentences(&skipped.frame), sentences(&watched.frame));
-            assert_eq!(main_press(&skipped.frame), main_press(&watched.frame));
+            assert_eq!(skipped.main_press(), watched.main_press());
         }
     });
 }

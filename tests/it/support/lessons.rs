@@ -5,7 +5,9 @@ use model::lesson::LessonId;
 use model::time::{Span, Time};
 use model::wire::{FromWorker, Start, ToWorker};
 use player::Action;
+use player::lesson_buttons::{self, Button, Buttons, Press};
 
+use super::hands::WORDS;
 use super::screen::Screen;
 
 /// Plays each chapter of a lesson by its main button, and passes each frame after an event to `look`.
@@ -39,37 +41,40 @@ pub fn lessons_and_incidents() -> Vec<LessonId> {
     LessonId::ALL.iter().chain(LessonId::INCIDENTS).copied().collect()
 }
 
-/// `None` at the end of the lesson.
-pub fn main_press(frame: &Frame) -> Option<Action> {
-    match frame.game.as_ref()?.main_button.clone() {
-        Some(MainButton::Move(name)) => Some(Action::MakeMove(name)),
-        Some(MainButton::Resume(_)) | None => Some(Action::Play),
-        Some(button) => Some(Action::LoadChapter(Box::new(button.start()?.clone()))),
-    }
-}
-
-/// The buttons beside the main one, as `src/pages/lesson/buttons.rs` offers them.
-pub fn other_presses(frame: &Frame) -> Vec<Action> {
-    let Some(game) = &frame.game else { return Vec::new() };
-    let mut presses: Vec<Action> = game.moves.iter().cloned().map(Action::MakeMove).collect();
-    if game.ending.is_some() && presses.is_empty() {
-        if game.switch.is_some() && !matches!(game.main_button, Some(MainButton::Switch(_))) {
-            presses.push(Action::SwitchRule);
-        }
-        if !LessonId::INCIDENTS.contains(&game.lesson) {
-            presses.push(Action::PlayAgain);
-        }
-    }
-    presses.retain(|press| Some(press) != main_press(frame).as_ref());
-    presses
+pub fn action(button: &Button) -> Option<Action> {
+    if let Press::Dispatch(action) = &button.press { Some(action.clone()) } else { None }
 }
 
 impl Screen {
+    /// The lesson's buttons. The slider's own button is no use here, because a test chooses the value.
+    pub fn buttons(&self) -> Buttons {
+        lesson_buttons::buttons(&self.frame, self.player.situation(), 0, &WORDS)
+    }
+
+    /// `None` at the end of the lesson.
+    pub fn main_press(&self) -> Option<Action> {
+        action(&self.buttons().main?)
+    }
+
+    /// The moves that are not on the main button, also those on a server or the slider, and the other buttons.
+    pub fn other_presses(&self) -> Vec<Action> {
+        let moves = self.frame.game.iter().flat_map(|game| &game.moves);
+        let mut presses: Vec<Action> = moves.cloned().map(Action::MakeMove).collect();
+        for press in self.buttons().others.iter().filter_map(action) {
+            if !presses.contains(&press) {
+                presses.push(press);
+            }
+        }
+        let main = self.main_press();
+        presses.retain(|press| Some(press) != main.as_ref());
+        presses
+    }
+
     /// A lesson after this many presses of its main button. `None` if it has fewer stops.
     pub fn at_stop(lesson: LessonId, stop: usize) -> Option<Screen> {
         let mut screen = Screen::at(lesson.name());
         for _ in 0..stop {
-            screen.press(main_press(&screen.frame)?);
+            screen.press(screen.main_press()?);
             screen.press(Action::SkipToStop);
         }
         Some(screen)

@@ -13,7 +13,8 @@ use model::words::Words;
 use player::host::commands::Answer;
 use player::host::url_params::{self, Page, PageContext};
 use player::{
-    Action, Bookmark, ClassQuestion, Effect, Input, Notice, PageData, Player, Session, Source, Visit,
+    Action, Bookmark, ClassQuestion, Effect, Input, Notice, PageData, Player, Session, Situation, Source,
+    Visit,
 };
 use scene::editor::tasks::TASKS;
 use scene::rulebook::home_rule::WRONG_CHOICES;
@@ -97,8 +98,8 @@ pub struct Screen {
     pub kept_run: Option<Box<Bookmark>>,
     pub answers: Vec<Answer>,
     pub is_hunting: bool,
-    /// Each action so far, with the frame on which it was made.
-    pub presses: Vec<(Action, Frame)>,
+    /// Each action so far, with the frame and the situation in which it was made.
+    pub presses: Vec<(Action, Frame, Situation)>,
     /// The screen time so far, and that of one animation frame.
     pub now_ms: f64,
     pub frame_ms: f64,
@@ -185,7 +186,7 @@ impl Screen {
     /// Returns whether the action has caused no notice.
     pub fn press(&mut self, action: Action) -> bool {
         self.notice = None;
-        self.presses.push((action.clone(), self.frame.clone()));
+        self.presses.push((action.clone(), self.frame.clone(), self.player.situation()));
         self.input(Input::Action(action));
         self.settle();
         self.notice.is_none()

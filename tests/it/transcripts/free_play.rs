@@ -3,10 +3,8 @@
 use model::command::{Command, format_sides};
 use model::frame::{Frame, Takeaway};
 use model::words::Words;
-use player::Action;
+use player::{Action, Situation, episode};
 use scene::selection::Selection;
-use scene::text::description::Detail;
-use scene::text::episode::EpisodeView;
 use tests::CHEOLSU;
 
 use super::{Row, Transcript, in_both_languages};
@@ -43,13 +41,13 @@ impl Transcript {
     pub(super) fn visit(&mut self, screen: &Screen) {
         let mut first_frame = None;
         let mut labels = Vec::new();
-        for (action, frame) in &screen.presses {
+        for (action, frame, situation) in &screen.presses {
             let Some(label) = label(action, frame) else { continue };
             if is_answered(frame)
                 && let Some(before) = first_frame.take()
             {
                 self.press(&std::mem::take(&mut labels).join(", "));
-                self.result(screen, before, frame);
+                self.result(before, frame, *situation);
             }
             first_frame.get_or_insert(frame);
             labels.push(label);
@@ -58,15 +56,13 @@ impl Transcript {
         if !labels.is_empty() {
             self.press(&labels.join(", "));
         }
-        self.result(screen, first_frame.unwrap_or(&screen.frame), &screen.frame);
+        self.result(first_frame.unwrap_or(&screen.frame), &screen.frame, screen.player.situation());
     }
 
-    fn result(&mut self, screen: &Screen, before: &Frame, frame: &Frame) {
-        self.episode(&in_both_languages(|words| rows(frame, screen.player.shows_raft(), words)));
-        if !screen.player.shows_raft() {
-            let hint = |words: &Words| EpisodeView::of(frame, words).unwrap_or_default().hint;
-            self.episode(&in_both_languages(|words| vec![("hint", hint(words))]));
-        }
+    fn result(&mut self, before: &Frame, frame: &Frame, situation: Situation) {
+        self.episode(&in_both_languages(|words| rows(frame, situation, words)));
+        let hint = |words: &Words| episode::hint(&episode::shown(frame, situation, words), situation, words);
+        self.episode(&in_both_languages(|words| vec![("hint", hint(words))]));
         self.account(before, frame);
     }
 }
@@ -81,16 +77,21 @@ fn is_selling(frame: &Frame) -> bool {
     !is_stuck && frame.clients.iter().flat_map(|client| &client.requests).any(|request| request.waiting)
 }
 
-fn rows(frame: &Frame, shows_raft: bool, words: &Words) -> Vec<Row> {
-    let detail = if shows_raft { Detail::Entries } else { Detail::Orders };
-    let episode = EpisodeView::in_detail(frame, detail, words).expect("a cluster");
-    let mut rows = vec![
-        ("recall", episode.recall.clone().unwrap_or_default()),
-        ("question", episode.question.clone().unwrap_or_default()),
-    ];
-    rows.extend(episode.lines.iter().map(|line| (episode.prominence(line.event_number).into(), line.text())));
-    rows.push(("answer", episode.takeaway));
-    rows.push(("note", episode.extension));
+fn rows(frame: &Frame, situation: Situation, words: &Words) -> Vec<Row> {
+    let shown = episode::shown(frame, situation, words);
+    let title = episode::title(&shown, situation, words);
+    // Without a recall, the small line is the page's own heading, which never changes.
+    let recall = if shown.recall.is_some() { title.slogan.map(|line| line.text) } else { None };
+
+    // An experiment's heading is its task, which its case prints once.
+    let is_task = situation.experiment.is_some();
+    let question =
+        if is_task { episode::question_above_lines(&shown, situation) } else { title.heading.text };
+
+    let mut rows = vec![("recall", recall.unwrap_or_default()), ("question", question)];
+    rows.extend(shown.lines.iter().map(|line| (shown.prominence(line.event_number).into(), line.text())));
+    rows.push(("answer", shown.takeaway.clone()));
+    rows.push(("note", episode::extension(&shown, situation, words)));
     rows
 }
 

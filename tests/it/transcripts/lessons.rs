@@ -1,15 +1,15 @@
 //! Each lesson's main path, and each other button that it offers on the way.
 
-use model::frame::{Frame, Game, MainButton};
+use model::frame::Frame;
 use model::lesson::LessonId;
 use model::words::Words;
-use player::Action;
-use scene::heading::{Context, heading};
-use scene::text::episode::EpisodeView;
+use player::lesson_buttons::Buttons;
+use player::{Action, episode};
+use scene::heading::{self, heading};
 
 use super::{Row, Transcript, account, in_both_languages};
 use crate::support::hands::{WORDS, id};
-use crate::support::lessons::{main_press, other_presses};
+use crate::support::lessons::action;
 use crate::support::screen::Screen;
 
 /// No lesson has more stops.
@@ -33,13 +33,13 @@ fn of_lessons(lessons: &[LessonId]) -> Transcript {
     for &lesson in lessons {
         let mut screen = Screen::at(lesson.name());
         transcript.begin_case(lesson.name());
-        transcript.stop(None, &screen.frame);
+        transcript.stop(None, &screen);
 
         let mut detours = Vec::new();
         for stop in 0..STOPS_MAX {
-            detours.extend(other_presses(&screen.frame).into_iter().map(|press| (stop, press)));
-            let Some(press) = main_press(&screen.frame) else { break };
-            transcript.press(&format!("{}. {}", stop + 1, label(&press, &screen.frame)));
+            detours.extend(screen.other_presses().into_iter().map(|press| (stop, press)));
+            let Some(press) = screen.main_press() else { break };
+            transcript.press(&format!("{}. {}", stop + 1, label(&press, &screen)));
             transcript.play(&mut screen, press);
         }
         for (stop, press) in detours {
@@ -52,7 +52,7 @@ fn of_lessons(lessons: &[LessonId]) -> Transcript {
 /// Leaves the main path at a stop, and follows the main button to the next ending.
 fn detour(transcript: &mut Transcript, lesson: LessonId, stop: usize, first: Action) {
     let mut screen = Screen::at_stop(lesson, stop).expect("the main path has this stop");
-    transcript.begin_case(&format!("{lesson}, “{}” as press {}", label(&first, &screen.frame), stop + 1));
+    transcript.begin_case(&format!("{lesson}, “{}” as press {}", label(&first, &screen), stop + 1));
     transcript.play(&mut screen, first);
     for _ in 0..STOPS_MAX {
         let game = screen.frame.game.as_ref().expect("a lesson");
@@ -61,11 +61,11 @@ fn detour(transcript: &mut Transcript, lesson: LessonId, stop: usize, first: Act
         }
         // Past its cue, a lesson plays on until its remaining move is made.
         let next = match game.main_button {
-            None => other_presses(&screen.frame).into_iter().next().or(Some(Action::Play)),
-            Some(_) => main_press(&screen.frame),
+            None => screen.other_presses().into_iter().next().or(screen.main_press()),
+            Some(_) => screen.main_press(),
         };
         let Some(press @ (Action::MakeMove(_) | Action::Play)) = next else { return };
-        transcript.press(&label(&press, &screen.frame));
+        transcript.press(&label(&press, &screen));
         transcript.play(&mut screen, press);
     }
     panic!("{} does not end", transcript.case);
@@ -77,10 +77,11 @@ fn election_without_majority(transcript: &mut Transcript) {
     transcript.begin_case("heartbeat, with two followers down");
     transcript.press("Crash (D), Crash (E)");
     transcript.play(&mut screen, Action::Commands(['D', 'E'].map(|it| Crash { server: id(it) }).into()));
-    for press in [Action::MakeMove("crash".into()), Action::Play] {
-        transcript.press(&label(&press, &screen.frame));
-        transcript.play(&mut screen, press);
-    }
+    let crash = Action::MakeMove("crash".into());
+    transcript.press(&label(&crash, &screen));
+    transcript.play(&mut screen, crash);
+    transcript.press("Play");
+    transcript.play(&mut screen, Action::Play);
     transcript.press("Restart (D)");
     transcript.play(&mut screen, Action::Command(Restart { server: id('D') }));
 }
@@ -91,12 +92,13 @@ impl Transcript {
         let before = screen.frame.clone();
         screen.press(press);
         screen.press(Action::SkipToStop);
-        self.stop(if starts_anew { None } else { Some(&before) }, &screen.frame);
+        self.stop(if starts_anew { None } else { Some(&before) }, screen);
     }
 
     /// `before` is the previous stop of the same run.
-    fn stop(&mut self, before: Option<&Frame>, frame: &Frame) {
-        self.episode(&in_both_languages(|words| rows(before, frame, words)));
+    fn stop(&mut self, before: Option<&Frame>, screen: &Screen) {
+        self.episode(&in_both_languages(|words| rows(before, screen, words)));
+        let frame = &screen.frame;
         let before = before.unwrap_or(frame);
         if frame.has_ended() || account(before) != account(frame) {
             self.account(before, frame);
@@ -104,10 +106,9 @@ impl Transcript {
     }
 }
 
-fn rows(before: Option<&Frame>, frame: &Frame, words: &Words) -> Vec<Row> {
-    let game = frame.game.as_ref().expect("a lesson");
-    let text = |part: &str| words.get(&game.text_key(part)).unwrap_or_default().to_string();
-    let lines = |frame| EpisodeView::of(frame, words).unwrap_or_default().lines;
+fn rows(before: Option<&Frame>, screen: &Screen, words: &Words) -> Vec<Row> {
+    let frame = &screen.frame;
+    let lines = |frame| episode::shown(frame, screen.player.situation(), words).lines;
     let old_lines = before.map(lines).unwrap_or_default();
     let new_lines: Vec<_> = lines(frame).into_iter().filter(|line| !old_lines.contains(line)).collect();
 
@@ -117,29 +118,20 @@ fn rows(before: Option<&Frame>, frame: &Frame, words: &Words) -> Vec<Row> {
     }
     rows.extend(new_lines.iter().map(|line| ("kept", line.text())));
 
-    let context = Context { lesson: Some(game.lesson), shows_episode: true, ..Context::default() };
-    let heading = heading(frame, &context, words);
-    rows.push((if game.ending.is_some() { "answer" } else { "prompt" }, heading.sentence));
+    let heading = heading(frame, &screen.player.heading_context(None, ""), words);
+    rows.push((if frame.has_ended() { "answer" } else { "prompt" }, heading.sentence));
     rows.push(("", heading.explanation));
-    if game.is_complete() {
-        rows.push(("", text("named")));
-    }
+    rows.push(("", heading::note(frame, words).unwrap_or_default()));
     rows
 }
 
-fn label(press: &Action, frame: &Frame) -> String {
-    let game: &Game = frame.game.as_ref().expect("a lesson");
-    let is_switched = game.switch.is_some_and(|rule| frame.rules.has(rule));
-    let part = match (press, &game.main_button) {
-        (Action::MakeMove(name), _) | (Action::Play, Some(MainButton::Resume(name))) => {
-            format!("move-{name}")
-        }
-        (Action::Play, _) => return "Play".to_string(),
-        (Action::PlayAgain, _) => "again".to_string(),
-        (Action::LoadChapter(_), Some(MainButton::Chapter(name, _))) => format!("to-{name}"),
-        (Action::LoadChapter(_), Some(MainButton::SecondGame(_))) => "to-second".to_string(),
-        _ => if is_switched { "switch-back" } else { "switch" }.to_string(),
-    };
-    // A position of the slider has no text of its own.
-    WORDS.get(&game.text_key(&part)).or(WORDS.get(&format!("game.{part}"))).unwrap_or(&part).to_string()
+/// The label of the button that does this. A move on a server or the slider has none, and goes by its text or name.
+fn label(press: &Action, screen: &Screen) -> String {
+    let Buttons { main, others, .. } = screen.buttons();
+    if let Some(button) = main.into_iter().chain(others).find(|it| action(it).as_ref() == Some(press)) {
+        return button.label;
+    }
+    let Action::MakeMove(name) = press else { panic!("no button offers {press:?}") };
+    let part = format!("move-{name}");
+    WORDS.get(&screen.frame.game.as_ref().expect("a lesson").text_key(&part)).unwrap_or(&part).to_string()
 }
