@@ -3,6 +3,10 @@
 //   cargo xtask dist && node end2end/webkit.mjs [the beginning of a check's name]
 //
 // It needs the Debian packages webkit2gtk-driver and xvfb. Pictures of what fails are in test-results/.
+//
+// On a busy x86-64 machine, WebKitGTK 2.50 in rare cases runs the worker's wasm incorrectly, usually ending
+// with an assertion in `dlmalloc.rs`. We know of no workaround. The worker is deterministic, so a bug of
+// ours would recur whenever it gets the same requests.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
