@@ -23,7 +23,7 @@ use crate::cluster::{ServerShape, server_shape, twins};
 pub use center::Center;
 pub use description::describe_story;
 use operation_timeline::OperationTimeline;
-pub use strip::Strip;
+pub use strip::{Cell, Strip};
 
 /// Builds the scene for a frame at which the run rests.
 pub fn draw_at_rest(frame: &Frame, layout: &Layout) -> Scene {

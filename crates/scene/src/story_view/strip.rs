@@ -10,15 +10,17 @@ use crate::cluster::message::{receipt, request_number};
 use crate::cluster::server_paint::SERVER_HALF_SIZE;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::Label;
-use crate::graphics::shape::{Shape, group, path_shape, rounded_square, translate};
+use crate::graphics::shape::{Shape, circle, group, path_shape, rounded_square, translate};
 use crate::graphics::tile::Tile;
 use crate::queries::is_isolated;
 use crate::queries::is_refused;
 
 const TILE_SIZE: f64 = 27.0;
 
-/// The scale of a receipt at a cache hit. It then takes two columns, if the strip has three.
+/// The scale of a receipt at a cache hit. It takes two columns if the place beyond the log is free, and never any of
+/// the log's.
 const HIT_SCALE: f64 = 1.95;
+const TIGHT_HIT_SCALE: f64 = 1.1;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Strip {
@@ -38,11 +40,21 @@ pub struct Strip {
     pub receipt: Option<u64>,
     /// True if the server has just answered from its reply cache.
     pub is_hit: bool,
-    /// Oldest first. `None` stands for a purchase that the leader has and this server lacks.
-    pub purchases: Vec<Option<(Tile, Option<Mark>)>>,
-    /// Present if there are too many purchases to draw. The first tile then stands for all older ones too, and says
-    /// how many it is.
-    older: Option<String>,
+    /// Oldest first.
+    pub log: Vec<Cell>,
+    /// True if there are older purchases, but no column for [`Cell::Older`]. An edge then shows behind the first tile.
+    pub has_older_behind: bool,
+}
+
+/// One column of a strip's log.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Cell {
+    /// Stands for the purchases that do not fit. It has neither a number nor a colour, which would mean a repetition
+    /// and a term.
+    Older,
+    Purchase(Tile, Option<Mark>),
+    /// The leader has a purchase here, and this server lacks it.
+    Missing,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -76,7 +88,7 @@ impl Mark {
 
 impl Strip {
     pub(super) fn first_tile(&self) -> Option<Point> {
-        self.purchases.first().map(|_| self.log_at)
+        self.log.first().map(|_| self.log_at)
     }
 
     pub(super) fn receipt_at(&self) -> Option<Point> {
@@ -86,69 +98,113 @@ impl Strip {
 
 /// The strip of each server. Empty unless the layout has room for them.
 pub(super) fn strips(frame: &Frame, layout: &Layout) -> Vec<Strip> {
+    let strips = frame.servers.iter().zip(&layout.strips);
+    strips.map(|(server, (_, area))| strip(frame, server, *area, layout)).collect()
+}
+
+fn strip(frame: &Frame, server: &Server, area: Rect, layout: &Layout) -> Strip {
+    let area = if layout.form.is_comparison() { closer(area, frame, server, layout) } else { area };
+    let columns = (area.width / STRIP_STEP).round() as usize;
+
+    // Every log gets as many columns, whatever its own server has cached, so that equal logs look equal.
+    let has_cache_column = columns > 1 && !frame.answers.is_empty();
+    let log_columns = columns - usize::from(has_cache_column);
+    let (log, has_older_behind) = shortened(cells(frame, server, layout), log_columns);
+
+    // A strip grows away from its server. The log is always next to the server.
+    let outward = if area.right() < layout.middle.x { -1.0 } else { 1.0 };
+    let log_width = STRIP_STEP * log.len().max(1) as f64;
+    let log_left = if outward < 0.0 { area.right() - log_width } else { area.left };
+    let log_end = Point::new(if outward < 0.0 { log_left } else { log_left + log_width }, area.center().y);
+
     let hit = match frame.episode.as_ref().and_then(Episode::marked_fact) {
-        Some(&Fact::FindsInCache { server, number, .. }) => Some((server, number)),
+        Some(&Fact::FindsInCache { server: id, number, .. }) if id == server.id => Some(number),
         _ => None,
     };
-    let strip = |(server, (_, area)): (&Server, &(ServerId, Rect))| {
-        let area = &if layout.form.is_comparison() { closer(*area, frame, server, layout) } else { *area };
-        let hit = hit.filter(|(id, _)| *id == server.id).map(|(_, number)| number);
-        let cached = frame.answers.iter().filter(|saved| saved.server == server.id);
-        // The strip omits refused orders, so the receipt of one would seem to belong to the purchase beside it.
-        let newest = cached.max_by_key(|saved| (saved.answer == Answer::Done, saved.index, saved.number));
-        let sold =
-            server.log.iter().filter(|entry| entry.item.is_some() && !is_refused(frame, server, entry));
-        let own = sold.map(|entry| Some((Tile::of(server, entry), Mark::of(frame, server, entry))));
-        let leaders = frame.leader().into_iter().flat_map(|leader| &leader.log);
-        let missing = leaders.filter(|entry| {
-            entry.item.is_some() && entry.index > server.last_index && !is_refused(frame, server, entry)
-        });
-        let mut purchases: Vec<_> = own.collect();
-        match deleted(frame, server.id) {
-            Some(tile) => purchases.push(Some((tile, Some(Mark::Deleted)))),
-            None if layout.form.is_comparison() => {}
-            None => purchases.extend(missing.map(|_| None)),
-        }
-        let all_columns = (area.width / STRIP_STEP).round() as usize;
-        // A single column belongs to the log, except at a hit.
-        let newest = if all_columns > 1 { newest } else { None };
-        let is_enlarged = hit.is_some() && all_columns > 2;
-        let cache_columns = usize::from(hit.is_some() || newest.is_some()) + usize::from(is_enlarged);
-        let columns = all_columns - cache_columns;
-        let hidden = purchases.drain(..purchases.len().saturating_sub(columns)).count();
-        // A frame has only the end of a long log.
-        let is_whole = server.log.first().is_none_or(|entry| entry.index == 1);
-        let older = (hidden > 0)
-            .then(|| if is_whole && hidden < 9 { format!("×{}", hidden + 1) } else { "…".into() });
-        let [cache, log] =
-            [cache_columns, purchases.len().max(1).min(columns)].map(|count| STRIP_STEP * count as f64);
-        // A strip grows away from its server. The log is always next to the server.
-        let (cache_left, log_left) = match area.right() < layout.middle.x {
-            true => (area.right() - log - cache, area.right() - log),
-            false => (area.left + log, area.left),
-        };
-        let y = area.center().y;
-        // An enlarged receipt keeps clear of a server above it.
-        let is_below = layout.at(Endpoint::Server(server.id)).is_some_and(|at| at.y < area.top);
-        let cache_at =
-            Point::new(cache_left + cache / 2.0, y + if is_below { (cache - STRIP_STEP) / 2.5 } else { 0.0 });
-        let hit_scale = if is_enlarged { HIT_SCALE } else { 1.1 };
-        let cache_at = Point::new(cache_at.x, cache_at.y.min(layout.height - cache / 2.0));
-        Strip {
-            log_at: Point::new(log_left + STRIP_STEP / 2.0, y),
-            cache_at,
-            is_leader: server.role == Role::Leader,
-            is_down: server.role == Role::Down,
-            is_fleeting: frame.rules.dedupe == Dedupe::LeaderMemory,
-            hit_scale,
-            name_place: hit.and_then(|_| name_place(layout, *area, cache_at, hit_scale)),
-            receipt: hit.or(newest.map(|saved| saved.number)),
-            is_hit: hit.is_some(),
-            purchases,
-            older,
-        }
-    };
-    frame.servers.iter().zip(&layout.strips).map(strip).collect()
+    let receipt = if has_cache_column { hit.or_else(|| newest_reply(frame, server)) } else { None };
+    let is_hit = has_cache_column && hit.is_some();
+    let large = if is_hit { large_receipt_at(log_end, outward, area, server, layout) } else { None };
+    let cache_at = large.unwrap_or(Point::new(log_end.x + outward * STRIP_STEP / 2.0, log_end.y));
+    let hit_scale = if large.is_some() { HIT_SCALE } else { TIGHT_HIT_SCALE };
+
+    Strip {
+        log_at: Point::new(log_left + STRIP_STEP / 2.0, log_end.y),
+        cache_at,
+        is_leader: server.role == Role::Leader,
+        is_down: server.role == Role::Down,
+        is_fleeting: frame.rules.dedupe == Dedupe::LeaderMemory,
+        hit_scale,
+        name_place: if is_hit { name_place(layout, area, cache_at, hit_scale) } else { None },
+        receipt,
+        is_hit,
+        log,
+        has_older_behind,
+    }
+}
+
+/// All the purchases of a log, and then those that it lacks or has just deleted.
+fn cells(frame: &Frame, server: &Server, layout: &Layout) -> Vec<Cell> {
+    let is_sale = |entry: &&Entry| entry.item.is_some() && !is_refused(frame, server, entry);
+    let sales = server.log.iter().filter(is_sale);
+    let mut cells: Vec<Cell> =
+        sales.map(|entry| Cell::Purchase(Tile::of(server, entry), Mark::of(frame, server, entry))).collect();
+
+    if let Some(tile) = deleted(frame, server.id) {
+        cells.push(Cell::Purchase(tile, Some(Mark::Deleted)));
+    } else if !layout.form.is_comparison() {
+        // Without a leader, two logs that hide different numbers of purchases must still look different.
+        let longest =
+            if cells.len() > 1 { frame.servers.iter().max_by_key(|it| it.last_index) } else { None };
+        let fuller = frame.leader().or(longest).into_iter().flat_map(|it| &it.log);
+        let missing = fuller.filter(is_sale).filter(|entry| entry.index > server.last_index);
+        cells.extend(missing.map(|_| Cell::Missing));
+    }
+    cells
+}
+
+/// The newest cells that fit, and [`Strip::has_older_behind`].
+fn shortened(mut cells: Vec<Cell>, columns: usize) -> (Vec<Cell>, bool) {
+    let hidden = cells.len().saturating_sub(columns);
+    let hides_purchase = hidden > 0 && cells[0] != Cell::Missing;
+    cells.drain(..hidden);
+    if !hides_purchase {
+        return (cells, false);
+    }
+
+    // The only tile must stay, and so must one that the story points at.
+    if columns == 1 || matches!(cells[0], Cell::Purchase(_, Some(_))) {
+        return (cells, true);
+    }
+    cells[0] = Cell::Older;
+    (cells, false)
+}
+
+/// The strip omits refused orders, so the receipt of one would seem to belong to the purchase beside it.
+fn newest_reply(frame: &Frame, server: &Server) -> Option<u64> {
+    let cached = frame.answers.iter().filter(|saved| saved.server == server.id);
+    Some(cached.max_by_key(|saved| (saved.answer == Answer::Done, saved.index, saved.number))?.number)
+}
+
+/// The middle of an enlarged receipt beyond the end of the log. `None` if it would leave the strip for a place that
+/// is taken.
+fn large_receipt_at(
+    log_end: Point,
+    outward: f64,
+    area: Rect,
+    server: &Server,
+    layout: &Layout,
+) -> Option<Point> {
+    // It keeps clear of a server above it.
+    let is_below = layout.at(Endpoint::Server(server.id)).is_some_and(|at| at.y < area.top);
+    let y = if is_below { log_end.y + 0.4 * STRIP_STEP } else { log_end.y };
+    let at = Point::new(log_end.x + outward * STRIP_STEP, y.min(layout.height - STRIP_STEP));
+
+    let outer_half =
+        Rect::around(Point::new(at.x + outward * STRIP_STEP / 2.0, at.y), STRIP_STEP, 2.0 * STRIP_STEP);
+    let is_in_strip = (area.left..area.right()).contains(&outer_half.center().x);
+    let others: Vec<Rect> =
+        layout.strips.iter().filter(|(id, _)| *id != server.id).map(|(_, it)| *it).collect();
+    (is_in_strip || layout.is_free(outer_half, &others)).then_some(at)
 }
 
 /// A comparison draws no timers, so a strip moves in until its first tile stands at a side of its server.
@@ -244,20 +300,34 @@ pub(crate) fn paint(strip: &Strip, words: &Words) -> Shape {
         group("", vec![group(&format!("saved {side}{quiet}{fleeting}"), vec![cache])]).at(at)
     });
     let column = |nth: usize| Point::new(strip.log_at.x + STRIP_STEP * nth as f64, strip.log_at.y);
-    let purchases = strip.purchases.iter().enumerate().map(|(nth, tile)| match tile {
-        Some((tile, None)) if let (0, Some(count)) = (nth, &strip.older) => tile
-            .without_tick(TILE_SIZE, TILE_SIZE, vec![Label::new(count, 0.0, -1.0).bold().shape()])
-            .at(column(0)),
-        Some((tile, mark)) => {
-            let mark = mark.map(|mark| mark.shape(TILE_SIZE));
-            group("", std::iter::once(tile.square(TILE_SIZE)).chain(mark).collect()).at(column(nth))
-        }
-        None => rounded_square("empty-slot", column(nth), TILE_SIZE / 2.0, 7.0),
-    });
+    let mut log = Vec::new();
+    if strip.has_older_behind {
+        log.push(rounded_square(
+            "older",
+            Point::new(strip.log_at.x, strip.log_at.y - 4.0),
+            TILE_SIZE / 2.0,
+            7.0,
+        ));
+    }
+    log.extend(strip.log.iter().enumerate().map(|(nth, cell)| paint_cell(*cell, column(nth))));
     group(
         if strip.is_down { "strip down" } else { "strip" },
-        vec![group("", cache.into_iter().collect()), group("", purchases.collect())],
+        vec![group("", cache.into_iter().collect()), group("", log)],
     )
+}
+
+fn paint_cell(cell: Cell, at: Point) -> Shape {
+    match cell {
+        Cell::Older => {
+            let dots = [-7.0, 0.0, 7.0].map(|x| circle("older-dot", 2.2).with("cx", x));
+            group("", dots.into()).at(at)
+        }
+        Cell::Purchase(tile, mark) => {
+            let mark = mark.map(|mark| mark.shape(TILE_SIZE));
+            group("", std::iter::once(tile.square(TILE_SIZE)).chain(mark).collect()).at(at)
+        }
+        Cell::Missing => rounded_square("empty-slot", at, TILE_SIZE / 2.0, 7.0),
+    }
 }
 
 #[cfg(test)]
@@ -273,16 +343,16 @@ mod tests {
     #[test]
     fn a_strip_shows_the_newest_purchases_and_leaves_room_for_missing_ones() {
         let strips = strips_of(&frame());
-        let states = |nth: usize| -> Vec<_> {
-            strips[nth]
-                .purchases
-                .iter()
-                .map(|tile| tile.map(|(it, _)| (it.is_committed, it.is_unsynced)))
-                .collect()
+        let state = |cell: &Cell| match cell {
+            Cell::Older => "older",
+            Cell::Purchase(tile, _) if tile.is_unsynced => "unsynced",
+            Cell::Purchase(..) => "purchase",
+            Cell::Missing => "missing",
         };
-        assert_eq!(states(2), [Some((true, false)), Some((false, false)), Some((false, true))]);
-        assert_eq!(states(3), [Some((true, false)), Some((false, false)), None]);
-        assert_eq!(states(4), [None; 3], "E is far behind");
+        let states = |nth: usize| Vec::from_iter(strips[nth].log.iter().map(state));
+        assert_eq!(states(2), ["older", "unsynced"]);
+        assert_eq!(states(3), ["older", "missing"]);
+        assert_eq!(states(4), ["missing"; 2], "E has no purchase at all");
     }
 
     #[test]
