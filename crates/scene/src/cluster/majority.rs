@@ -1,5 +1,5 @@
 //! The picture of a majority in every view: one *socket*, an empty circle, for each vote or copy that is needed. The
-//! sockets fill with the servers that the candidate or the leader knows of. One is pale while its vote is on the way.
+//! sockets fill with the servers that the candidate or the leader knows of. One is pale while its reply is on the way.
 
 use std::cmp::Reverse;
 use std::fmt::Display;
@@ -14,7 +14,7 @@ use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{FONT, Label, bold_width};
 use crate::graphics::shape::{Shape, circle, group, rectangle, term_class};
 use crate::queries::all_accept_writes;
-use crate::queries::is_commit_manual;
+use crate::queries::{is_commit_manual, is_refused};
 use crate::text::labels::args;
 
 /// The distance between two sockets, and the height of their frame.
@@ -54,7 +54,8 @@ pub struct Majority {
     is_committed: bool,
     /// Its own vote or copy does not count until it is on disk. Until then it takes a pale socket.
     is_own_pending: bool,
-    /// The other servers whose votes are granted but not counted. They take the free sockets, which stay pale too.
+    /// The other servers whose votes or, in the Story view, whose copies exist but are not counted yet. They take the
+    /// free sockets, which stay pale too.
     uncounted: Vec<ServerId>,
     pub term: u64,
     /// False in the lesson that asks how many are needed, and for an entry of an older term, which
@@ -144,15 +145,31 @@ impl Majority {
     pub fn of_story(frame: &Frame) -> Option<Majority> {
         let leader = frame.leader();
         let is_current = |votes: &Majority| leader.is_none_or(|leader| leader.term <= votes.term);
-        let copies = || {
-            let (leader, index, copies) = Majority::of_newest_purchase(frame)?;
-            let has_committed = frame.changes(leader.id).any(|change| *change == ChangeKind::Committed);
-            let is_subject = frame.game.as_ref().is_some_and(|game| game.lesson == LessonId::MajorityQuorum);
-            // A new leader does not yet know of the copies of an entry that was committed before.
-            let stays = copies.members.len() >= copies.needed && (has_committed || is_subject);
-            (index > leader.commit_index || stays).then_some(copies)
-        };
-        Majority::of_votes(frame).into_iter().find(is_current).or_else(copies)
+        Majority::of_votes(frame).into_iter().find(is_current).or_else(|| Majority::of_drawn_purchase(frame))
+    }
+
+    fn of_drawn_purchase(frame: &Frame) -> Option<Majority> {
+        let (leader, index, mut copies) = Majority::of_newest_purchase(frame)?;
+        let entry = leader.entry(index)?;
+        let is_subject = frame.game.as_ref().is_some_and(|game| game.lesson == LessonId::MajorityQuorum);
+        let has_enough = copies.members.len() >= copies.needed;
+        if is_subject && has_enough {
+            return Some(copies);
+        }
+
+        // A new leader counts the copies of its own no-op, which the Story view hides, as it does a refused order.
+        if entry.term < leader.term || is_refused(frame, leader, entry) {
+            return None;
+        }
+        let has_committed = frame.changes(leader.id).any(|change| *change == ChangeKind::Committed);
+        if index <= leader.commit_index && !(has_enough && has_committed) {
+            return None;
+        }
+
+        let holders = frame.servers.iter().filter(|it| it.has_vote && it.entry(index) == Some(entry));
+        let followers = holders.map(|it| it.id).filter(|id| *id != leader.id);
+        copies.uncounted = followers.filter(|id| !copies.members.contains(id)).collect();
+        Some(copies)
     }
 
     /// The copies of the newest purchase, if the leader has appended it in its own term. Its caption only counts.
