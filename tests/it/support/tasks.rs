@@ -132,7 +132,9 @@ fn the_reply_cache_answers_a_retry(screen: &mut Screen) -> Option<()> {
     screen.step_until(|frame| server(frame, 'C').commit_index == 4)?;
     screen.drop_first(Answer)?;
     screen.push(Action::Command(Command::Retry { client: CHEOLSU }))?;
-    screen.play_until(|frame| frame.episode.as_ref().unwrap().takeaway == Some(Takeaway::SavedReceipt))?;
+    let answer = Takeaway::PaidOnce { number: 2, newer: None };
+    screen.play_until(|frame| frame.episode.as_ref().unwrap().takeaway == Some(answer))?;
+    expect(screen.frame.episode.as_ref()?.lasting_cache_hit().is_some())?;
     expect(screen.frame.clients[0].account.money == 980_000 && copies_of_entry_4(&screen.frame) == 5)
 }
 

@@ -8,7 +8,7 @@ use raft::shop::Outcome;
 use raft::{Node, Payload, Role};
 use simulation::order_tracker::OrderId;
 use simulation::promise::has_request;
-use simulation::sim::{Answer, Flight, Request, Sim};
+use simulation::sim::{Answer, Flight, Request, Sim, stuck};
 
 use super::{CHEOLSU, Episodes, payments, reads};
 use crate::ledger::{Ledger, purchase_of};
@@ -23,7 +23,11 @@ impl Episodes {
             Some(order) => self.of_repetition(sim, ledger, order),
             None => self.of_harm(sim, ledger),
         };
-        if of_customer.is_some() {
+        let is_harm = matches!(of_customer, Some(Takeaway::PaidAgain { .. } | Takeaway::SaleLost));
+        // "He pays only once" would hide that the shop has come to a halt since.
+        let has_halted =
+            matches!(state, Fact::Stuck(_)) && (sim.leader().is_none() || self.has_later_fault());
+        if is_harm || (of_customer.is_some() && !has_halted) {
             return of_customer;
         }
 
@@ -84,6 +88,11 @@ impl Episodes {
                 (sim.pending_changes().is_empty() && !leader?.is_changing()).then_some(Takeaway::Members)
             }
         }
+    }
+
+    fn has_later_fault(&self) -> bool {
+        use EventKind::{Crash, Cut, Partition, PauseServer};
+        self.lines_since_question().any(|line| matches!(line.kind, Crash | Cut | Partition | PauseServer))
     }
 
     /// Whether `server` is the leader, once nothing that was asked about is under way.
@@ -164,11 +173,16 @@ impl Episodes {
         let is_cached = self.lines_since_question().any(|line| {
             matches!(line.fact, Fact::FindsInCache { .. }) && line.is_about(CHEOLSU, confirmed.number.0)
         });
-        Some(if is_cached && self.answered.contains(&order) {
-            Takeaway::SavedReceipt
-        } else {
-            Takeaway::PaidOnce { number: confirmed.number.0 }
-        })
+        // Beside the balance of several orders, the answer must say which one it is about.
+        let number = confirmed.number.0;
+        let is_charged = |request: &&Request| payments::sale(ledger, (client, request.number)).is_some();
+        let charged = requests(sim, client).iter().filter(is_charged).map(|request| request.number.0);
+        let others: Vec<u64> = charged.filter(|other| *other != number).collect();
+        if others.is_empty() && is_cached && self.answered.contains(&order) {
+            return Some(Takeaway::SavedReceipt);
+        }
+        let newer: Vec<u64> = others.into_iter().filter(|other| *other > number).collect();
+        Some(Takeaway::PaidOnce { number, newer: if let [only] = newer[..] { Some(only) } else { None } })
     }
 
     /// The outcome of the swords that Cheolsu has ordered in this episode.
@@ -298,10 +312,10 @@ pub(super) fn suggestion(sim: &Sim, ledger: &Ledger, takeaway: Takeaway) -> Opti
     let score = ledger.score();
     let needs_retry =
         |request: &Request| score.requests_repeated == 0 || request.answer == Some(Answer::Unknown);
+    if matches!(stuck(sim), Some(Stuck::FewRunning { .. })) && sim.servers().any(|(id, _)| !sim.is_up(id)) {
+        return Some(Suggestion::BringBack);
+    }
     match takeaway {
-        Takeaway::Stuck(Stuck::FewRunning { .. }) if sim.servers().any(|(id, _)| !sim.is_up(id)) => {
-            Some(Suggestion::BringBack)
-        }
         Takeaway::Stuck(_) | Takeaway::PaidAgain { .. } | Takeaway::SaleLost => None,
         _ if score.leaders_crashed == 0 => sim.leader().map(|_| Suggestion::Crash),
         _ if newest_request(sim, CHEOLSU).is_some_and(needs_retry) => Some(Suggestion::Retry),

@@ -18,7 +18,8 @@ pub(super) fn takeaway(episode: &Episode, frame: &Frame, words: &Words) -> Strin
     let Some(takeaway) = episode.takeaway else { return String::new() };
     let mut all_values = subject(episode.question, words);
     all_values.extend(values(takeaway, episode.question, frame, words));
-    let sentence = words.fill(&format!("episode.takeaway.{}", text_name(takeaway, episode)), &all_values);
+    let sentence =
+        words.fill(&format!("episode.takeaway.{}", text_name(takeaway, episode, frame)), &all_values);
 
     // A second charge answers any question, but only one of them with "Yes".
     if matches!((episode.question, takeaway), (Question::Retry(_), Takeaway::PaidAgain { .. })) {
@@ -65,8 +66,12 @@ fn newest_reply(question: Question, frame: &Frame) -> Option<Answer> {
     customer.requests.first()?.answer
 }
 
-fn text_name(takeaway: Takeaway, episode: &Episode) -> &'static str {
-    let asks_for_leader = episode.question == Question::Takeover;
+fn text_name(takeaway: Takeaway, episode: &Episode, frame: &Frame) -> &'static str {
+    // A crash puts an open retry to the test, and does not replace its question.
+    let mut since_question = episode.lines.iter().filter(|line| line.event_number > episode.asked_by);
+    let has_lost_leader =
+        frame.leader().is_none() && since_question.any(|line| line.kind == EventKind::Crash);
+    let asks_for_leader = episode.question == Question::Takeover || has_lost_leader;
     match takeaway {
         Takeaway::Stuck(Stuck::FewRunning { running: 0, .. }) if asks_for_leader => "nobody-left",
         Takeaway::Stuck(Stuck::FewRunning { running, of }) if asks_for_leader && 2 * running <= of => {
@@ -77,6 +82,7 @@ fn text_name(takeaway: Takeaway, episode: &Episode) -> &'static str {
         Takeaway::Agree if episode.lines.iter().any(|line| line.kind == EventKind::Duplicate) => {
             "stored-once"
         }
+        Takeaway::PaidOnce { newer: Some(_), .. } => "paid-once-and-new",
         Takeaway::Bought { count: 2.. } => "bought-several",
         Takeaway::PaidAgain { times: 2, first, last, .. } if first == last => "paid-twice",
         Takeaway::PaidAgain { times: 2, .. } => "paid-for-both",
@@ -88,7 +94,9 @@ fn text_name(takeaway: Takeaway, episode: &Episode) -> &'static str {
 
 fn values(takeaway: Takeaway, question: Question, frame: &Frame, words: &Words) -> Args {
     match takeaway {
-        Takeaway::PaidOnce { number } => args([("number", plain(number))]),
+        Takeaway::PaidOnce { number, newer } => {
+            args([("number", plain(number)), ("newer", plain(newer.unwrap_or(0)))])
+        }
         Takeaway::Bought { count } => args([("count", plain(count))]),
         Takeaway::PaidAgain { client, first, last, times } => args([
             ("name", plain(words.customer(client))),
