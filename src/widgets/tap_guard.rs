@@ -18,11 +18,39 @@ const GUARD_MS: f64 = 400.0;
 thread_local! {
     /// The time of the last `pointerup` event anywhere on the page.
     static LAST_PRESS_MS: Cell<f64> = const { Cell::new(f64::NEG_INFINITY) };
+    /// Whether a finger made it.
+    static IS_TOUCH: Cell<bool> = const { Cell::new(false) };
 }
 
 /// Starts recording the time of each press. Call this once at startup.
 pub fn track_presses() {
-    window_event_listener_untyped("pointerup", |_| LAST_PRESS_MS.set(real_ms()));
+    window_event_listener(leptos::ev::pointerup, |event| {
+        LAST_PRESS_MS.set(real_ms());
+        IS_TOUCH.set(event.pointer_type() == "touch");
+    });
+}
+
+/// Recognizes the second half of a double click or a double tap on one button. A browser need not count taps in
+/// `detail`, so their times decide.
+#[derive(Clone, Copy)]
+pub struct DoublePress {
+    last_tap_ms: StoredValue<f64>,
+}
+
+impl DoublePress {
+    pub fn new() -> DoublePress {
+        DoublePress { last_tap_ms: StoredValue::new(f64::NEG_INFINITY) }
+    }
+
+    pub fn is_echo(self, click: &MouseEvent) -> bool {
+        let is_tap = click.detail() > 0 && IS_TOUCH.get();
+        if !is_tap {
+            return click.detail() == 2;
+        }
+        let since_last_ms = click.time_stamp() - self.last_tap_ms.get_value();
+        self.last_tap_ms.set_value(click.time_stamp());
+        click.detail() == 2 || since_last_ms < GUARD_MS
+    }
 }
 
 /// Keeps one new button disabled for a moment.
