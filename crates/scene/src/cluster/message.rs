@@ -29,7 +29,7 @@ pub enum Look {
     Items,
     /// Items, and the number of entries in an append.
     Batches,
-    /// Terms and request numbers.
+    /// Request numbers without their items, and large heartbeats.
     Numbers,
 }
 
@@ -77,22 +77,18 @@ fn entries(packet: &Packet, look: Look) -> Vec<Shape> {
     let term = packet.rpc.entries.get(packet.entries as usize - 1).map(|entry| entry.term);
     // An item keeps the colour of its own entry, even if later entries travel with it.
     let purchase = packet.rpc.entries.iter().rfind(|entry| entry.item.is_some() && entry.item == packet.item);
-    let colour = match purchase {
-        Some(entry) if look != Look::Numbers => Some(entry.term),
-        _ => term.or(packet.term),
-    };
+    let colour = purchase.map(|entry| entry.term).or(term).or(packet.term);
     let tile = Tile { term: colour, item: packet.item, ..Tile::default() };
-    let number = |number: String| {
-        let label = Label::new(number, 0.0, 0.0).bold();
-        tile.with_content((label.width() + 6.0).max(2.0 * RADIUS), 2.0 * RADIUS, vec![label.shape()])
-    };
-    vec![match (look, term) {
-        _ if packet.item.is_none() => tile.square(2.0 * RADIUS),
-        (Look::Numbers, Some(term)) => number(term.to_string()),
-        (Look::Numbers, None) => number("…".to_string()),
-        (Look::Batches, _) if packet.entries > 1 => number(format!("×{}", packet.entries)),
-        _ => tile.square(2.0 * RADIUS),
-    }]
+
+    if look == Look::Batches && packet.item.is_some() && packet.entries > 1 {
+        let label = Label::new(format!("×{}", packet.entries), 0.0, 0.0).bold();
+        return vec![tile.with_content(
+            (label.width() + 6.0).max(2.0 * RADIUS),
+            2.0 * RADIUS,
+            vec![label.shape()],
+        )];
+    }
+    vec![tile.square(2.0 * RADIUS)]
 }
 
 fn of_client(packet: &Packet, look: Look) -> Vec<Shape> {

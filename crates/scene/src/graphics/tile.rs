@@ -32,7 +32,7 @@ impl Tile {
         }
     }
 
-    /// A square around the origin that shows the item.
+    /// A square around the origin that shows the item. Any other entry is a plain tile.
     pub fn square(self, side: f64) -> Shape {
         let icons = match self.item {
             Some(item) if self.is_several => Vec::from(
@@ -40,7 +40,7 @@ impl Tile {
                     .map(|aside| draw_item(item, Point::new(aside * side, aside * side), 0.56 * side)),
             ),
             Some(item) => vec![draw_item(item, Point::default(), 0.7 * side)],
-            None => vec![path_shape("mark", "M-5 -3 H5 M-5 3 H2")],
+            None => Vec::new(),
         };
         self.with_content(side, side, icons)
     }
