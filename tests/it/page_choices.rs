@@ -46,7 +46,7 @@ fn the_sandbox_invites_until_a_press_asks_a_question() {
     let said = |screen: &Screen| {
         let situation = screen.player.situation();
         let shown = episode::shown(&screen.frame, situation, &WORDS);
-        [episode::title(&shown, situation, &WORDS).heading.text, episode::hint(&shown, situation, &WORDS)]
+        [episode::title(&shown, situation, &WORDS).heading, episode::hint(&shown, situation, &WORDS)]
     };
     let mut screen = Screen::visited(FREE_PLAY, 1);
     assert_eq!(said(&screen), ["what-if.invitation", "queue.hint-press"].map(|key| WORDS.text(key)));

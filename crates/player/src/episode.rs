@@ -12,20 +12,14 @@ use crate::{ChosenLine, Situation};
 /// The page's main heading, and the small line above it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Title {
-    pub slogan: Option<TitleLine>,
-    pub heading: TitleLine,
+    pub slogan: Option<Slogan>,
+    pub heading: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct TitleLine {
+pub struct Slogan {
     pub text: String,
     pub links_to_article: bool,
-}
-
-impl TitleLine {
-    fn plain(text: String) -> TitleLine {
-        TitleLine { text, links_to_article: false }
-    }
 }
 
 /// Only the Raft view shows the indexes of entries.
@@ -67,13 +61,15 @@ pub fn title(episode: &EpisodeView, situation: Situation, words: &Words) -> Titl
     let Some(question) = heading_question(episode, situation, words) else {
         return Title { slogan: None, heading: own };
     };
-    let slogan = episode.recall.clone().map_or(own, TitleLine::plain);
-    Title { slogan: Some(slogan), heading: TitleLine::plain(question) }
+    let slogan = match episode.recall.clone() {
+        Some(text) => Slogan { text, links_to_article: false },
+        None => Slogan { text: own, links_to_article: situation.is_full(Page::Home) },
+    };
+    Title { slogan: Some(slogan), heading: question }
 }
 
-fn own_heading(situation: Situation, words: &Words) -> TitleLine {
-    let key = if situation.is_full(Page::Sandbox) { "what-if.heading" } else { "home.heading" };
-    TitleLine { text: words.text(key).to_string(), links_to_article: situation.is_full(Page::Home) }
+fn own_heading(situation: Situation, words: &Words) -> String {
+    words.text(if situation.is_full(Page::Sandbox) { "what-if.heading" } else { "home.heading" }).to_string()
 }
 
 /// The question of an experiment, or else that of the episode, or else the sandbox's invitation.

@@ -85,8 +85,7 @@ fn rows(frame: &Frame, situation: Situation, words: &Words) -> Vec<Row> {
 
     // An experiment's heading is its task, which its case prints once.
     let is_task = situation.experiment.is_some();
-    let question =
-        if is_task { episode::question_above_lines(&shown, situation) } else { title.heading.text };
+    let question = if is_task { episode::question_above_lines(&shown, situation) } else { title.heading };
 
     let mut rows = vec![("recall", recall.unwrap_or_default()), ("question", question)];
     rows.extend(shown.lines.iter().map(|line| (shown.prominence(line.event_number).into(), line.text())));

@@ -50,7 +50,7 @@ impl LessonArticle<'_> {
                 }))
                 (self.section("terms", self.terms()))
             }
-            @if self.lesson.id == LessonId::IdempotentReceiver { (principles::section(self.words)) }
+            @if self.lesson.id == LessonId::IdempotentReceiver { (principles::section(self.words, "../")) }
             @if self.lesson.id == LessonId::Boss { (progress_card::card(self.words)?) }
             section #next-lesson { p { (self.text("next")) } (self.next_link(LessonId::ALL)) }
             (self.extras())

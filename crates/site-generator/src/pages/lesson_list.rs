@@ -17,10 +17,9 @@ pub(crate) fn path(words: &Words, home: &str) -> Result<Markup> {
         header {
             h2 { (words.text("path.heading")) }
             a href="#panels" { (words.text("table.inside")) }
-            p { (words.text("path.subtitle")) }
+            p { (words.text("path.subtitle")) " " a href={ (home) "how-raft-works/" } { (words.text("path.article")) } }
         }
         ol { @for lesson in LessonId::ALL { (item(*lesson, words, home)?) } }
-        a.to-principles href={ (home) (LessonId::IdempotentReceiver) "/#principles" } { (words.text("game.principles")) }
     })
 }
 

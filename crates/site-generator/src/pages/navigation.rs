@@ -1,12 +1,11 @@
-//! The site's navigation, grouped by task. The same links form the menus in the header of every page
-//! and the columns on the home page. The menus are popovers, so they need no script.
+//! The site's navigation, grouped by task. The menus in the header of every page are popovers, so they need no
+//! script.
 
 use maud::{Markup, html};
 use model::lesson::LessonId;
 use model::words::toml_loader::Language;
 use player::host::url_params::FREE_PLAY;
 
-use super::noscript_note;
 use crate::routes::{PageKind, Route};
 
 /// Without a question, the page of exercises opens with its answers showing.
@@ -15,8 +14,7 @@ pub(super) const FIRST_EXERCISE: &str = "?seed=1&question=winners";
 /// A page, and the ID of the part that the link leads to.
 type Link = (PageKind, Option<&'static str>);
 
-/// Each task's text key and links. In the header, a task with one link has no menu. Nor has teaching, whose first page
-/// links to the other.
+/// Each task's text key and links. In the header, a task with one link has no menu.
 const TASKS: [(&str, &[Link]); 5] = [
     (
         "learn",
@@ -37,7 +35,7 @@ const TASKS: [(&str, &[Link]); 5] = [
         ],
     ),
     ("practice", &[(PageKind::Exercises, None)]),
-    ("teach", &[(PageKind::Lecturers, None), (PageKind::Homework, None)]),
+    ("teach", &[(PageKind::Lecturers, None)]),
     ("your-raft", &[(PageKind::YourRaft, None)]),
 ];
 
@@ -68,25 +66,6 @@ impl Navigation<'_> {
         }
     }
 
-    /// The columns on the home page.
-    pub(super) fn columns(&self) -> Markup {
-        html! {
-            section.below.by-task {
-                @for (task, links) in TASKS {
-                    div { h2 { (self.text(&format!("navigation.{task}"))) } (self.links(task, links)) }
-                }
-            }
-        }
-    }
-
-    /// The home page's heading, which leads to the article.
-    pub(super) fn home_heading(&self) -> Markup {
-        html! {
-            h1 #heading { a.article-link href=(self.url(PageKind::Article)) { (self.text("home.heading")) } }
-            (noscript_note(&self.language.words))
-        }
-    }
-
     /// The link "Start lesson 1" on the home page's first screen.
     pub(super) fn first_lesson(&self) -> Markup {
         html! {
@@ -100,23 +79,19 @@ impl Navigation<'_> {
     fn menu(&self, task: &str, links: &[Link]) -> Markup {
         let name = self.text(&format!("navigation.{task}"));
         html! {
-            @if let [only] | [only @ (PageKind::Lecturers, None), ..] = links {
+            @if let [only] = links {
                 a href=(self.target(*only)) aria-current=[self.current(*only)] { (name) }
             } @else {
                 div.menu-of-task {
                     button type="button" popovertarget={ "to-" (task) } { (name) (icon("M5 9L12 16L19 9")) }
-                    div id={ "to-" (task) } popover { strong { (name) } (self.links(task, links)) }
+                    div id={ "to-" (task) } popover { strong { (name) } @for link in links { (self.link(*link)) } }
                 }
             }
         }
     }
 
-    fn links(&self, task: &str, links: &[Link]) -> Markup {
-        html! { @for link in links { (self.link(task, *link)) } }
-    }
-
-    /// A page's name and a few words about it. A name that the task's heading has just said is only read aloud.
-    fn link(&self, task: &str, link: Link) -> Markup {
+    /// A page's name and a few words about it.
+    fn link(&self, link: Link) -> Markup {
         let name = match link {
             (PageKind::Home, _) => "site.lessons".to_string(),
             (_, Some(part)) => format!("navigation.{part}"),
@@ -125,11 +100,7 @@ impl Navigation<'_> {
         let about = self.text(&format!("navigation.about.{}", link.1.unwrap_or(link.0.name())));
         html! {
             a href=(self.target(link)) aria-current=[self.current(link)] {
-                @if self.text(&name) == self.text(&format!("navigation.{task}")) {
-                    span.unseen { (self.text(&name)) } " " b { (about) }
-                } @else {
-                    b { (self.text(&name)) } " " span { (about) }
-                }
+                b { (self.text(&name)) } " " span { (about) }
             }
         }
     }

@@ -1,4 +1,4 @@
-//! Generates the list of principles that ends lesson 10 and the glossary.
+//! Generates the list of principles that follows the home page's lessons, and ends lesson 10 and the glossary.
 
 use maud::{Markup, html};
 use model::lesson::LessonId;
@@ -16,7 +16,8 @@ const PRINCIPLES: [(&str, LessonId); 8] = [
     ("idempotence", LessonId::IdempotentReceiver),
 ];
 
-pub(super) fn section(words: &Words) -> Markup {
+/// `home` is the relative URL of the home page in this language.
+pub(super) fn section(words: &Words, home: &str) -> Markup {
     html! {
         section.below {
             h2 #principles { (words.text("game.principles")) }
@@ -25,7 +26,7 @@ pub(super) fn section(words: &Words) -> Markup {
                     li {
                         strong { (words.text(&format!("path.principle.{key}"))) }
                         span.line { (words.text(&format!("path.principle.{key}-why"))) }
-                        a href={ "../" (lesson) "/" } { (words.text(&format!("pattern.{lesson}"))) }
+                        a href={ (home) (lesson) "/" } { (words.text(&format!("pattern.{lesson}"))) }
                     }
                 }
             }

@@ -41,7 +41,7 @@ impl TextPage<'_> {
             PageKind::Bug(bug) => incidents::bug_page(bug, self.words),
             PageKind::Homework => homework::section(self.words)?,
             PageKind::Glossary => {
-                html! { (glossary::entries(self.words)?) (principles::section(self.words)) }
+                html! { (glossary::entries(self.words)?) (principles::section(self.words, "../")) }
             }
             PageKind::Evidence => self.evidence()?,
             _ => return self.lecturers(),
