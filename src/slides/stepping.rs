@@ -4,6 +4,7 @@ use leptos::prelude::*;
 
 use super::{clicker, deck};
 use crate::store::Store;
+use crate::widgets::guarded_link::GuardedLink;
 use crate::widgets::{Icon, clock_memo};
 use model::words::plain;
 use scene::text::labels::args;
@@ -37,7 +38,7 @@ fn next_animation(store: Store) -> Option<impl IntoView> {
     let next = store.player.read_value().visit().data.animation_after(&topic)?.clone();
     let title = store.text(&format!("topic.{}.title", next.topic));
     let label = store.fill("raft.next-animation", &args([("title", plain(title))]));
-    Some(view! { <a class="next-animation" href=next.url>{label}</a> })
+    Some(view! { <GuardedLink class="next-animation" href=next.url>{label}</GuardedLink> })
 }
 
 #[component]
@@ -62,7 +63,7 @@ pub fn Step(store: Store, is_forward: bool, #[prop(optional)] has_label: bool) -
             on:click=move |_| _ = clicker::click(store, is_forward)
         >
             <Icon name=icon/>
-            {has_label.then(|| store.text(key))}
+            {has_label.then(|| view! { <span>{store.text(key)}</span> })}
         </button>
     }
 }

@@ -1,6 +1,6 @@
 //! Ignores taps on a button that has just appeared or changed. When one button replaces another, a second tap meant
-//! for the old one would otherwise trigger an action that the user has not read yet. `BigButton` and the link
-//! to the next lesson use this guard.
+//! for the old one would otherwise trigger an action that the user has not read yet. `BigButton` and
+//! `GuardedLink` use this guard.
 
 use std::cell::Cell;
 use std::time::Duration;
