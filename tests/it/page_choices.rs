@@ -3,10 +3,12 @@
 use model::lesson::LessonId;
 use player::host::url_params::{FREE_PLAY, StageView};
 use player::lesson_buttons::SKIP;
-use player::{Action, episode, rule_note};
+use player::{Action, ExperimentPage, episode, rule_note};
+use scene::sandbox::experiments::{Experiment, NUMBERS, watched};
 
 use crate::support::hands::WORDS;
 use crate::support::screen::Screen;
+use crate::support::tasks::{TASKS, chosen};
 
 fn names_rule(screen: &Screen) -> bool {
     rule_note::names_rule(&screen.frame, screen.player.situation())
@@ -86,4 +88,24 @@ fn only_a_lessons_last_ending_links_to_the_next_page() {
     let (last, earlier) = links.split_last().unwrap();
     assert_eq!(last.as_deref(), Some("../generation-clock/"));
     assert!(earlier.iter().all(Option::is_none));
+}
+
+#[test]
+fn the_line_that_an_experiment_asks_to_watch_for_is_the_last_to_give_way() {
+    for (number, task) in NUMBERS.zip(TASKS) {
+        let mut screen = chosen();
+        task(&mut screen).expect("the task works");
+        let step = Experiment::read(number, &WORDS).unwrap().steps.len() - 1;
+        screen.press(Action::ShowExperiment(Some(ExperimentPage { number, step })));
+        screen.watch_for(&WORDS, 20);
+
+        let shown = episode::shown(&screen.frame, screen.player.situation(), &WORDS);
+        let lines = &screen.frame.episode.as_ref().unwrap().lines;
+        for kind in watched(number, step) {
+            let nth = lines.iter().rposition(|line| line.kind == *kind);
+            let nth = nth.unwrap_or_else(|| panic!("experiment {number} has no line of {kind:?}"));
+            let is_deciding = shown.deciding_line() == Some(&shown.lines[nth]);
+            assert!(is_deciding || shown.dispensable_lines().last() == Some(&nth), "{number}: {kind:?}");
+        }
+    }
 }

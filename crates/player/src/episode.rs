@@ -2,7 +2,7 @@
 
 use model::frame::{Frame, Stride};
 use model::words::Words;
-use scene::sandbox::experiments::Experiment;
+use scene::sandbox::experiments::{self, Experiment};
 use scene::text::description::Detail;
 use scene::text::episode::EpisodeView;
 
@@ -29,9 +29,13 @@ pub fn detail(situation: Situation) -> Detail {
 
 /// The episode, with the current step wherever the page lists it. It is empty if the run has none.
 pub fn shown(frame: &Frame, situation: Situation, words: &Words) -> EpisodeView {
-    let Some(episode) = EpisodeView::in_detail(frame, detail(situation), words) else {
+    let Some(mut episode) = EpisodeView::in_detail(frame, detail(situation), words) else {
         return EpisodeView::default();
     };
+    if let Some((page, told)) = situation.experiment.zip(frame.episode.as_ref()) {
+        episode = episode.watching(told, experiments::watched(page.number, page.step));
+    }
+
     if situation.shows_raft && situation.is_playing {
         return episode.with_passing_step(frame, words);
     }

@@ -2,14 +2,14 @@
 
 use model::command::Command;
 use model::frame::MessageKind::{Answer, Append, Request};
-use player::Action;
 use player::host::url_params::FREE_PLAY;
+use player::{Action, ExperimentPage};
 use scene::sandbox::experiments::{Experiment, NUMBERS};
 use scene::selection::Selection;
 use tests::CHEOLSU;
 
 use super::{Transcript, in_both_languages};
-use crate::support::hands::{BUY, id, in_flight, server, terms};
+use crate::support::hands::{BUY, WORDS, id, in_flight, server, terms};
 use crate::support::random_input::RETRY;
 use crate::support::screen::Screen;
 use crate::support::tasks::{HEAL, Steps, TASKS, chosen};
@@ -21,6 +21,8 @@ fn the_tasks_are_up_to_date() {
     for (number, task) in NUMBERS.zip(TASKS) {
         let mut screen = chosen();
         task(&mut screen).expect("the task works");
+        let step = Experiment::read(number, &WORDS).expect("its texts").steps.len() - 1;
+        screen.press(Action::ShowExperiment(Some(ExperimentPage { number, step })));
         screen.read_answer();
         transcript.begin_case(&format!("Task {number}"));
         transcript.visit(&screen);

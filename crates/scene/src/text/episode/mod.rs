@@ -4,7 +4,7 @@ mod answer;
 mod line;
 mod trimming;
 
-use model::frame::{Chip, EpisodeLine, Extension, Fact, Frame, Question, Step, Stride};
+use model::frame::{Chip, Episode, EpisodeLine, EventKind, Extension, Fact, Frame, Question, Step, Stride};
 use model::ids::ServerId;
 use model::lesson::LessonId;
 use model::time::Time;
@@ -130,7 +130,7 @@ impl EpisodeView {
             trimming: if episode.question == Question::Given {
                 Trimming::default()
             } else {
-                Trimming::of(episode)
+                Trimming::of(episode, &[])
             },
             takeaway: answer::takeaway(episode, frame, words),
             hint: answer::hint(episode, frame, words),
@@ -138,6 +138,11 @@ impl EpisodeView {
             suggests: episode.suggestion.map_or("", Into::into),
             ..EpisodeView::default()
         })
+    }
+
+    /// Keeps the newest line of each of these kinds in sight. `episode` is the one that this view was made of.
+    pub fn watching(self, episode: &Episode, kinds: &[EventKind]) -> EpisodeView {
+        EpisodeView { trimming: Trimming::of(episode, kinds), ..self }
     }
 
     /// How far the episode has come, for the style sheets. `www/css/style.css` explains the names.

@@ -1,7 +1,7 @@
 //! Chooses the lines of free play that stay in sight. The others remain in the list, for screen readers, the keyboard
 //! and the Timeline.
 
-use model::frame::{Episode, EpisodeLine, Fact, Origin, Question, Rank, Reach, Takeaway};
+use model::frame::{Episode, EpisodeLine, EventKind, Fact, Origin, Question, Rank, Reach, Takeaway};
 use strum::IntoStaticStr;
 
 /// The current line or step comes on top of these.
@@ -37,7 +37,8 @@ pub(super) struct Trimming {
 }
 
 impl Trimming {
-    pub(super) fn of(episode: &Episode) -> Trimming {
+    /// The newest line of each `watched` kind is the last to go.
+    pub(super) fn of(episode: &Episode, watched: &[EventKind]) -> Trimming {
         let asking_press = episode.lines.iter().rfind(|line| line.origin == Origin::AskingPress);
         let newest_press = episode.lines.iter().rfind(|line| line.origin != Origin::Cluster);
         let deciding = episode.deciding_line();
@@ -49,13 +50,15 @@ impl Trimming {
         let has_room = episode.lines.iter().filter(is_essential).count() < KEPT_LINES;
         let detour = if has_room { detour(episode) } else { None };
 
-        let foremost = [detour, newest_press, asking_press];
+        let mut foremost = vec![detour, newest_press, asking_press];
+        foremost.extend(watched.iter().map(|kind| episode.lines.iter().rfind(|line| line.kind == *kind)));
         let is_other = |line: &&EpisodeLine| !foremost.contains(&Some(line)) && Some(*line) != deciding;
         let mut others: Vec<_> = episode.lines.iter().filter(is_other).collect();
 
         // The lowest rank goes first, and within a rank the oldest line.
         others.sort_by_key(|line| line.rank);
-        let (trimmed, kept) = others.split_at(episode.lines.len().saturating_sub(KEPT_LINES));
+        let (trimmed, kept) =
+            others.split_at(episode.lines.len().saturating_sub(KEPT_LINES).min(others.len()));
         let spare = if episode.lines.len() >= KEPT_LINES { kept.first() } else { None };
         let dispensable =
             kept.iter().chain(foremost.iter().flatten()).filter(|line| Some(**line) != deciding);
