@@ -72,9 +72,12 @@ fn faults(frame: &Frame, words: &Words) -> Vec<String> {
         frame.servers.iter().filter(|server| server.role == Role::Down).map(|server| server.id).collect();
     let values = args([("servers", plain(letters(&down, ", "))), ("count", plain(down.len()))]);
     let down = (!down.is_empty()).then(|| words.fill("chain.down", &values));
-    let groups: Vec<String> = partition_groups(frame).iter().map(|group| letters(group, "")).collect();
-    let network = match groups.len() {
-        2.. => Some(words.fill("chain.split", &args([("groups", plain(groups.join(" | ")))]))),
+    let groups: Vec<String> = partition_groups(frame).iter().map(|group| letters(group, "·")).collect();
+    let network = match &groups[..] {
+        [first, others @ ..] if !others.is_empty() => {
+            let values = args([("first", plain(first)), ("others", plain(others.join(", ")))]);
+            Some(words.fill("chain.split", &values))
+        }
         _ => frame.links.iter().any(|link| link.cut).then(|| words.text("chain.cut").to_string()),
     };
     down.into_iter().chain(network).collect()

@@ -41,11 +41,11 @@ fn faults(message: u64) -> Vec<MenuAction> {
     ]
 }
 
-/// The name of a message in the paper or the dissertation.
+/// The name of a message in the paper or the dissertation. A heartbeat has none there, so it is translated.
 pub(crate) fn rpc_name(kind: MessageKind, is_trade: bool, words: &Words) -> String {
     let (name, is_reply) = match kind {
-        MessageKind::Heartbeat => ("Heartbeat", false),
-        MessageKind::HeartbeatAnswer => ("Heartbeat", true),
+        MessageKind::Heartbeat => (words.text("raft.heartbeat"), false),
+        MessageKind::HeartbeatAnswer => (words.text("raft.heartbeat"), true),
         MessageKind::Append => ("AppendEntries", false),
         MessageKind::AppendAnswer => ("AppendEntries", true),
         MessageKind::PreVote => ("PreVote", false),
