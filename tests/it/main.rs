@@ -24,6 +24,7 @@ mod games;
 mod hashes;
 mod headlines;
 mod home;
+mod home_pictures;
 mod host;
 mod hunt;
 mod keys;

@@ -3,6 +3,7 @@
 pub mod claims;
 pub mod frame_size;
 pub mod hands;
+pub mod home_presses;
 pub mod legibility;
 pub mod lessons;
 pub mod opening;
@@ -12,6 +13,7 @@ pub mod screen;
 pub mod sources;
 pub mod tasks;
 pub mod vendor_logs;
+pub mod waiting;
 pub mod wrong_answers;
 pub mod wrong_words;
 

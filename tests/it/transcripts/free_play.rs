@@ -1,7 +1,7 @@
 //! Writes down the presses and the episodes of a visit to the home page or the sandbox.
 
 use model::command::{Command, format_sides};
-use model::frame::{Frame, Takeaway};
+use model::frame::Frame;
 use model::words::Words;
 use player::{Action, Situation, episode};
 use scene::selection::Selection;
@@ -10,31 +10,7 @@ use tests::CHEOLSU;
 use super::{Row, Transcript, in_both_languages};
 use crate::support::hands::offered;
 use crate::support::screen::Screen;
-
-/// A case that has no answer by then is printed without one.
-const PATIENCE_MS: f64 = 90_000.0;
-
-impl Screen {
-    pub(super) fn wait_ms(&mut self, ms: f64) {
-        let end_ms = self.now_ms + ms;
-        while self.now_ms < end_ms {
-            self.tick();
-        }
-    }
-
-    /// Plays until the answer has stood for ten seconds, because it can change, and lines can still arrive.
-    pub(super) fn read_answer(&mut self) {
-        self.press(Action::Play);
-        let limit_ms = self.now_ms + PATIENCE_MS;
-        let mut open_at_ms = self.now_ms;
-        while self.now_ms < limit_ms.min(open_at_ms + 10_000.0) {
-            self.tick();
-            if !is_answered(&self.frame) || is_selling(&self.frame) {
-                open_at_ms = self.now_ms;
-            }
-        }
-    }
-}
+use crate::support::waiting::is_answered;
 
 impl Transcript {
     /// Prints the screen's presses, each episode that had its answer at the next press, and the last one.
@@ -65,16 +41,6 @@ impl Transcript {
         self.episode(&in_both_languages(|words| vec![("hint", hint(words))]));
         self.account(before, frame);
     }
-}
-
-fn is_answered(frame: &Frame) -> bool {
-    frame.episode.as_ref().is_some_and(|episode| episode.takeaway.is_some())
-}
-
-/// Whether a customer waits for a shop that can still answer.
-fn is_selling(frame: &Frame) -> bool {
-    let is_stuck = frame.episode.as_ref().is_some_and(|it| matches!(it.takeaway, Some(Takeaway::Stuck(_))));
-    !is_stuck && frame.clients.iter().flat_map(|client| &client.requests).any(|request| request.waiting)
 }
 
 fn rows(frame: &Frame, situation: Situation, words: &Words) -> Vec<Row> {

@@ -1,32 +1,9 @@
 //! The home page's four buttons.
 
-use player::Action;
-
 use super::Transcript;
-use crate::support::hands::BUY;
-use crate::support::random_input::RETRY;
+use crate::support::home_presses::Button::{self, Back, Buy, Crash, Retry};
+use crate::support::home_presses::sequences;
 use crate::support::screen::Screen;
-
-#[derive(Clone, Copy, Debug, PartialEq)]
-enum Button {
-    Crash,
-    Retry,
-    Buy,
-    Back,
-}
-
-use Button::{Back, Buy, Crash, Retry};
-
-impl Button {
-    fn action(self) -> Action {
-        match self {
-            Crash => Action::Crash,
-            Retry => Action::Command(RETRY),
-            Buy => BUY,
-            Back => Action::BringBack,
-        }
-    }
-}
 
 #[test]
 fn home_is_up_to_date() {
@@ -83,22 +60,6 @@ fn after(buttons: &[Button]) -> Screen {
     }
     screen.presses.clear();
     screen
-}
-
-fn sequences(length: usize) -> Vec<Vec<Button>> {
-    if length == 0 {
-        return vec![Vec::new()];
-    }
-    let mut longer = Vec::new();
-    for earlier in sequences(length - 1) {
-        let count = |button| earlier.iter().filter(|it| **it == button).count();
-        for next in [Crash, Retry, Buy, Back] {
-            if next != Back || count(Crash) > count(Back) {
-                longer.push([&earlier[..], &[next]].concat());
-            }
-        }
-    }
-    longer
 }
 
 fn names(buttons: &[Button]) -> String {
