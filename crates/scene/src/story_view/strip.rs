@@ -252,8 +252,10 @@ fn name_place(layout: &Layout, strip: Rect, receipt: Point, scale: f64) -> Optio
     let first = if others.iter().all(|other| other.top >= strip.top) { -1.0 } else { 1.0 };
     // The name is wider than the receipt, so it reaches towards the log or, in a short strip, away from it.
     let away = 14.0 * (strip.center().x - layout.middle.x).signum();
+    let is_beyond_strip = (receipt.x - strip.center().x).abs() > strip.width / 2.0 - 1.0;
+    let middle = if is_beyond_strip { receipt.x } else { strip.center().x };
     let places = [first, -first].into_iter().flat_map(|side| {
-        [strip.center().x, strip.center().x + away].map(|x| {
+        [middle, middle + away].map(|x| {
             let x = x.clamp(size.x / 2.0, layout.width - size.x / 2.0);
             Point::new(x, receipt.y + side * (15.0 * scale + 11.0))
         })
