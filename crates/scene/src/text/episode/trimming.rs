@@ -51,6 +51,10 @@ impl Trimming {
         let detour = if has_room { detour(episode) } else { None };
 
         let mut foremost = vec![detour, newest_press, asking_press];
+        // The commit explains the second charge that the answer mentions.
+        if matches!(episode.takeaway, Some(Takeaway::PaidOnce { newer: Some(_), .. })) {
+            foremost.insert(1, episode.lines.iter().rfind(|line| matches!(line.fact, Fact::Commits { .. })));
+        }
         foremost.extend(watched.iter().map(|kind| episode.lines.iter().rfind(|line| line.kind == *kind)));
         let is_other = |line: &&EpisodeLine| !foremost.contains(&Some(line)) && Some(*line) != deciding;
         let mut others: Vec<_> = episode.lines.iter().filter(is_other).collect();
