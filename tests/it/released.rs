@@ -137,13 +137,23 @@ fn an_own_slide_of_an_offline_deck_keeps_its_presses() {
     assert_unchanged(changed_events(&url, &mut world).as_slice());
 }
 
+/// The walkthroughs that released versions had, and that no ending has today.
+const EARLIER_WALKTHROUGHS: [(LessonId, &str); 4] = [
+    (LessonId::GenerationClock, "ask-a"),
+    (LessonId::GenerationClock, "switch ask-a"),
+    (LessonId::HighWaterMark, "ask-b"),
+    (LessonId::HighWaterMark, "switch ask-b"),
+];
+
 #[test]
 fn a_slide_of_a_lesson_keeps_its_steps() {
     let mut changed = Vec::new();
     for lesson in LessonId::ALL.iter().chain(LessonId::INCIDENTS).copied().map(Lesson::of) {
         let games =
             lesson.second_game.iter().chain([&lesson.game]).filter(|game| game.speed_percent.is_none());
-        for walkthrough in games.flat_map(|game| game.endings).filter_map(|ending| ending.walkthrough) {
+        let current = games.flat_map(|game| game.endings).filter_map(|ending| ending.walkthrough);
+        let earlier = EARLIER_WALKTHROUGHS.iter().filter(|(id, _)| *id == lesson.id).map(|(_, moves)| *moves);
+        for walkthrough in current.chain(earlier) {
             let mut world = World::of(Driver::play(lesson.id, walkthrough, LessonId::SEED));
             let end = world.commands().last().expect("an opening").at + Span::from_ms(20_000);
             let share = world.share();
