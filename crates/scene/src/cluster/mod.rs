@@ -21,6 +21,7 @@ mod server;
 pub mod server_paint;
 mod speech;
 pub mod symbol_key;
+pub(crate) mod term_tag;
 pub(crate) mod twins;
 
 pub use account_view::ViewShape;

@@ -27,8 +27,10 @@ pub struct ServerShape {
     pub term: u64,
     /// False in a recording whose files do not show the term.
     pub is_term_known: bool,
-    /// `None` unless the server is behind the newest term, or one of several leaders.
+    /// The term on a tag below the server, such as "term 2".
     pub shown_term: Option<u64>,
+    /// The term as a bare number, for a server of the Raft view that is too small for words.
+    pub corner_term: Option<u64>,
     pub face: Face,
     /// The colour of a lone server in a lesson does not follow its term, which the lesson has not introduced.
     pub is_lone: bool,
@@ -80,6 +82,7 @@ impl ServerShape {
 
             face: Face::Plain,
             shown_term: None,
+            corner_term: None,
             is_selected: false,
             is_dimmed: false,
             inward: Point::default(),
@@ -126,7 +129,15 @@ impl ServerShape {
 
     /// Removes the speech bubble and the number badges, for pictures without text.
     pub fn without_text(self) -> ServerShape {
-        ServerShape { speech: None, shown_term: None, queue: 0, inbox: 0, lease_left: None, ..self }
+        ServerShape {
+            speech: None,
+            shown_term: None,
+            corner_term: None,
+            queue: 0,
+            inbox: 0,
+            lease_left: None,
+            ..self
+        }
     }
 }
 
@@ -176,13 +187,16 @@ fn is_running(server: &frame::Server) -> bool {
     !matches!(server.role, Role::Down | Role::Unknown)
 }
 
-/// The term of a server that is behind, or of one of several leaders, where it shows which is current.
+/// The term of one of several leaders, where it shows which is current. A lesson and a recording also have room for
+/// that of a server that is behind.
 fn notable_term(frame: &Frame, server: &frame::Server) -> Option<u64> {
     if frame.rules.term == TermRule::Ignored || !is_running(server) {
         return None;
     }
 
-    let is_behind = frame.servers.iter().any(|other| is_running(other) && other.term > server.term);
+    let has_room = !is_outside_lesson(frame) || frame.recorded.is_some();
+    let is_behind =
+        has_room && frame.servers.iter().any(|other| is_running(other) && other.term > server.term);
     let leaders = frame.servers.iter().filter(|other| other.role == Role::Leader).count();
     let is_rival = server.role == Role::Leader && leaders > 1;
     if is_behind || is_rival { frame.known_term(server) } else { None }

@@ -4,7 +4,7 @@ use model::frame::Role;
 use model::words::{Words, plain};
 
 use super::bubble::tag;
-use super::{Face, Gaze, ServerShape, Speech, clock_badges};
+use super::{Face, Gaze, ServerShape, Speech, clock_badges, term_tag};
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{FONT, Label};
 use crate::graphics::shape::{
@@ -64,6 +64,11 @@ pub fn server(server: &ServerShape, words: &Words) -> Vec<Shape> {
     let pile_left = (!server.pile.is_empty()).then(|| pile_center(server).x - PILE_HALF_SIZE);
     shapes.extend(clock_badges::paint(server, larger, pile_left, words));
     if let Some(term) = server.shown_term {
+        let below = Point::new(0.0, term_tag::distance(server) / server.scale);
+        let transform = format!("{} scale({:.2})", translate(below), 1.0 / server.scale);
+        shapes.push(term_tag::paint(term, words).with("transform", transform));
+    }
+    if let Some(term) = server.corner_term {
         let badge = vec![circle("badge", 12.0), text("number", 5.0, term.to_string())];
         shapes.push(group("generation", badge).with("transform", at_corner(Point::new(-36.0, -34.0))));
     }

@@ -6,7 +6,7 @@ use model::shop::Item;
 use super::message::{receipt, request_number};
 use crate::cluster::server_paint::{CROWN, timer_ring};
 use crate::graphics::geometry::Point;
-use crate::graphics::shape::{Shape, circle, group, path_shape, term_class, text, translate};
+use crate::graphics::shape::{Shape, circle, group, path_shape, rounded_square, term_class, text, translate};
 use crate::graphics::tile::Tile;
 use crate::playback::slider::Icon;
 
@@ -22,7 +22,7 @@ pub fn items() -> Vec<(String, Shape)> {
     let crown = path_shape("crown", CROWN);
     let timer =
         timer_ring().class("timer").with("stroke-dasharray", "70 30").with("transform", "scale(0.28)");
-    let term = group("generation", vec![circle("badge", 12.0), text("number", 5.0, "1")]);
+    let term = group("log-owner follower", vec![rounded_square("body", Point::default(), 12.0, 8.0)]);
     let on_stage = [
         ("leader", crown),
         ("timer", timer),

@@ -64,6 +64,7 @@ const STYLE_RULES: &[(&str, &str)] = &[
         "fill: none; stroke: var(--harm); stroke-width: 4; stroke-dasharray: 3 9; stroke-linecap: round",
     ),
     ("dead", "fill: none; stroke: var(--quiet); stroke-width: 3; stroke-linecap: round"),
+    ("plate", "fill: var(--page); stroke: var(--gen); stroke-width: 1.5"),
     ("older-dot", "fill: var(--quiet)"),
     ("older", "fill: var(--page); stroke: var(--edge); stroke-width: 1.5"),
     ("floor", "stroke-linejoin: round"),

@@ -6,6 +6,7 @@ use model::ids::Endpoint;
 
 use super::canvas::Canvas;
 use crate::cluster::server_paint::SERVER_HALF_SIZE;
+use crate::cluster::term_tag;
 use crate::cluster::{Face, ServerShape, server_paint};
 use crate::graphics::geometry::Point;
 use crate::graphics::label::{FONT, regular_width};
@@ -28,7 +29,8 @@ pub(super) fn shapes(canvas: &Canvas) -> Vec<ServerShape> {
         if !layout.panels.ring {
             shapes.push(ServerShape { is_isolated: is_isolated(frame, server.id), ..in_row(canvas, server) });
         } else if canvas.focus.is_story {
-            shapes.extend(ServerShape::with_eyes(frame, server, &layout.stage));
+            let shape = ServerShape::with_eyes(frame, server, &layout.stage);
+            shapes.extend(shape.map(|shape| term_tag::fitted(shape, frame, &layout.stage)));
         } else {
             shapes.extend(with_term(canvas, server));
         }
@@ -75,8 +77,8 @@ fn with_term(canvas: &Canvas, server: &Server) -> Option<ServerShape> {
 
     // If the body has no room for the term, a leader or a candidate wears it at its corner.
     let wears_term = face == Face::Plain && matches!(server.role, Role::Leader | Role::Candidate);
-    let shown_term = if wears_term { canvas.frame.known_term(server) } else { None };
-    Some(ServerShape { face, shown_term, ..ServerShape::with_status(canvas.frame, server, at, stage.scale) })
+    let corner_term = if wears_term { canvas.frame.known_term(server) } else { None };
+    Some(ServerShape { face, corner_term, ..ServerShape::with_status(canvas.frame, server, at, stage.scale) })
 }
 
 /// The letter with the most useful caption that fits below it.

@@ -10,7 +10,7 @@ use super::{center, customers, goods, strip};
 use crate::Scene;
 use crate::cluster::layout::{Form, Layout};
 use crate::cluster::message::Look;
-use crate::cluster::{PacketShape, Speech, barriers, floors, links, packet_shape, request_arrows};
+use crate::cluster::{PacketShape, Speech, barriers, floors, links, packet_shape, request_arrows, term_tag};
 
 pub(super) fn draw(frame: &Frame, layout: &Layout) -> Scene {
     let servers = super::servers(frame, layout);
@@ -32,6 +32,7 @@ pub(super) fn draw(frame: &Frame, layout: &Layout) -> Scene {
     let common =
         Scene { strips, shelves, prices, links: links(frame, layout), ..Scene::empty(frame, layout) };
 
+    let with_term = |server| term_tag::fitted(server, frame, layout);
     if let Some(evidence) = Evidence::of(frame, layout) {
         let bands = evidence.bands(&servers);
         return Scene {
@@ -39,7 +40,7 @@ pub(super) fn draw(frame: &Frame, layout: &Layout) -> Scene {
             bands,
             notes: evidence.notes(notes, &servers, layout),
             arrows: [arrows, evidence.arrows(layout)].concat(),
-            servers: servers.into_iter().map(|server| evidence.server(server)).collect(),
+            servers: servers.into_iter().map(|server| with_term(evidence.server(server))).collect(),
             clients: clients
                 .zip(&frame.clients)
                 .map(|(shape, client)| Evidence::customer(shape, client))
@@ -55,7 +56,7 @@ pub(super) fn draw(frame: &Frame, layout: &Layout) -> Scene {
         center: center::center(frame, layout, &packets)
             .filter(|center| emphasis.has_room_for(center, &notes)),
         packets: packets.into_iter().map(in_flight).collect(),
-        servers: servers.into_iter().map(|server| emphasis.server(server)).collect(),
+        servers: servers.into_iter().map(|server| with_term(emphasis.server(server))).collect(),
         clients: clients.collect(),
         arrows,
         notes,

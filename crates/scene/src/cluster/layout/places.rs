@@ -117,6 +117,13 @@ impl Layout {
             && is_clear(place, taken)
     }
 
+    /// True if this place overlaps another server than this one, or the crown that it may get.
+    pub(crate) fn others_overlap(&self, server: ServerId, place: Rect) -> bool {
+        let rooms = self.server_rooms();
+        let mut servers = self.servers.iter().zip(rooms.chunks(2));
+        servers.any(|(other, rooms)| other.id != server && !is_clear(place, rooms))
+    }
+
     /// True if no server or crown reaches into a reserved area.
     pub(super) fn servers_are_clear(&self) -> bool {
         let reserved = self.reserved();

@@ -325,7 +325,6 @@ impl Rows {
         let head = |server: ServerShape| ServerShape {
             face: if shared.is_wide() { server.face } else { Face::Plain },
             timer: None,
-            shown_term: None,
             speech: None,
             is_isolated: false,
             ..server

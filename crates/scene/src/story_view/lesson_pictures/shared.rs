@@ -35,6 +35,7 @@ impl Shared<'_> {
         servers(self.frame, self.layout).into_iter().map(move |server| ServerShape {
             timer: if has_election { server.timer } else { None },
             queue: 0,
+            shown_term: None,
             ..server
         })
     }

@@ -11,6 +11,7 @@ use model::frame::{EventKind, Fact, Frame, MessageKind, Packet, Role};
 use model::ids::ServerId;
 use model::words::Words;
 use scene::Scene;
+use scene::cluster::Face;
 use scene::cluster::layout::{Form, Layout, LessonPictureKind};
 use scene::cluster::majority::{Counted, Majority};
 use scene::cluster::{LinkKind, Speech};
@@ -119,7 +120,10 @@ impl Camera {
             || frame.servers.iter().filter(|server| server.role != Role::Down).map(|server| server.term);
         let shows_terms = self.shows(Part::Terms) && terms().min() != terms().max();
         for server in &mut scene.servers {
-            server.shown_term = (shows_terms && server.role != Role::Down).then_some(server.term);
+            server.shown_term = None;
+            if shows_terms && server.role != Role::Down {
+                server.face = Face::Term;
+            }
             if !self.shows(Part::Balances) {
                 server.speech = None;
             }

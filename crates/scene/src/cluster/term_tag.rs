@@ -1,0 +1,68 @@
+//! The tag "term 2" below a server. In the Story view, a bare number beside a server would read as a count of votes.
+
+use model::frame::{Frame, Role};
+use model::words::{Words, plain};
+
+use super::layout::Layout;
+use super::server_paint::SERVER_HALF_SIZE;
+use super::{Face, ServerShape};
+use crate::graphics::geometry::{Point, Rect};
+use crate::graphics::label::Label;
+use crate::graphics::ring::REACH;
+use crate::graphics::shape::{Shape, group, rectangle};
+use crate::text::labels::args;
+
+const HEIGHT: f64 = 22.0;
+const PADDING: f64 = 5.0;
+/// Enough for a term of two digits in every language.
+const WIDTH_MAX: f64 = 70.0;
+
+/// As in `stage.css`.
+const LEADER_SCALE: f64 = 1.28;
+
+/// From this scale on, a leader's body has room for the same words.
+const SCALE_FOR_CAPTION: f64 = 0.7;
+
+/// The distance from the middle of the server to that of its tag. It touches the body, or the timer around it.
+pub(crate) fn distance(server: &ServerShape) -> f64 {
+    let half_size = match server.role {
+        _ if server.timer.is_some() => REACH + 2.0,
+        Role::Leader => LEADER_SCALE * SERVER_HALF_SIZE,
+        _ => SERVER_HALF_SIZE,
+    };
+    half_size * server.scale + HEIGHT / 2.0 - 1.0
+}
+
+/// Keeps the server's tag only if it covers nothing. Otherwise a leader shows its term in place of its eyes.
+pub(crate) fn fitted(server: ServerShape, frame: &Frame, layout: &Layout) -> ServerShape {
+    if server.shown_term.is_none() || has_room(&server, frame, layout) {
+        return server;
+    }
+    let has_caption = server.role == Role::Leader && server.scale >= SCALE_FOR_CAPTION;
+    ServerShape { face: if has_caption { Face::Term } else { server.face }, shown_term: None, ..server }
+}
+
+fn has_room(server: &ServerShape, frame: &Frame, layout: &Layout) -> bool {
+    let has_clock_badge = server.lease_left.is_some() || server.clock_rate != Default::default();
+    let has_speech_below = server.speech.is_some() && server.inward.y > 0.0;
+    if has_clock_badge || has_speech_below || server.disk_hangs || !server.pile.is_empty() {
+        return false;
+    }
+
+    let tag = Rect::around(Point::new(server.at.x, server.at.y + distance(server)), WIDTH_MAX, HEIGHT);
+    let has_purchases = frame.servers.iter().flat_map(|it| &it.log).any(|entry| entry.item.is_some());
+    let covers_strip = has_purchases && layout.strips.iter().any(|(_, strip)| strip.overlaps(&tag));
+    let covers_server = layout.others_overlap(server.id, tag);
+    tag.left >= 0.0
+        && tag.right() <= layout.width
+        && tag.bottom() <= layout.height
+        && !covers_strip
+        && !covers_server
+}
+
+/// The tag around the origin.
+pub(crate) fn paint(term: u64, words: &Words) -> Shape {
+    let label = Label::new(words.fill("shop.term", &args([("term", plain(term))])), 0.0, 0.0).bold();
+    let paper = Rect::around(Point::default(), label.width() + 2.0 * PADDING, HEIGHT);
+    group("term-tag", vec![rectangle("plate", paper, 6.0), label.shape()])
+}
