@@ -484,7 +484,14 @@ const ANSWERS: &[(&str, &[&str])] = &[
     ("Will he get another sword?", &["He gets", "Cheolsu gets", "He cannot tell", "The shop says"]),
     (
         "Will Cheolsu pay twice?",
-        &["No. He", "No. Cheolsu", "Yes. Cheolsu paid", "He cannot tell", "The shop says"],
+        &[
+            "No. He",
+            "No. Cheolsu",
+            "No. #_ is paid once.",
+            "Yes. Cheolsu paid",
+            "He cannot tell",
+            "The shop says",
+        ],
     ),
     ("Does _’s request", &["Yes. The request", "_ has got no reply", "The shop says"]),
     (
@@ -511,7 +518,7 @@ fn answers_its_question(episode: &EpisodeView) -> bool {
         .iter()
         .filter(|(pattern, _)| matches(pattern, question).is_some())
         .flat_map(|(_, answers)| *answers);
-    own.chain(&["Too few", "Nobody can win", "_ paid", "A confirmed sale"])
+    own.chain(&["Too few", "No leader:", "Nobody can win", "_ paid", "A confirmed sale"])
         .any(|pattern| matches(pattern, &episode.takeaway).is_some())
 }
 
