@@ -49,9 +49,11 @@ const CHECKS = {
   }])),
   'lesson: high-water-mark': async () => {
     await open('en/high-water-mark/?speed=10');
+    for (const name of ['#switch', '#move-show', '#switch', '#move-tell', '#move-send', '#extra']) await press(name);
+    await until('the slider', () => document.getElementById('slider'));
     await pullSlider(3);
     await press('#move-final');
-    await until('an ending', () => document.querySelector('.dots .found'));
+    await until('three endings', () => document.querySelectorAll('.dots .found').length === 3);
   },
   'sandbox: the menu of a server, the timeline': async () => {
     await open('en/sandbox/?seed=7&at=6000&autoplay=0');

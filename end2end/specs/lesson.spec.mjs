@@ -218,7 +218,8 @@ test('an incident disables the commands of its panel, and the main button closes
 
 test('the Raft view of lesson 8 counts by log index, names no quorum, and has room for its slider', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
-  await Playground.open(page, 'en/high-water-mark/', { view: 'raft' });
+  await Playground.open(page, 'en/high-water-mark/', { view: 'raft', speed: 10 });
+  await play(page, [...LESSONS['high-water-mark'].slice(0, 2).flat(), 'extra'], HANDS.mouse);
   await expect(page.locator('.moves output')).toHaveText('3 of 5 servers have entry 7');
   await expect(page.locator('.stage .tally')).toHaveText('2 copies');
   expect((await page.locator('#slider').boundingBox()).width).toBeGreaterThan(100);
@@ -240,7 +241,7 @@ test('a lesson leads to its challenge', async ({ page }) => {
 test('while a chapter plays, the main button keeps its place and the focus, and skips', { tag: '@core' }, async ({ page }) => {
   // At this speed, the chapter would outlast the test.
   await Playground.open(page, 'en/generation-clock/', { speed: 0.01 });
-  const main = await page.locator('#move-ask-a').elementHandle();
+  const main = await page.locator('#move-return').elementHandle();
   const { x, y } = await main.boundingBox();
   await main.focus();
   // Timers fire in order, so on any machine the second click of a double press comes before the guard ends.

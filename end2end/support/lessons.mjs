@@ -14,7 +14,7 @@ const touch = servers => [...servers].map(server => ({ server }));
 /**
  * How to get to several endings, one try after the other. A step is the end of a button's id, or a server that
  * is touched, or sets a slider, or waits until something is in the picture. `main` waits until that move is the
- * main button. `again`, `switch` and `onward` come after an ending.
+ * main button. `again`, `switch`, `onward` and `extra` start another run.
  */
 export const LESSONS = {
   'single-server': [
@@ -29,12 +29,13 @@ export const LESSONS = {
   'leader-and-followers': [['at-once'], ['again', 'in-turn'], ['switch', 'at-once']],
   // One bet is enough here.
   heartbeat: [['crash', 'together'], ['again', 'crash', { server: 'B' }], ['switch', 'crash', 'together']],
-  'generation-clock': [[{ server: 'B' }], ['again', { server: 'A' }], ['switch', { server: 'A' }]],
+  'generation-clock': [[{ server: 'B' }], ['again', { server: 'A' }], ['switch', { server: 'A' }, { main: 'answer' }]],
   'majority-quorum': [
     ['start', { main: 'bought' }], ['onward', 'start', { main: 'bought' }], ['again', 'start', 'go'],
   ],
   'high-water-mark': [
-    [{ slide: 3 }, 'final'], ['again', { slide: 1 }, 'final'], ['again', { slide: 2 }, 'final'],
+    ['switch', { main: 'show' }], ['switch', { main: 'tell' }, { main: 'send' }],
+    ['extra', { slide: 3 }, 'final'], ['again', { slide: 1 }, 'final'], ['again', { slide: 2 }, 'final'],
     ['switch', { slide: 2 }, 'final'],
   ],
   'update-queue': [['twice'], ['again', 'buy', { see: '.client.happy' }, 'buy'], ['switch', 'twice']],
@@ -91,7 +92,7 @@ export async function play(page, steps, hand) {
       await hand.slide(page.locator('#slider'), step.slide);
     } else if (step.server) {
       await press(page.locator(`#server-${step.server}.asked`));
-    } else if (['again', 'switch', 'onward'].includes(step)) {
+    } else if (['again', 'switch', 'onward', 'extra'].includes(step)) {
       await press(page.locator(`#${step}`));
       await page.locator('#again').waitFor({ state: 'detached' });
     } else await press(page.locator(`#move-${step}`));

@@ -15,7 +15,8 @@ use scene::cluster::layout::LessonPictureKind;
 use scene::graphics::geometry::Rect;
 use scene::graphics::shape::units;
 use scene::story_view::lesson_pictures::bet::{self, QUEUE_POSITIONS};
-use scene::story_view::lesson_pictures::rows::{Chooser, servers_with_purchases};
+use scene::story_view::lesson_pictures::high_water::Chooser;
+use scene::story_view::lesson_pictures::rows::servers_with_purchases;
 use scene::text::labels::args;
 
 #[component]
@@ -24,7 +25,7 @@ pub fn LessonInput(store: Store, layout: Memo<Layout>) -> impl IntoView {
     let slider = frame_memo(store, |frame| frame.game.as_ref()?.slider.clone());
     let line_slider = move || {
         let slider = slider.get()?;
-        let has_rows = layout.read().lesson_picture == Some(LessonPictureKind::Rows);
+        let has_rows = layout.read().lesson_picture == Some(LessonPictureKind::HighWater);
         has_rows.then(|| view! { <LineSlider store layout slider/> })
     };
     view! {

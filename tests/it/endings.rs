@@ -25,10 +25,10 @@ fn stops_after_crash(mut screen: Screen, server: ServerId) -> Vec<Frame> {
     screen.press(Action::Commands(vec![Command::Crash { server }]));
     screen.press(Action::Pause);
     let mut stops = vec![screen.frame.clone()];
-    while let Some(press @ (Action::MakeMove(_) | Action::Play)) = screen.main_press()
+    while let Some(press @ (Action::MakeMove(_) | Action::Play | Action::Step)) = screen.main_press()
         && stops.len() < STOPS_MAX
     {
-        screen.press(press);
+        screen.press(if press == Action::Step { Action::Play } else { press });
         screen.press(Action::SkipToStop);
         stops.push(screen.frame.clone());
         if screen.frame.game.as_ref().is_some_and(|game| game.main_button.is_none()) {
@@ -46,12 +46,20 @@ fn told(frame: &Frame, words: &Words) -> String {
 fn claims(frame: &Frame) -> Vec<(String, bool)> {
     let facts = || frame.episode.iter().flat_map(|episode| &episode.lines).map(|line| &line.fact);
     let down = frame.server_ids().filter(|id| frame.is_down(*id)).count();
+    let refusers: usize = facts()
+        .map(|fact| if let Fact::RefusesOldTerm { servers, .. } = fact { servers.len() } else { 0 })
+        .sum();
     let mut claims = vec![
         ("survived two crashes".to_string(), down >= 2),
         ("told everyone".to_string(), down == 0),
         ("in its reply cache".to_string(), facts().any(|fact| matches!(fact, Fact::FindsInCache { .. }))),
         (" is the new leader".to_string(), frame.leader().is_some()),
         ("A tells her that the sword is sold out".to_string(), false),
+        ("The followers do not know yet".to_string(), down == 0),
+        ("Each follower has told".to_string(), down == 0),
+        ("Each follower applies".to_string(), down == 0),
+        ("B, C, D and E refuse".to_string(), refusers == 4),
+        ("The refusal made".to_string(), refusers > 0),
         ("{".to_string(), false),
     ];
     for id in frame.server_ids() {
@@ -83,6 +91,10 @@ fn claims(frame: &Frame) -> Vec<(String, bool)> {
             "measures its",
             "cannot reach",
             "has no lease",
+            "still thinks",
+            "has stored",
+            "has applied",
+            "has committed",
         ] {
             claims.push((format!("{id} {state}"), is_up));
         }

@@ -161,7 +161,7 @@ fn response_time_of_a_single_server_rises_steeply() {
 
 #[test]
 fn a_missing_ending_has_a_hint_that_fits_the_rule_in_force() {
-    use Hint::{Between, Chance, Earlier, Later, Left, Right, Switch, Wait};
+    use Hint::{Between, Chance, Earlier, Extra, Later, Left, Right, Switch, Wait};
     let hints = |lesson, is_switched| -> Vec<Hint> {
         let game = begin(lesson, is_switched, LessonId::SEED).frame().game.expect("a game");
         game.endings.into_iter().map(|ending| ending.hint).collect()
@@ -169,7 +169,10 @@ fn a_missing_ending_has_a_hint_that_fits_the_rule_in_force() {
     let press = |name: &str| Hint::Move(name.to_string());
     assert_eq!(hints(LessonId::WriteAheadLog, false), [Earlier, Between, Later, Switch]);
     assert_eq!(hints(LessonId::WriteAheadLog, true), [Switch, Switch, Switch, press("pull")]);
-    assert_eq!(hints(LessonId::HighWaterMark, false), [Right, Left, Between, Switch, Switch, press("ask-b")]);
+    assert_eq!(hints(LessonId::HighWaterMark, false), [Extra, Extra, Extra, Extra, Switch, press("tell")]);
+    let in_extra = Lesson::of(LessonId::HighWaterMark).game.endings[..4].iter();
+    let in_extra = in_extra.map(|ending| Lesson::of(LessonId::HighWaterMark).game.hint(ending, false, true));
+    assert_eq!(in_extra.collect::<Vec<_>>(), [Right, Left, Between, Switch]);
     assert_eq!(hints(LessonId::MajorityQuorum, false), [Earlier, Between, Later, Wait]);
     assert_eq!(
         hints(LessonId::Heartbeat, false),

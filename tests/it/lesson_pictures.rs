@@ -1,4 +1,4 @@
-//! Reads the pictures of lessons 1, 2, 3, 8 and 9 and the boss as a viewer would, and compares what they say with their runs.
+//! Reads the pictures of the lessons as a viewer would, and compares what they say with their runs.
 
 use driver::Driver;
 use lessons::Lesson;
@@ -6,8 +6,9 @@ use model::command::Command;
 use model::frame::{Frame, HostKind, Role};
 use model::ids::ServerId;
 use model::lesson::LessonId;
-use model::time::{Span, Time};
+use model::time::Time;
 use model::wire::{Part, Start, ToWorker};
+use player::Action;
 use scene::cluster::layout::{Form, Layout};
 use scene::graphics::shape::{Content, Shape, group};
 use scene::paint;
@@ -16,6 +17,7 @@ use scene::text::labels::grouped;
 use tests::{World, words};
 
 use crate::support::legibility::Findings;
+use crate::support::screen::Screen;
 
 /// The English picture of a frame.
 struct Picture(Shape);
@@ -228,21 +230,59 @@ fn a_crowd_takes_twenty_rounds_or_two() {
     }
 }
 
-#[test]
-fn each_mark_moves_when_the_heartbeat_with_its_number_arrives() {
-    let mut world = play(LessonId::HighWaterMark, "ask-b");
-    let ticks = |frame: &Frame| {
-        Picture::of(frame).parts("row").iter().map(|row| row.parts("seal").len()).collect::<Vec<_>>()
-    };
-    assert_eq!(ticks(&world.frame()), [4, 4, 4, 3, 2]);
-    Picture::of(&world.frame()).assert_says(&["high-water mark", "held back", "B said ₩90,000"]);
+/// The picture at each stop of a lesson's main path.
+fn main_path(lesson: LessonId) -> Vec<Picture> {
+    (0..).map_while(|stop| Screen::at_stop(lesson, stop)).map(|screen| Picture::of(&screen.frame)).collect()
+}
 
-    let at = world.frame().episode.expect("an episode").lines[1].at - Span::from_ms(1);
-    let frame = world.ask(ToWorker::Seek { at }).frame;
-    assert_eq!(ticks(&frame)[..2], [4, 2]);
-    let picture = Picture::of(&frame);
-    assert!(picture.parts("packet heartbeat").iter().any(|it| it.texts().contains(&"4".to_string())));
-    picture.assert_says(&["committed", "“up to 4”"]);
+#[test]
+fn a_follower_applies_only_what_the_heartbeat_has_announced() {
+    let screens = main_path(LessonId::HighWaterMark);
+    let ticks = |picture: &Picture| picture.parts("row").iter().map(|row| row.parts("seal").len()).collect();
+    let ticks: Vec<Vec<usize>> = screens.iter().map(ticks).collect();
+    let expected = [
+        [0, 2, 0, 0, 0],
+        [0, 5, 0, 0, 0],
+        [0, 5, 4, 3, 2],
+        [2, 2, 2, 2, 0],
+        [4, 2, 2, 2, 0],
+        [4, 4, 4, 3, 2],
+    ];
+    assert_eq!(ticks, expected);
+    let covered: Vec<usize> = screens.iter().map(|picture| picture.parts("cover").len()).collect();
+    assert_eq!(covered, [4, 4, 0, 0, 0, 0]);
+
+    screens[2].assert_says(&["B said “You have a sword”", "down"]);
+    screens[3].assert_says(&["What A counts", "3 copies", "only 2"]);
+    assert!(screens[4].texts_of("packet heartbeat").contains(&"4".to_string()));
+    assert_eq!(screens[5].texts_of("announcement"), ["4", "4", "4", "4", "heartbeat"]);
+    screens[5].assert_says(&["high-water mark: 4", "only 3", "B said “No sword yet”"]);
+}
+
+#[test]
+fn the_same_message_is_obeyed_without_terms_and_refused_with_them() {
+    let screens = main_path(LessonId::GenerationClock);
+    let middles: Vec<String> = screens.iter().map(|it| it.texts_of("announcement").join(", ")).collect();
+    assert_eq!(middles, ["", "term 1, obeyed", "", "term 1, refused", "“No: term 2”"]);
+    assert_eq!(screens[3].parts("no-entry").len(), 4);
+
+    let balances =
+        |picture: &Picture| picture.parts("balance").iter().map(|it| it.texts()[1].clone()).collect();
+    let balances: Vec<Vec<String>> = [0, 1, 4].map(|stop| balances(&screens[stop])).into();
+    assert_eq!(balances, [["₩50,000", "₩40,000"], ["₩30,000", "₩40,000"], ["₩40,000", "₩40,000"]]);
+}
+
+#[test]
+fn a_followers_answer_is_out_of_date_until_it_applies_the_purchase() {
+    let mut screen = Screen::at_stop(LessonId::LeaderAndFollowers, 3).expect("the last ending");
+    screen.press(Action::MakeMove("read".into()));
+    screen.press(Action::SkipToStop);
+    Picture::of(&screen.frame).assert_says(&["₩10,000: out of date", "Shield not applied yet", "₩5,000"]);
+
+    while screen.frame.servers[1].applied < screen.frame.servers[0].applied {
+        screen.press(Action::Step);
+    }
+    assert!(!Picture::of(&screen.frame).texts().concat().contains("not applied"));
 }
 
 #[test]
@@ -262,6 +302,7 @@ fn every_moment_of_every_ending_and_challenge_is_legible() {
         LessonId::SingleServer,
         LessonId::StatelessWebServers,
         LessonId::WriteAheadLog,
+        LessonId::GenerationClock,
         LessonId::HighWaterMark,
         LessonId::UpdateQueue,
         LessonId::Boss,

@@ -180,10 +180,10 @@ fn every_cluster_size_fits() {
 fn the_endings_of_lessons_4_to_10_keep_their_evidence_drawn() {
     let expected = [
         ["Sword at B: sold", "Sword at A: can’t pay"],
-        ["2 votes each", "B, C, E voted once"],
-        ["the old term 1", "A saw newer term 2"],
+        ["Each voted twice", "B, C, E voted once"],
+        ["obeyed", "“No: term 2”"],
         ["Nobody is in both", "C is in both"],
-        ["B: never committed", "held"],
+        ["B said “You have a sword”", "high-water mark: 4"],
         ["sold again", "refused"],
         ["B sold it again", "4 servers kept the reply"],
     ];

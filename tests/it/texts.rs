@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use lessons::{Game, Lesson};
+use lessons::{Game, Lesson, Offer};
 use model::command::Command;
 use model::rules::Rule;
 use model::wire::{Part, Start};
@@ -109,7 +109,9 @@ fn needed_by(game: &Game) -> Vec<String> {
     let mut names = vec!["opening".to_string(), "named".to_string()];
     let endings = game.endings.iter().map(|ending| format!("ending-{}", ending.name));
     names.extend(endings.flat_map(|key| [format!("{key}-more"), key]));
-    names.extend(game.moves.iter().map(|one| format!("move-{}", one.name)));
+    let offered = game.moves.iter().filter(|one| one.offer != Offer::Never);
+    names.extend(offered.map(|one| format!("move-{}", one.name)));
+    names.extend(game.moves.iter().any(|one| one.offer == Offer::InExtra).then(|| "to-extra".to_string()));
     if game.moves.iter().any(|one| !one.slider_values.is_empty()) {
         names.extend(["slider", "place"].map(str::to_string));
     }
@@ -165,8 +167,9 @@ fn lesson_texts_are_complete_and_short() {
                 || part.strip_suffix("-follow-up").is_some_and(|ending| needed.contains(ending))
                 || part.starts_with("sketch.")
                 || (part.starts_with("term-") && !needed.contains(part))
-                // Allow the variants of a task that explain a failed attempt.
+                // Allow the variants of a task that explain a failed attempt, and those of an ending.
                 || needed.iter().any(|key| key.contains(".task-") && part.starts_with(&format!("{key}-")))
+                || (!needed.contains(part) && needed.iter().any(|key| key.contains(".ending-") && part.starts_with(&format!("{key}-"))))
         };
         for lang in ["en", "ko"] {
             let words = words(lang);

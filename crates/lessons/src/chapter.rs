@@ -4,6 +4,8 @@
 //! A chapter only suggests moves. The user may make others, and the simulation decides how the run ends.
 //! Playback pauses at a chapter's *cues*, which determine what the main button does (`main_button.rs` in `driver`).
 
+use model::ids::ServerId;
+
 use super::Situation;
 
 pub struct Chapter {
@@ -17,17 +19,19 @@ pub struct Chapter {
     pub cues: &'static [Cue],
     /// The endings that complete the chapter. Without any, the main button leads on at once.
     pub endings: &'static [&'static str],
+    /// The server whose knowledge the picture shows now, instead of the whole truth.
+    pub viewpoint: fn(&Situation) -> Option<ServerId>,
 }
 
 impl Chapter {
     /// The run under the wrong rule with which a game starts.
     pub(crate) const fn failure(endings: &'static [&'static str], cues: &'static [Cue]) -> Chapter {
-        Chapter { name: "failure", is_switched: false, cues, endings }
+        Chapter { name: "failure", is_switched: false, cues, endings, viewpoint: |_| None }
     }
 
     /// The run with the game's rule switched on.
     pub const fn fix(endings: &'static [&'static str], cues: &'static [Cue]) -> Chapter {
-        Chapter { name: "fix", is_switched: true, cues, endings }
+        Chapter { name: "fix", is_switched: true, cues, endings, viewpoint: |_| None }
     }
 }
 

@@ -16,8 +16,8 @@ use model::shop::Item;
 use raft::shop::Outcome;
 use simulation::sim::Answer;
 
-use super::Situation;
 use super::helpers::{A, B, CHEOLSU};
+use super::{Situation, high_water_mark};
 
 /// The servers for each placeholder of the texts.
 pub type Names = Vec<(&'static str, Vec<ServerId>)>;
@@ -26,10 +26,41 @@ pub type Names = Vec<(&'static str, Vec<ServerId>)>;
 pub fn check(lesson: LessonId, ending: &str, now: &Situation, lines: &[EpisodeLine]) -> Option<Names> {
     match (lesson, ending) {
         (LessonId::LeaderAndFollowers, _) => deciders(ending, lines),
+        (LessonId::GenerationClock, "two-truths") if is_true(lesson, ending, now, lines) => misled(lines),
         (LessonId::MajorityQuorum, "too-early") => lost_copies(now),
         (LessonId::MajorityQuorum, "forever") => missing_copy(now),
         _ => is_true(lesson, ending, now, lines).then(Names::new),
     }
+}
+
+/// Names the texts that say more about this run than the ending's general ones.
+pub fn variant(
+    lesson: LessonId,
+    ending: &str,
+    now: &Situation,
+    lines: &[EpisodeLine],
+) -> Option<&'static str> {
+    match (lesson, ending) {
+        (LessonId::GenerationClock, "stepped-down") => is_deposed_by_refusal(lines).then_some("refused"),
+        (LessonId::HighWaterMark, "told") => high_water_mark::sword_waits(now.sim).then_some("waiting"),
+        _ => None,
+    }
+}
+
+/// Whether A has sent an order, was refused, and has only then stepped down.
+fn is_deposed_by_refusal(lines: &[EpisodeLine]) -> bool {
+    let mut facts = lines.iter().map(|line| &line.fact);
+    facts.any(|fact| matches!(fact, Fact::SendsInTerm { leader: A, .. }))
+        && facts.any(|fact| matches!(fact, Fact::RefusesOldTerm { sender: A, .. }))
+        && facts.any(|fact| matches!(fact, Fact::Deposed { server: A, .. }))
+}
+
+/// The followers that have deleted a sale for the old leader.
+fn misled(lines: &[EpisodeLine]) -> Option<Names> {
+    lines.iter().find_map(|line| match &line.fact {
+        Fact::Deletes { servers, term: 2.., .. } => Some(vec![("misled", servers.clone())]),
+        _ => None,
+    })
 }
 
 fn is_true(lesson: LessonId, ending: &str, now: &Situation, lines: &[EpisodeLine]) -> bool {

@@ -37,8 +37,13 @@ pub struct Game {
 impl Game {
     /// Returns a hint for reaching `ending`. `is_switched` says whether the lesson's rule is switched
     /// on.
-    pub fn hint(&self, ending: &Ending, is_switched: bool) -> Hint {
+    pub fn hint(&self, ending: &Ending, is_switched: bool, is_in_extra: bool) -> Hint {
         let Some(walkthrough) = ending.walkthrough else { return Hint::Chance };
+        let mut of_extra = self.moves.iter().filter(|one| one.offer == Offer::InExtra);
+        if !is_in_extra && of_extra.any(|one| walkthrough.split_whitespace().any(|word| one.has_choice(word)))
+        {
+            return Hint::Extra;
+        }
         if walkthrough.split_whitespace().any(|word| word == "switch") != is_switched {
             return Hint::Switch;
         }
@@ -81,12 +86,24 @@ pub struct Move {
     pub is_live: bool,
     /// Whether the move remains available after an ending, so that it can lead to another.
     pub outlasts_ending: bool,
+    pub offer: Offer,
     pub is_possible: fn(&Situation) -> bool,
     /// Whether the servers that the move relies on can play their part. If not, the page does not offer it. Playback
     /// pauses all the same, so that a saved run keeps its steps.
     pub has_its_servers: fn(&Situation) -> bool,
     /// Returns the steps that carry out the move. The number is the slider's value, or 0 for a button.
     pub steps: fn(&Sim, u32) -> Vec<LessonStep>,
+}
+
+/// Where the page offers a possible move. Playback pauses for it wherever it is possible, so that a saved run keeps
+/// its steps.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Offer {
+    InChapters,
+    /// Only in the *extra*, a run outside the chapters that a side button of the last ending starts.
+    InExtra,
+    /// Only walkthroughs make it, such as that of the class question.
+    Never,
 }
 
 impl Move {
@@ -97,6 +114,7 @@ impl Move {
         server: None,
         is_live: false,
         outlasts_ending: false,
+        offer: Offer::InChapters,
         is_possible: |_| true,
         has_its_servers: |_| true,
         steps: |_, _| Vec::new(),
@@ -158,6 +176,8 @@ pub struct Situation<'a> {
     pub sim: &'a Sim,
     /// The commands so far, including those of the opening.
     pub done: &'a [Timed],
+    /// The commands that are still to come.
+    pub later: &'a [Timed],
     pub promises: &'a Promises,
     pub ledger: &'a Ledger,
     /// Whether a game may end at its deciding event, before the cluster has settled. Not on a slide:

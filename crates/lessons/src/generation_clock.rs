@@ -1,10 +1,10 @@
-//! Lesson 6: generation clock. A partition leaves the cluster with two leaders, and the user picks which
-//! one receives an order. If servers ignore terms, their logs diverge; if they check them, the old
-//! leader steps down.
+//! Lesson 6: generation clock. A partition has left the cluster with two leaders. The old one is reconnected, and sends
+//! an order. If the servers ignore terms, they obey, and their logs diverge. If they check them, they refuse, and that
+//! deposes the old leader.
 
 use model::command::Command;
 use model::frame::ChallengeTask;
-use model::ids::{ClientId, Index, RequestNumber, ServerId};
+use model::ids::{ClientId, Endpoint, Index, RequestNumber, ServerId};
 use model::lesson::LessonId;
 use model::promise::PromiseId;
 use model::rules::{CheckQuorum, Rule, Rules, TermRule};
@@ -13,13 +13,16 @@ use model::sorted::SortedSet;
 use model::time::{Span, StoryClock};
 use raft::shop::Outcome;
 use raft::{Note, TimerKind};
-use simulation::sim::{Answer, Cause, Detail, Options, Sim, TraceEvent};
+use simulation::sim::{Answer, Cause, Detail, Flight, Options, Sim, TraceEvent};
 use std::cmp::Ordering;
 
 use super::game::{breaks, good_ending};
 use super::goal::task;
 use super::helpers::{A, B, C, CHEOLSU, D, E, buy_at, client_got_reply};
-use super::{Challenge, Chapter, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, led_by_a};
+use super::{
+    Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Offer, Question, Setup, Situation,
+    led_by_a,
+};
 
 /// The story clock reads 10:00 at time zero. One story minute lasts six simulated seconds.
 pub(super) const CLOCK: StoryClock = StoryClock { start_minute: 10 * 60, minute: Span::from_ms(6_000) };
@@ -36,28 +39,38 @@ pub(crate) const LESSON: Lesson = Lesson {
         switch: Some(Rule::TermRule(TermRule::Checked)),
         moves: &[
             Move {
-                name: "ask-a",
-                has_its_servers: |now| now.leads(A) && now.leads(B),
+                name: "return",
+                has_its_servers: has_both_leaders,
                 server: Some(A),
-                is_possible: |now| !has_asked(now, A) && !has_asked(now, B),
+                is_possible: has_not_ordered,
+                steps: |sim, _| reconnect_and_order(sim),
+                ..Move::BUTTON
+            },
+            Move {
+                name: "ask-a",
+                offer: Offer::Never,
+                is_possible: has_not_ordered,
                 steps: |sim, _| order(sim, A),
                 ..Move::BUTTON
             },
             Move {
                 name: "ask-b",
-                has_its_servers: |now| now.leads(A) && now.leads(B),
+                has_its_servers: has_both_leaders,
                 server: Some(B),
-                is_possible: |now| !has_asked(now, A) && !has_asked(now, B),
+                is_possible: has_not_ordered,
                 steps: |sim, _| order(sim, B),
                 ..Move::BUTTON
             },
         ],
         endings: &[
-            breaks(PromiseId::SameOrder, "two-truths", "ask-a"),
+            breaks(PromiseId::SameOrder, "two-truths", "return"),
             good_ending("lucky", "ask-b"),
-            good_ending("stepped-down", "switch ask-a"),
+            good_ending("stepped-down", "switch return"),
         ],
-        chapters: &[Chapter::failure(&["two-truths"], &[]), Chapter::fix(&["stepped-down"], &[])],
+        chapters: &[
+            Chapter::failure(&["two-truths"], &[]),
+            Chapter::fix(&["stepped-down"], &[Cue::resume("answer", is_refused_by_all)]),
+        ],
         ending,
         speed_percent: None,
     },
@@ -135,6 +148,32 @@ fn order(sim: &Sim, server: ServerId) -> Vec<LessonStep> {
     let minute = sim.now().ms() as u32 / CLOCK.minute.ms() as u32;
     let swords = LessonStep::Do(buy_at(server, Item::LegendarySword, 2));
     vec![swords, at(minute + 1), LessonStep::Do(Command::HealAll)]
+}
+
+/// At a whole second, A's append reaches the others before B's next heartbeat reaches A.
+fn reconnect_and_order(sim: &Sim) -> Vec<LessonStep> {
+    let second = (sim.now().round_up_to_ms().ms() as u64).next_multiple_of(1_000);
+    let swords = buy_at(A, Item::LegendarySword, 2);
+    vec![LessonStep::At(second as i64), LessonStep::Do(Command::HealAll), LessonStep::Do(swords)]
+}
+
+fn has_both_leaders(now: &Situation) -> bool {
+    now.leads(A) && now.leads(B)
+}
+
+fn has_not_ordered(now: &Situation) -> bool {
+    !has_asked(now, A) && !has_asked(now, B)
+}
+
+/// Whether A still leads, and a refusal from each other server is on its way to it.
+fn is_refused_by_all(now: &Situation) -> bool {
+    let is_refusal =
+        |flight: &Flight| flight.to == Endpoint::Server(A) && flight.content.granted() == Some(false);
+    let has_refused = |server| {
+        let mut flights = now.sim.network().flights().map(|(_, flight)| flight);
+        flights.any(|flight| flight.from == Endpoint::Server(server) && is_refusal(flight))
+    };
+    now.may_end_early && has_both_leaders(now) && [B, C, D, E].into_iter().all(has_refused)
 }
 
 /// Whether Cheolsu has ordered two swords from `server`.

@@ -72,9 +72,10 @@ pub(crate) const LESSON: Lesson = Lesson {
         chapters: &[
             Chapter {
                 name: "election",
-                is_switched: false,
-                cues: &[Cue::resume("watch", is_watching), Cue::resume("elect", may_bet)],
-                endings: &["elected", "missed", "guessed"],
+                ..Chapter::failure(
+                    &["elected", "missed", "guessed"],
+                    &[Cue::resume("watch", is_watching), Cue::resume("elect", may_bet)],
+                )
             },
             Chapter { is_switched: true, ..Chapter::failure(&["two-winners"], &[TOGETHER]) },
             Chapter {

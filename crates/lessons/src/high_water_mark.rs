@@ -1,5 +1,5 @@
 //! Lesson 8: high-water mark. Five purchases have reached different numbers of servers, and Cheolsu asks the
-//! follower that has all five. Off the main path, the user chooses how many to declare committed, and two servers fail.
+//! follower that has all five. In the extra, the user chooses how many to declare committed, and two servers fail.
 
 use model::command::Command;
 use model::frame::ChallengeTask;
@@ -18,7 +18,8 @@ use super::game::{bad_ending, breaks, good_ending};
 use super::goal::task;
 use super::helpers::{A, B, C, CHEOLSU, D, E, YEONGHUI, buy, client_got_reply, heartbeat_fired, rack_fails};
 use super::{
-    Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, led_by_a,
+    Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Offer, Question, Setup, Situation,
+    led_by_a,
 };
 
 pub(crate) const LESSON: Lesson = Lesson {
@@ -39,13 +40,28 @@ pub(crate) const LESSON: Lesson = Lesson {
                 name: "final",
                 has_its_servers: |now| now.leads(A),
                 slider_values: &[2, 3, 4, 5],
+                offer: Offer::InExtra,
                 is_possible: is_undecided,
                 steps: declare,
                 ..Move::BUTTON
             },
             Move {
+                name: "show",
+                has_its_servers: has_a_and_b,
+                is_possible: |now| is_undecided(now) && applies_early(now.sim),
+                steps: |_, _| [announce_and_read(), fail_after_read()].concat(),
+                ..Move::BUTTON
+            },
+            Move {
+                name: "tell",
+                has_its_servers: has_all_servers,
+                is_possible: |now| is_undecided(now) && !applies_early(now.sim),
+                steps: |_, _| announce_and_read(),
+                ..Move::BUTTON
+            },
+            Move {
                 name: "ask-b",
-                has_its_servers: |now| now.leads(A) && now.is_up(B),
+                offer: Offer::Never,
                 is_possible: is_undecided,
                 steps: ask_b,
                 ..Move::BUTTON
@@ -56,13 +72,26 @@ pub(crate) const LESSON: Lesson = Lesson {
             good_ending("stingy", "final-3"),
             good_ending("announced", "final-4"),
             breaks(PromiseId::SameOrder, "impatient", "switch final-4"),
-            bad_ending("shown", "switch ask-b"),
-            good_ending("told", "ask-b"),
+            bad_ending("shown", "switch show"),
+            good_ending("told", "tell"),
         ],
         chapters: &[
-            Chapter { name: "opening", ..Chapter::failure(&[], &[]) },
-            Chapter { is_switched: true, ..Chapter::failure(&["shown", "impatient"], ASK_B) },
-            Chapter { is_switched: false, ..Chapter::fix(&["told", "announced"], ASK_B) },
+            // A link stores no chapter, so a run of the fix opens in this one.
+            Chapter {
+                name: "opening",
+                viewpoint: |now| viewpoint(now, B, is_undecided(now)),
+                ..Chapter::failure(&[], &[Cue { has_its_servers: has_a_and_b, ..TELL }, SEND])
+            },
+            Chapter {
+                is_switched: true,
+                viewpoint: |now| viewpoint(now, B, true),
+                ..Chapter::failure(&["shown", "impatient"], &[Cue::press("show", |_| true)])
+            },
+            Chapter {
+                is_switched: false,
+                viewpoint: |now| viewpoint(now, A, is_undecided(now)),
+                ..Chapter::fix(&["told", "announced"], &[TELL, SEND])
+            },
         ],
         ending,
         speed_percent: None,
@@ -98,7 +127,8 @@ pub(crate) const LESSON: Lesson = Lesson {
 
 const MAJORITY: Command = Command::Rule(Rule::Quorum(Quorum::Majority));
 const READ_AT_B: Command = Command::View { client: CHEOLSU, server: Some(B) };
-const ASK_B: &[Cue] = &[Cue::press("ask-b", |_| true)];
+const TELL: Cue = Cue::press("tell", |_| true);
+const SEND: Cue = Cue { has_its_servers: has_all_servers, ..Cue::resume("send", only_a_knows) };
 
 /// Makes five purchases. As far as A knows, B has all five, C has four, D three and E two.
 fn opening() -> Vec<LessonStep> {
@@ -142,15 +172,63 @@ fn is_undecided(now: &Situation) -> bool {
     !has_declared(now) && !now.did(|command| *command == MAJORITY)
 }
 
-/// A commits what a majority has. The links heal just before a heartbeat, and Cheolsu reads from B. If B has shown too
-/// much, A then fails, and the others elect a leader without B.
+fn applies_early(sim: &Sim) -> bool {
+    sim.rules().commit_index == CommitIndexRule::ApplyOnAppend
+}
+
+fn has_a_and_b(now: &Situation) -> bool {
+    now.leads(A) && now.is_up(B)
+}
+
+fn has_all_servers(now: &Situation) -> bool {
+    now.leads(A) && [B, C, D, E].into_iter().all(|server| now.is_up(server))
+}
+
+/// A slide and a run with the handle always show all logs.
+fn viewpoint(now: &Situation, server: ServerId, is_due: bool) -> Option<ServerId> {
+    let mut commands = now.done.iter().chain(now.later);
+    let uses_handle = commands.any(|timed| matches!(timed.command, Command::DeclareFinal { .. }));
+    (is_due && now.may_end_early && !uses_handle && has_a_and_b(now)).then_some(server)
+}
+
+/// Whether A has committed four purchases, and its heartbeat is about to say so.
+fn only_a_knows(now: &Situation) -> bool {
+    let (Some(a), Some(b), Some(fourth)) = (now.sim.node(A), now.sim.node(B), sale(now.sim, A, 4)) else {
+        return false;
+    };
+    let has_healed = now.did(|command| *command == Command::HealAll) && !has_declared(now);
+    now.may_end_early && has_healed && a.commit_index() == fourth && b.commit_index() < fourth
+}
+
+/// Whether Cheolsu's sword has yet to reach a majority.
+pub(super) fn sword_waits(sim: &Sim) -> bool {
+    [A, B, C, D, E].into_iter().filter(|server| sale(sim, *server, 5).is_some()).count() < 3
+}
+
+/// Just before a heartbeat, A commits what a majority has, and the links heal. Then Cheolsu reads from B.
+fn announce_and_read() -> Vec<LessonStep> {
+    use LessonStep::{After, Do, Later};
+    let announce = [After(heartbeat_fired), Later(990), Do(MAJORITY), Do(Command::HealAll)];
+    [&announce[..], &[After(heartbeat_fired), Later(1), Do(READ_AT_B)]].concat()
+}
+
+/// A and B are cut off before the sword reaches another server. A fails once Cheolsu has B's answer.
+fn fail_after_read() -> Vec<LessonStep> {
+    use LessonStep::{Do, Later};
+    vec![Later(124), Do(split()), Later(77), Do(Command::Crash { server: A })]
+}
+
+fn split() -> Command {
+    Command::Partition { groups: vec![vec![A, B], vec![C, D, E]], customers: None }
+}
+
+/// The move of released versions, in which A commits a heartbeat earlier, and fails before Cheolsu has B's answer.
 fn ask_b(sim: &Sim, _: u32) -> Vec<LessonStep> {
     use LessonStep::{After, Do, Later};
     let mut steps = vec![Do(MAJORITY), After(heartbeat_fired), Later(990), Do(Command::HealAll)];
     steps.extend([After(heartbeat_fired), Later(1), Do(READ_AT_B)]);
-    if sim.rules().commit_index == CommitIndexRule::ApplyOnAppend {
-        let split = Command::Partition { groups: vec![vec![A, B], vec![C, D, E]], customers: None };
-        steps.extend([Later(124), Do(split), Do(Command::Crash { server: A })]);
+    if applies_early(sim) {
+        steps.extend([Later(124), Do(split()), Do(Command::Crash { server: A })]);
     }
     steps
 }
@@ -179,7 +257,7 @@ fn ending(now: &Situation) -> Option<&'static str> {
     if !has_declared(now) || now.is_up(A) {
         return None;
     }
-    if now.sim.rules().commit_index == CommitIndexRule::ApplyOnAppend {
+    if applies_early(now.sim) {
         return now.is_broken(PromiseId::SameOrder).then_some("impatient");
     }
     now.settled_leader()?;

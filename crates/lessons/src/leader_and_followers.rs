@@ -18,7 +18,9 @@ use simulation::sim::{Answer, Detail, Options, Sim, TraceEvent};
 use super::game::{breaks, good_ending};
 use super::goal::task;
 use super::helpers::{A, B, CHEOLSU, D, E, buy, client_got_reply};
-use super::{Challenge, Chapter, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, led_by_a};
+use super::{
+    Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, led_by_a,
+};
 
 pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::LeaderAndFollowers,
@@ -42,13 +44,25 @@ pub(crate) const LESSON: Lesson = Lesson {
                 steps: |_, _| vec![sword(), LessonStep::After(|sim, _| has_purchase(sim, D)), shield()],
                 ..Move::BUTTON
             },
+            Move {
+                name: "read",
+                is_live: true,
+                outlasts_ending: true,
+                has_its_servers: |now| now.leads(A) && now.is_up(B),
+                is_possible: |now| now.may_end_early && ending(now) == Some("ask-a") && !has_asked_b(now),
+                steps: |_, _| vec![LessonStep::Do(READ_AT_B)],
+                ..Move::BUTTON
+            },
         ],
         endings: &[
             breaks(PromiseId::SameOrder, "two-sold", "at-once"),
             good_ending("too-slow", "in-turn"),
             good_ending("ask-a", "switch at-once"),
         ],
-        chapters: &[Chapter::failure(&["two-sold"], &[]), Chapter::fix(&["ask-a"], &[])],
+        chapters: &[
+            Chapter::failure(&["two-sold"], &[]),
+            Chapter::fix(&["ask-a"], &[Cue::resume("read", has_answer_from_b)]),
+        ],
         ending,
         speed_percent: None,
     },
@@ -85,6 +99,8 @@ pub(crate) const LESSON: Lesson = Lesson {
     ],
 };
 
+const READ_AT_B: Command = Command::View { client: CHEOLSU, server: Some(B) };
+
 /// Cheolsu can afford only one item.
 fn poor_cheolsu() -> Setup {
     let options = Options { customers: 1, money: 10_000, ..Options::default() };
@@ -101,6 +117,16 @@ fn shield() -> LessonStep {
 
 fn has_not_bought(now: &Situation) -> bool {
     now.requests(CHEOLSU).is_empty()
+}
+
+fn has_asked_b(now: &Situation) -> bool {
+    now.did(|command| *command == READ_AT_B)
+}
+
+/// Playback pauses here, because B catches up a moment later.
+fn has_answer_from_b(now: &Situation) -> bool {
+    let has_answer = now.sim.clients().first().is_some_and(|client| client.last_view.is_some());
+    now.may_end_early && has_asked_b(now) && has_answer && ending(now).is_some()
 }
 
 /// Whether the server's log contains a purchase.

@@ -40,7 +40,7 @@ use simulation::sim::{Options, Sim, TraceEvent};
 use simulation::work::Budget;
 
 pub use chapter::{Chapter, Cue};
-pub use game::{Ending, Game, Move, Situation};
+pub use game::{Ending, Game, Move, Offer, Situation};
 pub use goal::Goal;
 pub use steps::{LessonStep, Resolved, resolve};
 

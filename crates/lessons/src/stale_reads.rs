@@ -106,7 +106,7 @@ pub(crate) const LESSON: Lesson = Lesson {
             good_ending("expired", "second drift cut buy read"),
         ],
         chapters: &[
-            Chapter { name: "speed", is_switched: false, cues: &[], endings: &["faster"] },
+            Chapter { name: "speed", ..Chapter::failure(&["faster"], &[]) },
             Chapter::failure(&["slow-clock"], &[Cue::press("slow", |_| true), STALE]),
             Chapter {
                 is_switched: false,

@@ -53,10 +53,21 @@ pub fn buttons(frame: &Frame, situation: Situation, slider_value: u32, words: &W
     let Some(game) = &frame.game else { return Buttons::default() };
     let lesson = Lesson { frame, game, situation, words };
 
-    let main = lesson.main_button();
     let mut others = lesson.move_buttons(slider_value);
-    if lesson.is_stuck() || (game.ending.is_some() && others.is_empty()) {
-        others.extend(lesson.other_tries());
+    let main = match &game.main_button {
+        Some(MainButton::Move(_)) if game.slider.is_some() => others.remove(0),
+        _ => lesson.main_button(),
+    };
+    others.extend(lesson.extra());
+
+    // A phone has room for one side button with words. The rule's switch takes that place once it is free.
+    let is_over = lesson.is_stuck() || (game.ending.is_some() && others.is_empty());
+    if is_over && game.switch.is_some() {
+        others.push(lesson.switch(Action::SwitchRule));
+    }
+    // An incident always ends the same way, so do not offer to play it again.
+    if (is_over || game.is_complete()) && !LessonId::INCIDENTS.contains(&game.lesson) {
+        others.push(lesson.again());
     }
     others.retain(|other| other.id != main.id);
     Buttons { main: Some(main), others, next_page: lesson.next_page() }
@@ -146,16 +157,8 @@ impl Lesson<'_> {
         buttons
     }
 
-    fn other_tries(&self) -> Vec<Button> {
-        let mut buttons = Vec::new();
-        if self.game.switch.is_some() {
-            buttons.push(self.switch(Action::SwitchRule));
-        }
-        // An incident always ends the same way, so do not offer to play it again.
-        if !LessonId::INCIDENTS.contains(&self.game.lesson) {
-            buttons.push(self.again());
-        }
-        buttons
+    fn extra(&self) -> Option<Button> {
+        Some(Button { id: "extra".to_string(), ..self.to_chapter("extra", self.game.extra.clone()?) })
     }
 
     /// The next lesson or, at the end of the course, the sandbox.

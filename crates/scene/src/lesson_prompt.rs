@@ -6,6 +6,7 @@ use model::lesson::LessonId;
 use model::time::Time;
 use model::words::{Args, Words, plain};
 
+use crate::story_view::lesson_pictures::high_water::committed_purchases;
 use crate::story_view::lesson_pictures::single_server::people;
 use crate::story_view::lesson_pictures::throughput;
 use crate::text::Wording;
@@ -38,10 +39,12 @@ pub(crate) fn without_follow_up(frame: &Frame, words: &Words) -> Option<Wording>
         });
     }
     if let Some(ending) = &game.ending {
-        return Some(Wording {
-            sentence: text(format!("ending-{ending}")),
-            explanation: text(format!("ending-{ending}-more")),
-        });
+        let of_ending = |part: &str| {
+            let of_variant = game.variant.as_ref().map(|variant| format!("ending-{ending}-{variant}{part}"));
+            let known = of_variant.filter(|name| words.get(&game.text_key(name)).is_some());
+            text(known.unwrap_or_else(|| format!("ending-{ending}{part}")))
+        };
+        return Some(Wording { sentence: of_ending(""), explanation: of_ending("-more") });
     }
     // Otherwise, the game offers another try only while too few servers run.
     if game.main_button == Some(MainButton::Again) {
@@ -58,7 +61,15 @@ pub(crate) fn without_follow_up(frame: &Frame, words: &Words) -> Option<Wording>
         words.get(&key).map(|_| words.fill(&key, &args))
     };
     let main = game.main_button.as_ref().and_then(MainButton::name);
-    let first = main.or(game.moves.first().map(String::as_str))?;
+    let opening = || Wording {
+        sentence: text("opening".to_string()),
+        explanation: optional_text("opening-more").unwrap_or_default(),
+    };
+    let of_slider = game.slider.as_ref().map(|slider| slider.name.as_str());
+    let Some(first) = of_slider.or(main).or(game.moves.first().map(String::as_str)) else {
+        // A chapter that only introduces the next one has no move.
+        return game.main_button.as_ref().and_then(MainButton::start).map(|_| opening());
+    };
     // The moves `go` and `add` stay on offer while their results play. Show no prompt during that time.
     let has_resumed = first == "go" && has_line_after(frame, game.last_command);
     let is_measuring = frame.load.is_some() && main.is_none() && game.commands > 0;
@@ -83,10 +94,7 @@ pub(crate) fn without_follow_up(frame: &Frame, words: &Words) -> Option<Wording>
     if has_begun(frame) && main.is_none() {
         return None;
     }
-    Some(Wording {
-        sentence: text("opening".to_string()),
-        explanation: optional_text("opening-more").unwrap_or_default(),
-    })
+    Some(opening())
 }
 
 /// The question that stands above a lesson's lines while it plays. An incident begins with its opening.
@@ -112,6 +120,7 @@ fn values(frame: &Frame, words: &Words) -> Args {
         ("server", plain(leader)),
         ("buyers", plain(grouped(buyers.into()))),
         ("line", plain(queue_length)),
+        ("mark", plain(committed_purchases(frame))),
     ]);
     args.extend(throughput::text_args(frame, words));
     for (name, servers) in frame.game.iter().flat_map(|game| &game.named_servers) {
@@ -146,6 +155,9 @@ mod tests {
             part: model::wire::Part::Game,
             chapter: None,
             main_button: None,
+            extra: None,
+            viewpoint: None,
+            variant: None,
             endings: Vec::new(),
             switch: None,
             moves: moves.iter().map(|name| name.to_string()).collect(),

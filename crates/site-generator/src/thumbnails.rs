@@ -6,8 +6,9 @@ use std::sync::OnceLock;
 
 use anyhow::{Result, anyhow, bail};
 use driver::Driver;
+use lessons::Lesson;
 use maud::{Markup, PreEscaped};
-use model::frame::{Entry, Frame, Role};
+use model::frame::{Entry, Frame, Packet, Role};
 use model::lesson::LessonId;
 use model::time::{Span, Time};
 use model::wire::{Start, ToWorker};
@@ -22,6 +23,7 @@ use scene::graphics::shape::{Content, Shape, group, path_shape, translate};
 use scene::graphics::tile::Tile;
 use scene::story_view::draw;
 use scene::story_view::lesson_pictures::rows::servers_with_purchases;
+use scene::story_view::lesson_pictures::two_leaders::no_entry_sign;
 use scene::{Scene, paint};
 
 const WIDTH: u32 = 210;
@@ -48,11 +50,13 @@ enum Motif {
     Question,
     /// The number of copies of the newest purchase, and the quorum.
     Copies,
+    /// The sign of a refusal, while one is in flight.
+    Refusal,
     /// The purchases in the leader's log, with a line at the commit index.
     Log,
 }
 
-use Motif::{Cheolsu, Copies, Log, Picture, Question, Server, Yeonghui};
+use Motif::{Cheolsu, Copies, Log, Picture, Question, Refusal, Server, Yeonghui};
 use scene::cluster::server_paint;
 
 /// The script of each thumbnail, in lesson order.
@@ -92,16 +96,16 @@ const SCRIPTS: [&[Shot]; LessonId::ALL.len()] = [
         ],
     }],
     &[Shot {
-        moves: &[],
-        until: |_| true,
-        figures: &[(Server(0), 56.0, 74.0, 0.88), (Server(1), 154.0, 74.0, 0.88)],
+        moves: &["return"],
+        until: |frame| frame.packets.iter().any(is_refusal),
+        figures: &[(Server(0), 42.0, 74.0, 0.8), (Refusal, 106.0, 74.0, 1.5), (Server(1), 166.0, 74.0, 0.8)],
     }],
     &[Shot {
         moves: &[],
         until: |frame| servers_with_purchases(frame, 1) > 2,
         figures: &[(Server(0), 105.0, 52.0, 0.68), (Copies, 105.0, 104.0, 1.0)],
     }],
-    &[Shot { moves: &[], until: |_| true, figures: &[(Log, 25.0, 62.0, 1.25)] }],
+    &[Shot { moves: &["tell"], until: |_| true, figures: &[(Log, 25.0, 62.0, 1.25)] }],
     &[Shot {
         moves: &["twice"],
         until: Frame::has_ended,
@@ -158,8 +162,7 @@ pub(crate) fn shapes(lesson: LessonId) -> Result<Vec<Shape>> {
 
 fn play(lesson: LessonId) -> Result<Vec<Shape>> {
     let mut run = Run { driver: Driver::new(), now: Time::ZERO };
-    let start = Start { lesson: Some(lesson), seed: LessonId::SEED, ..Start::default() };
-    let mut frame = run.send(ToWorker::Load(start));
+    let mut frame = run.send(ToWorker::Load(start(lesson)));
     let mut shapes = Vec::new();
     for shot in SCRIPTS[usize::from(lesson.number()) - 1] {
         for name in shot.moves {
@@ -173,6 +176,18 @@ fn play(lesson: LessonId) -> Result<Vec<Shape>> {
         shapes.extend(shot.figures.iter().filter_map(|figure| draw_figure(&frame, figure)));
     }
     Ok(shapes)
+}
+
+/// Lessons 6 and 8 show their fix, which is the last chapter. The others show their first.
+fn start(lesson: LessonId) -> Start {
+    let first = Start { lesson: Some(lesson), seed: LessonId::SEED, ..Start::default() };
+    if !matches!(lesson, LessonId::GenerationClock | LessonId::HighWaterMark) {
+        return first;
+    }
+    let game = &Lesson::of(lesson).game;
+    let last = game.chapters.len() - 1;
+    let rules = if game.chapters[last].is_switched { Vec::from_iter(game.switch) } else { Vec::new() };
+    Start { chapter: last as u8, rules, ..first }
 }
 
 struct Run {
@@ -235,10 +250,17 @@ fn draw_figure(frame: &Frame, (motif, x, y, scale): &Figure) -> Option<Shape> {
             ("packet".to_string(), if waits { bubble("?", 0.0) } else { Vec::new() })
         }
         Copies => ("copies".to_string(), vec![Majority::of_story(frame)?.sockets(WIDTH.into())]),
+        Refusal => {
+            ("refusal".to_string(), Vec::from_iter(frame.packets.iter().any(is_refusal).then(no_entry_sign)))
+        }
         Log => ("log".to_string(), log(frame)),
     };
     let placement = format!("{} scale({scale})", translate(Point::new(*x, *y)));
     Some(group(&class, shapes).with("transform", placement))
+}
+
+fn is_refusal(packet: &Packet) -> bool {
+    packet.granted == Some(false)
 }
 
 fn without_words(mut shape: Shape) -> Option<Shape> {
@@ -256,7 +278,9 @@ fn log(frame: &Frame) -> Vec<Shape> {
     let Some(leader) = frame.leader() else { return Vec::new() };
     let sold = leader.log.iter().filter(|entry| entry.item.is_some());
     let entry = |(nth, entry): (usize, &Entry)| {
-        Tile::of(leader, entry).square(28.0).at(Point::new(32.0 * nth as f64, 0.0))
+        // As in the lesson, only the newest purchase shows its item.
+        let item = if entry.index == leader.last_index { entry.item } else { None };
+        Tile { item, ..Tile::of(leader, entry) }.square(28.0).at(Point::new(32.0 * nth as f64, 0.0))
     };
     let committed = sold.clone().filter(|entry| entry.index <= leader.commit_index).count();
     let line = path_shape("water-mark", "M0 -32 V32")

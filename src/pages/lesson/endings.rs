@@ -36,6 +36,7 @@ fn EndingDot(store: Store, ending: Ending) -> impl IntoView {
         let text = hint.with_value(|hint| {
             let name = match hint {
                 Hint::Move(name) => game_text(store, &format!("move-{name}")),
+                Hint::Extra => game_text(store, "to-extra"),
                 _ => switch_label(store),
             };
             store.fill(&format!("hint.{}", <&str>::from(hint)), &args([("name", plain(name))]))

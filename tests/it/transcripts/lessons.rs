@@ -19,6 +19,7 @@ const STOPS_MAX: usize = 30;
 fn the_lessons_are_up_to_date() {
     let mut transcript = of_lessons(LessonId::ALL);
     election_without_majority(&mut transcript);
+    handle_of_the_mark(&mut transcript);
     transcript.compare("lessons");
 }
 
@@ -84,6 +85,20 @@ fn election_without_majority(transcript: &mut Transcript) {
     transcript.play(&mut screen, Action::Play);
     transcript.press("Restart (D)");
     transcript.play(&mut screen, Action::Command(Restart { server: id('D') }));
+}
+
+/// The endings of lesson 8's extra, of which the last has the wrong rule.
+fn handle_of_the_mark(transcript: &mut Transcript) {
+    let mut screen = Screen::at_stop(LessonId::HighWaterMark, 5).expect("the last ending");
+    let extra = Action::LoadChapter(screen.frame.game.clone().and_then(|game| game.extra).expect("an extra"));
+    let runs = [(extra, 3), (Action::PlayAgain, 5), (Action::PlayAgain, 4), (Action::SwitchRule, 4)];
+    transcript.begin_case("high-water-mark, with the handle");
+    for (start, mark) in runs {
+        for press in [start, Action::MakeMove(format!("final-{mark}"))] {
+            transcript.press(&label(&press, &screen));
+            transcript.play(&mut screen, press);
+        }
+    }
 }
 
 impl Transcript {

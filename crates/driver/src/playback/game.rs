@@ -2,9 +2,9 @@
 //! player's moves, and reports which ending was reached.
 
 use lessons::claims::{self, Names};
-use lessons::{Game, Lesson, Move, Resolved, Situation, resolve};
+use lessons::{Game, Lesson, Move, Offer, Resolved, Situation, resolve};
 use model::command::Refusal;
-use model::frame::{self, Slider, Stride};
+use model::frame::{self, EpisodeLine, Slider, Stride};
 use model::time::{Span, Time};
 use model::wire::{Part, Start};
 use narration::episode::Episodes;
@@ -22,6 +22,7 @@ impl Driver {
         Situation {
             sim,
             done: &self.commands[..*commands_done],
+            later: &self.commands[*commands_done..],
             promises,
             ledger,
             may_end_early: !self.is_slide,
@@ -45,10 +46,11 @@ impl Driver {
         }
     }
 
-    /// The possible moves that the page shows. An ending withdraws most of them.
+    /// The possible moves that the page offers. An ending withdraws most of them.
     pub(super) fn offered_moves(&self) -> impl Iterator<Item = &'static Move> {
         let has_ended = self.ending().is_some();
-        self.possible_moves().filter(move |chosen| chosen.outlasts_ending || !has_ended)
+        let offer = if self.is_in_extra() { Offer::InExtra } else { Offer::InChapters };
+        self.possible_moves().filter(move |it| it.offer == offer && (it.outlasts_ending || !has_ended))
     }
 
     /// Whether a move with this name is possible now.
@@ -62,8 +64,15 @@ impl Driver {
 
     /// `None` without an ending, or if its texts are not true of the run.
     pub(super) fn names_of_ending(&self) -> Option<Names> {
-        let lines = self.run.episodes.as_ref().map(Episodes::lines).unwrap_or_default();
-        claims::check(self.start.lesson?, self.ending()?, &self.situation(), lines)
+        claims::check(self.start.lesson?, self.ending()?, &self.situation(), self.episode_lines())
+    }
+
+    fn variant_of_ending(&self) -> Option<&'static str> {
+        claims::variant(self.start.lesson?, self.ending()?, &self.situation(), self.episode_lines())
+    }
+
+    fn episode_lines(&self) -> &[EpisodeLine] {
+        self.run.episodes.as_ref().map(Episodes::lines).unwrap_or_default()
     }
 
     /// Whether the game has ended with a broken promise.
@@ -77,7 +86,11 @@ impl Driver {
         let game = self.game()?;
         let ending = self.ending().map(str::to_string);
         let now = self.situation();
-        let moves: Vec<&Move> = self.offered_moves().filter(|one| (one.has_its_servers)(&now)).collect();
+        let chapter = self.chapter().map(|(_, chapter)| chapter);
+        // A chapter without endings only introduces the next one.
+        let has_moves = chapter.is_none_or(|chapter| !chapter.endings.is_empty());
+        let moves: Vec<&Move> =
+            self.offered_moves().filter(|one| has_moves && (one.has_its_servers)(&now)).collect();
         let names = self.names_of_ending().unwrap_or_default();
         let slider = moves.iter().find(|chosen| !chosen.slider_values.is_empty());
         let slider = slider
@@ -85,13 +98,15 @@ impl Driver {
         let is_switched = self.is_switched(game);
         let endings = game.endings.iter().map(|ending| frame::Ending {
             name: ending.name.to_string(),
-            hint: game.hint(ending, is_switched),
+            hint: game.hint(ending, is_switched, self.is_in_extra()),
         });
         Some(frame::Game {
             lesson: self.start.lesson?,
             part: self.start.part,
-            chapter: self.chapter().map(|(_, chapter)| chapter.name.to_string()),
+            chapter: chapter.map(|chapter| chapter.name.to_string()),
             main_button: self.main_button(),
+            extra: self.extra(),
+            viewpoint: chapter.and_then(|chapter| (chapter.viewpoint)(&now)),
             endings: endings.collect(),
             switch: game.switch,
             commands: self.run.commands_done,
@@ -104,6 +119,7 @@ impl Driver {
                 .collect(),
             slider,
             ending,
+            variant: self.variant_of_ending().map(str::to_string),
             named_servers: names.into_iter().map(|(name, servers)| (name.to_string(), servers)).collect(),
             is_off_course: self.is_off_course(),
             speed_percent: game.speed_percent.map(|speed| speed(&now)),

@@ -1,22 +1,39 @@
 //! Determines what a lesson's main button does now, from the game's chapters and the state of the run.
 
-use lessons::{Chapter, Cue, Game, Lesson};
+use lessons::{Chapter, Cue, Game, Lesson, Offer};
 use model::frame::MainButton;
 use model::wire::{Part, Start};
 
 use super::Driver;
+
+/// `Start::chapter` of a game's extra.
+const EXTRA: u8 = u8::MAX;
 
 impl Driver {
     /// The chapter that is being played, with its index. A link does not store it and the user can switch the
     /// rule at any ending, so the rule and the ending take precedence over `Start::chapter`.
     pub(super) fn chapter(&self) -> Option<(usize, &'static Chapter)> {
         let (game, ending) = (self.game()?, self.ending());
+        if self.is_in_extra() && ending.is_none() {
+            return None;
+        }
         let is_switched = self.is_switched(game);
         let candidates = game.chapters.iter().enumerate().filter(|(_, one)| one.is_switched == is_switched);
         candidates.min_by_key(|(index, chapter)| {
             let is_complete = ending.is_some_and(|ending| chapter.endings.contains(&ending));
             (!is_complete, *index != usize::from(self.start.chapter))
         })
+    }
+
+    pub(super) fn is_in_extra(&self) -> bool {
+        self.start.chapter == EXTRA
+    }
+
+    /// The start of the game's extra, once its chapters are over.
+    pub(super) fn extra(&self) -> Option<Box<Start>> {
+        let has_extra = self.game()?.moves.iter().any(|one| one.offer == Offer::InExtra);
+        let is_due = has_extra && !self.is_in_extra() && self.main_button() == Some(MainButton::Explanation);
+        is_due.then(|| Box::new(Start { chapter: EXTRA, ..self.start.without_commands() }))
     }
 
     pub(super) fn is_switched(&self, game: &Game) -> bool {

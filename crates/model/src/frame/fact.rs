@@ -29,10 +29,16 @@ pub enum Fact {
     Detour { down: ServerId, leader: ServerId },
     /// The leader has appended a purchase, and not committed it yet.
     Copies { leader: ServerId, reach: Reach },
+    /// The same in the lesson on terms, where the message's term matters.
+    SendsInTerm { leader: ServerId, term: u64 },
     /// The leader has committed the purchase at `index`, and counts `have` copies on `of` servers: those of the
     /// `holders`. Under a wrong rule, that is not safe, and fewer may be saved on disk. The purchase is `named` if
     /// the lines before this one are not about it.
     Commits { leader: ServerId, index: u64, have: u8, of: u8, holders: Vec<ServerId>, is_saved: bool, is_safe: bool, named: Option<(ClientId, (Item, u32))> },
+    /// The followers hear that this many purchases are committed.
+    AnnouncesMark { leader: ServerId, purchases: u64 },
+    /// A read in the lesson that asks only whether the account has a sword.
+    ShowsSword { server: ServerId, client: ClientId, has_sword: bool },
     /// Followers apply a committed purchase.
     FollowersApply { servers: Vec<ServerId>, saves_reply: bool },
     /// A client gets the reply to a purchase. It `is_cached` if a retry has found it in a reply cache. In a lesson,
@@ -193,6 +199,7 @@ impl Fact {
             | Fact::AccountChanges { client, .. }
             | Fact::GivesUp { client }
             | Fact::ShowsOld { client, .. }
+            | Fact::ShowsSword { client, .. }
             | Fact::FindsInCache { client, .. }
             | Fact::ChargesAgain { client }
             | Fact::SaleLost { client, .. }

@@ -36,6 +36,7 @@ use crate::rules::{Rule, Rules};
 use crate::shop::{Item, Prices, ReadTarget};
 use crate::start::Part;
 use crate::time::{Span, StoryClock, Time};
+use crate::wire::Start;
 use crate::words::Args;
 use recording::Recorded;
 use std::borrow::Cow;
@@ -268,6 +269,10 @@ pub struct Game {
     pub chapter: Option<String>,
     /// Absent while the run plays towards the next decision.
     pub main_button: Option<MainButton>,
+    /// The run outside the chapters that a side button of the last ending starts.
+    pub extra: Option<Box<Start>>,
+    /// The server whose knowledge the picture shows, instead of the whole truth.
+    pub viewpoint: Option<ServerId>,
     pub endings: Vec<Ending>,
     /// A rule that the user may switch on after reaching the first ending.
     pub switch: Option<Rule>,
@@ -285,6 +290,8 @@ pub struct Game {
     pub waits: bool,
     /// The name of the ending that was reached.
     pub ending: Option<String>,
+    /// Selects other texts for the ending, where they exist: `ending-<name>-<variant>`.
+    pub variant: Option<String>,
     /// The servers that the ending's texts name, by placeholder.
     pub named_servers: Vec<(String, Vec<ServerId>)>,
     /// The user's own actions have made the ending's texts false, or the next move pointless.
@@ -330,6 +337,8 @@ pub enum Hint {
     Chance,
     /// Under the other rule.
     Switch,
+    /// In the game's extra.
+    Extra,
     /// Without any move.
     Wait,
     /// With this move.

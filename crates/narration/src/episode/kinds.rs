@@ -8,7 +8,7 @@ use model::wire::Part;
 /// The kind under which a fact is listed. It is usually that of the event's line.
 pub(super) fn of_fact(fact: &Fact, of_line: EventKind) -> EventKind {
     match fact {
-        Fact::Copies { .. } => Appends,
+        Fact::Copies { .. } | Fact::SendsInTerm { .. } => Appends,
         Fact::Commits { .. } | Fact::ChargesAgain { .. } | Fact::ChargesAsNew { .. } => Commits,
         Fact::LosesReply { .. } => Drop,
         Fact::FindsInCache { .. } | Fact::AnswersRetry { .. } => AnswersFromCache,
@@ -33,11 +33,11 @@ pub(super) fn of_lesson(lesson: LessonId, part: Part) -> &'static [EventKind] {
     match lesson {
         LessonId::SingleServer | LessonId::StatelessWebServers => &[],
         LessonId::WriteAheadLog => &[Complete, Recovers, Crash, Start, Applies, OverwritesInPlace, Learns, Buy],
-        LessonId::LeaderAndFollowers => &[Learns, Redirects, Buy],
+        LessonId::LeaderAndFollowers => &[Learns, Redirects, Buy, Sees],
         LessonId::Heartbeat => &[Leads, Votes, RefusesVote, Campaigns, Crash],
         LessonId::GenerationClock => &[RejectsOldTerm, StepsDown, Learns, HealAll, Appends, Truncates],
         LessonId::MajorityQuorum => &[Leads, RefusesVote, Commits, Crash, GivesUp, Learns],
-        LessonId::HighWaterMark => &[Leads, Commits, LearnsCommitIndex, Crash, Sees],
+        LessonId::HighWaterMark => &[Leads, Commits, LearnsCommitIndex, Partition, Crash, Sees],
         LessonId::UpdateQueue if part == Part::SecondGame => &[Learns, Burst, Crash, Leads],
         LessonId::UpdateQueue => &[Learns, DecidesBeforeWriting, Queues, Buy],
         LessonId::IdempotentReceiver => &[AnswersFromCache, Commits, Leads, Crash, Drop, Applies, Retry, TriesAgain, Redirects],

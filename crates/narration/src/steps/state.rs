@@ -92,6 +92,9 @@ pub(crate) fn is_true(sim: &Sim, fact: &Fact) -> bool {
         | Fact::RequestLost { .. }
         | Fact::Redirects { .. }
         | Fact::Detour { .. }
+        | Fact::SendsInTerm { .. }
+        | Fact::AnnouncesMark { .. }
+        | Fact::ShowsSword { .. }
         | Fact::FollowersApply { .. }
         | Fact::Tells { .. }
         | Fact::Served { .. }

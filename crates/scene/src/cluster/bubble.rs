@@ -18,6 +18,10 @@ impl Speech {
                 "client.sees-old",
                 &args([("server", plain(server)), ("money", plain(money(*won, words)))]),
             ),
+            Speech::Sword { server, has_sword } => {
+                let key = if *has_sword { "client.sees-sword" } else { "client.sees-no-sword" };
+                words.fill(key, &args([("server", plain(server))]))
+            }
             Speech::Wait(us) => words.fill("say.it-takes", &args([("time", plain(duration(*us, words)))])),
             Speech::Left(swords) => {
                 words.fill("say.answer-stock", &args([("count", plain(grouped(*swords)))]))

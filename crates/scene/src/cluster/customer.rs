@@ -29,8 +29,9 @@ pub struct ClientShape {
     /// The result of the customer's last read, if any.
     pub view: Option<ViewShape>,
     pub speech: Option<Speech>,
-    /// False in the first lesson, which is not about money.
+    /// False in the lessons that are not about his money, or show it elsewhere.
     pub shows_balance: bool,
+    pub shows_items: bool,
     /// True if the balance may be outdated, because the newest request has had no reply.
     pub is_unsure: bool,
     /// True if the current line of an episode is not about the customer.
@@ -45,6 +46,7 @@ pub fn shape(frame: &Frame, client: &Client, layout: &Layout) -> Option<ClientSh
         mood: Mood::of(frame, client),
         account: if frame.load.is_some() { newest_order(client) } else { client.account.clone() },
         shows_balance: true,
+        shows_items: true,
         is_unsure: client.requests.first().is_some_and(|request| request.answer == Some(Answer::Unknown)),
         is_dimmed: false,
         requests: client.requests.clone(),
@@ -91,7 +93,7 @@ fn in_a_corner(client: &ClientShape, scale: f64, words: &Words) -> Vec<Shape> {
     let balance = labels::money(client.account.money, words) + if client.is_unsure { "?" } else { "" };
     let balance = line(balance, if has_name { below + size } else { below }).size(size).class("money");
     shapes.extend(client.shows_balance.then(|| balance.shape()));
-    shapes.push(inventory(client, scale, words));
+    shapes.extend(client.shows_items.then(|| inventory(client, scale, words)));
     shapes.extend(client.speech.as_ref().map(|speech| {
         let text = speech.text(words);
         let at = Point::new(facing * (112.0 * scale + 1.0 + bubble_half_width(&text)), 6.0 + 17.0 * scale);

@@ -13,6 +13,8 @@ pub enum Speech {
     Balance(i64),
     /// The balance that a customer has read at a server.
     Read { server: ServerId, won: i64 },
+    /// Whether the account that a customer has read at a server has a sword.
+    Sword { server: ServerId, has_sword: bool },
     /// How long a purchase takes, in microseconds.
     Wait(u64),
     /// The swords in stock that a customer has read at a server.

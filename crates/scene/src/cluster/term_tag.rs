@@ -12,13 +12,16 @@ use crate::graphics::ring::REACH;
 use crate::graphics::shape::{Shape, group, rectangle};
 use crate::text::labels::args;
 
-const HEIGHT: f64 = 22.0;
+const HEIGHT: f64 = 20.0;
 const PADDING: f64 = 5.0;
 /// Enough for a term of two digits in every language.
 const WIDTH_MAX: f64 = 70.0;
 
 /// As in `stage.css`.
 const LEADER_SCALE: f64 = 1.28;
+
+/// The empty part of a leader's body below its letter. The tag lies on it.
+const LEADERS_CHIN: f64 = 6.5;
 
 /// From this scale on, a leader's body has room for the same words.
 const SCALE_FOR_CAPTION: f64 = 0.7;
@@ -27,7 +30,7 @@ const SCALE_FOR_CAPTION: f64 = 0.7;
 pub(crate) fn distance(server: &ServerShape) -> f64 {
     let half_size = match server.role {
         _ if server.timer.is_some() => REACH + 2.0,
-        Role::Leader => LEADER_SCALE * SERVER_HALF_SIZE,
+        Role::Leader => LEADER_SCALE * SERVER_HALF_SIZE - LEADERS_CHIN,
         _ => SERVER_HALF_SIZE,
     };
     half_size * server.scale + HEIGHT / 2.0 - 1.0

@@ -34,15 +34,19 @@ impl Tile {
 
     /// A square around the origin that shows the item. Any other entry is a plain tile.
     pub fn square(self, side: f64) -> Shape {
-        let icons = match self.item {
+        self.with_content(side, side, self.icons(side))
+    }
+
+    /// The content of that square.
+    pub(crate) fn icons(self, side: f64) -> Vec<Shape> {
+        match self.item {
             Some(item) if self.is_several => Vec::from(
                 [-0.15, 0.15]
                     .map(|aside| draw_item(item, Point::new(aside * side, aside * side), 0.56 * side)),
             ),
             Some(item) => vec![draw_item(item, Point::default(), 0.7 * side)],
             None => Vec::new(),
-        };
-        self.with_content(side, side, icons)
+        }
     }
 
     /// A rectangle around the origin.

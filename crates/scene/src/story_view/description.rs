@@ -18,5 +18,8 @@ pub fn describe_story(frame: &Frame, scene: &Scene, words: &Words) -> Vec<String
     sentences.extend(scene.prices.iter().map(|prices| prices.describe(words)));
     let is_shown = |client: &&Client| scene.clients.iter().any(|it| it.id == client.id && it.shows_balance);
     sentences.extend(frame.clients.iter().filter(is_shown).map(|client| of_customer(client, words)));
+    // A customer without a balance still has what a server has told him.
+    let others = scene.clients.iter().filter(|client| !client.shows_balance);
+    sentences.extend(others.filter_map(|client| Some(client.speech.as_ref()?.text(words))));
     sentences
 }

@@ -264,7 +264,7 @@ fn name_place(layout: &Layout, strip: Rect, receipt: Point, scale: f64) -> Optio
 }
 
 /// The last purchase that a server has deleted. It stays drawn while it is the newest line, and at an ending.
-fn deleted(frame: &Frame, server: ServerId) -> Option<Tile> {
+pub(super) fn deleted(frame: &Frame, server: ServerId) -> Option<Tile> {
     let lines = frame.episode.as_ref()?.lines.iter().rev();
     lines.take(if frame.has_ended() { usize::MAX } else { 1 }).find_map(|line| match &line.fact {
         Fact::Deletes { servers, term, trades, .. } if servers.contains(&server) => {

@@ -63,6 +63,7 @@ pub(super) fn text_name(fact: &Fact) -> &'static str {
         Fact::ShowsOld { latest: Some(Reading::SwordsInStock(_)), .. } => "shows-stale-stock",
         Fact::ShowsOld { latest: Some(_), .. } => "shows-stale-balance",
         Fact::ShowsOld { value: Reading::SwordsInStock(_), .. } => "shows-old-stock",
+        Fact::ShowsSword { has_sword: false, .. } => "shows-no-sword",
         Fact::SaleLost { winner: Some(_), .. } => "wins-without-sale",
         Fact::SaleLost { newer_leader: Some(_), .. } => "leader-lacks-sale",
         Fact::Crashes { ref servers, has_led: true } if servers.len() == 1 => "leader-crashes",
@@ -199,7 +200,11 @@ pub(super) fn values(fact: &Fact, letter: fn(ServerId) -> String, words: &Words)
         Fact::Detour { down: server, leader: second }
         | Fact::VotesTwice { server, candidate: second }
         | Fact::VotesForNewer { server, candidate: second } => args([at(server), other(second)]),
-        Fact::Deposed { server, term } => args([at(server), ("term", plain(term))]),
+        Fact::Deposed { server, term } | Fact::SendsInTerm { leader: server, term } => {
+            args([at(server), ("term", plain(term))])
+        }
+        Fact::AnnouncesMark { leader, purchases } => args([at(leader), ("count", plain(purchases))]),
+        Fact::ShowsSword { server, client, .. } => args([at(server), name(client)]),
         Fact::Copies { leader, .. }
         | Fact::PostponesChange { leader }
         | Fact::Silence { leader }

@@ -3,7 +3,7 @@
 
 use anyhow::Result;
 use driver::Driver;
-use model::frame::{Frame, Role};
+use model::frame::{Frame, Game, Role};
 use model::lesson::LessonId;
 use model::time::{Span, Time};
 use model::wire::{Start, ToWorker};
@@ -69,7 +69,9 @@ pub(super) fn premise_frame(lesson: LessonId, run: &mut Driver, end: Time) -> Re
 
 /// The frame that a question asks about, or else that of its answer.
 pub(super) fn scene(frame: &Frame, is_answer: bool) -> Scene {
-    let scene = draw(frame, &Layout::of(frame, Form::Narrow));
+    // A slide shows the whole cluster, and not what one server knows.
+    let game = frame.game.clone().map(|game| Game { viewpoint: None, ..game });
+    let scene = draw(&Frame { game, ..frame.clone() }, &Layout::of(frame, Form::Narrow));
     // Messages would distract, and the notes could give the answer away.
     Scene { notes: if is_answer { scene.notes.clone() } else { Vec::new() }, packets: Vec::new(), ..scene }
 }

@@ -13,7 +13,11 @@ pub enum LessonPictureKind {
     WebServers,
     /// The memory and the disk of a cluster's only server.
     SingleDisk,
-    /// The log of each server.
+    /// A ring in which every server shows its term, and the two leaders their balances.
+    TwoLeaders,
+    /// The purchases in each log, and the leader's commit index.
+    HighWater,
+    /// The log of each server, with its terms.
     Rows,
     /// The same with indexes, in this many columns from the first entry on. Only the article's figures ask for it.
     Logs {

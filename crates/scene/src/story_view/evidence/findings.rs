@@ -2,8 +2,10 @@
 
 use model::frame::{Answer, Episode, EventKind, Fact, Frame, Objection, Role, Server};
 use model::ids::{Endpoint, ServerId};
+use model::lesson::LessonId;
 use model::rules::Dedupe;
-use model::words::{Arg, plain, word};
+use model::shop::ReadTarget;
+use model::words::{Arg, grouped, plain, word};
 
 use super::{Caption, Evidence, SETS};
 use crate::text::labels::args;
@@ -12,7 +14,7 @@ const ALARM: &str = "alarm";
 
 pub(super) fn of(frame: &Frame, episode: &Episode) -> Option<Evidence> {
     let leader = frame.leader()?;
-    [two_winners, overlap, election, retry, terms, orders]
+    [two_winners, overlap, election, retry, terms, followers_answer, orders]
         .into_iter()
         .find_map(|find| find(frame, episode, leader))
 }
@@ -182,9 +184,38 @@ fn terms(frame: &Frame, episode: &Episode, leader: &Server) -> Option<Evidence> 
     })
 }
 
+/// In the lesson on followers, the balance that one of them has just shown, and whether it is out of date.
+fn followers_answer(frame: &Frame, episode: &Episode, leader: &Server) -> Option<Evidence> {
+    if frame.lesson != Some(LessonId::LeaderAndFollowers) || episode.lines.last()?.kind != EventKind::Sees {
+        return None;
+    }
+    let customer = frame.clients.first().filter(|it| it.last_read == ReadTarget::Account)?;
+    let read = customer.last_view.as_ref()?;
+    let follower = frame.servers.iter().find(|it| it.id == read.server && it.id != leader.id)?;
+    let latest = frame.accounts.iter().find(|it| it.server == leader.id && it.owner == customer.name)?;
+
+    let value = || ("value", plain(grouped(read.money)));
+    let mut captions = vec![caption("follower-answers", "faint", [named(follower.id)])];
+    if read.money == latest.money {
+        captions.push(caption("up-to-date", "", [value()]));
+        return Some(Evidence { captions, ..Evidence::default() });
+    }
+    captions.push(caption("out-of-date", ALARM, [value()]));
+    let sale = leader.log.iter().find(|entry| entry.item.is_some() && entry.index > read.as_of)?;
+    if follower.applied < sale.index {
+        let item = word(format!("item-short.{}", sale.item?.name()));
+        captions.push(caption("not-applied", "", [("item", item)]));
+    }
+    Some(Evidence { captions, ..Evidence::default() })
+}
+
 /// Two orders of one customer, who has decided them, and how.
 fn orders(frame: &Frame, episode: &Episode, _: &Server) -> Option<Evidence> {
     let [customer] = frame.clients.as_slice() else { return None };
+    // A read is the only message of a customer without a number. Evidence would hide it.
+    if frame.packets.iter().any(|packet| packet.term.is_none() && packet.number.is_none()) {
+        return None;
+    }
     let mut evidence = Evidence::default();
     let mut deciders = Vec::new();
     for fact in facts(episode) {

@@ -1,7 +1,8 @@
-//! The pictures of lessons 1, 2, 3, 8 and 9 and the boss, which look inside the shop instead of at a ring of servers. Each has fixed
+//! The pictures of lessons 1, 2, 3, 6, 8 and 9 and the boss, which replace the ordinary ring of servers. Each has fixed
 //! places, once for wide screens and once for phones. Orders travel and wait in a [`lane`].
 
 pub mod bet;
+pub mod high_water;
 pub(crate) mod lane;
 pub mod machines;
 mod parts;
@@ -13,12 +14,13 @@ mod shared;
 mod single_disk;
 pub(crate) mod single_server;
 pub mod throughput;
+pub mod two_leaders;
 mod web_servers;
 mod workers;
 
 use model::frame::{DETAILED_CLIENTS_MAX, Frame};
 use model::ids::ServerId;
-use model::lesson::{LessonFocus, LessonId};
+use model::lesson::LessonId;
 use model::words::Words;
 
 use crate::Scene;
@@ -26,11 +28,13 @@ use crate::cluster::layout::{Arrangement, Layout, LessonPictureKind};
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::{Shape, group, line, path_shape};
 use crate::text::description::{Detail, describe_servers};
+use high_water::HighWater;
 use rounds::Rounds;
 use rows::Rows;
 use shared::Shared;
 use single_disk::SingleDisk;
 use single_server::SingleServer;
+use two_leaders::TwoLeaders;
 use web_servers::WebServers;
 use workers::Workers;
 
@@ -44,8 +48,13 @@ impl LessonPictureKind {
                 LessonPictureKind::WebServers
             });
         }
-        if frame.focuses_on(LessonFocus::StageLogs) && frame.servers.len() == 5 {
-            return Some(LessonPictureKind::Rows);
+        if frame.servers.len() == 5 {
+            match frame.game.as_ref().map(|game| game.lesson) {
+                Some(LessonId::GenerationClock) => return Some(LessonPictureKind::TwoLeaders),
+                Some(LessonId::HighWaterMark) => return Some(LessonPictureKind::HighWater),
+                Some(LessonId::Boss) => return Some(LessonPictureKind::Rows),
+                _ => {}
+            }
         }
         let is_queue_lesson = frame.lesson == Some(LessonId::UpdateQueue) && frame.servers.len() == 5;
         match (frame.servers.as_slice(), frame.clients.len()) {
@@ -62,9 +71,12 @@ impl LessonPictureKind {
 
     /// Whether the picture tells a comparison better than the ring does.
     pub(crate) fn can_be_compared(self) -> bool {
-        !matches!(
+        matches!(
             self,
-            LessonPictureKind::Rows | LessonPictureKind::Workers { .. } | LessonPictureKind::Rounds { .. }
+            LessonPictureKind::SingleServer
+                | LessonPictureKind::WebServers
+                | LessonPictureKind::SingleDisk
+                | LessonPictureKind::Logs { .. }
         )
     }
 
@@ -73,6 +85,8 @@ impl LessonPictureKind {
             LessonPictureKind::SingleServer => single_server::arrangement(is_wide),
             LessonPictureKind::WebServers => web_servers::arrangement(frame, is_wide),
             LessonPictureKind::SingleDisk => single_disk::arrangement(frame, is_wide),
+            LessonPictureKind::TwoLeaders => two_leaders::arrangement(frame, is_wide),
+            LessonPictureKind::HighWater => high_water::arrangement(frame, is_wide),
             LessonPictureKind::Rows | LessonPictureKind::Logs { .. } => rows::arrangement(frame, is_wide),
             LessonPictureKind::Workers { server } => {
                 with_followers(frame, server, workers::leader_place(is_wide), is_wide)
@@ -112,6 +126,8 @@ enum Picture {
     SingleServer(SingleServer),
     WebServers(WebServers),
     SingleDisk(SingleDisk),
+    TwoLeaders(TwoLeaders),
+    HighWater(HighWater),
     Rows(Rows),
     Workers(Workers),
     Rounds(Rounds),
@@ -139,6 +155,8 @@ impl LessonPicture {
             Picture::SingleServer(picture) => (Detail::Roles, picture.describe(words)),
             Picture::WebServers(picture) => (Detail::Roles, picture.describe(words)),
             Picture::SingleDisk(picture) => return picture.describe(words),
+            Picture::TwoLeaders(picture) => (Detail::Orders, picture.describe(words)),
+            Picture::HighWater(picture) => return picture.describe(frame, words),
             Picture::Rows(picture) => return row_description::describe(picture, frame, words),
             Picture::Workers(picture) => (Detail::Roles, picture.describe(words)),
             Picture::Rounds(picture) => (Detail::Roles, picture.describe(words)),
@@ -152,6 +170,8 @@ impl LessonPicture {
             Picture::SingleServer(picture) => picture.paint(words),
             Picture::WebServers(picture) => picture.paint(words),
             Picture::SingleDisk(picture) => picture.paint(words),
+            Picture::TwoLeaders(picture) => picture.paint(words),
+            Picture::HighWater(picture) => picture.paint(words),
             Picture::Rows(picture) => picture.paint(words),
             Picture::Workers(picture) => picture.paint(words),
             Picture::Rounds(picture) => picture.paint(words),
@@ -167,6 +187,8 @@ pub(super) fn draw(frame: &Frame, layout: &Layout) -> Option<Scene> {
         LessonPictureKind::SingleServer => SingleServer::draw(shared),
         LessonPictureKind::WebServers => WebServers::draw(shared),
         LessonPictureKind::SingleDisk => SingleDisk::draw(shared),
+        LessonPictureKind::TwoLeaders => TwoLeaders::draw(shared),
+        LessonPictureKind::HighWater => HighWater::draw(shared),
         LessonPictureKind::Rows => Rows::draw(shared),
         LessonPictureKind::Logs { columns, marks_preceding } => {
             Some(Rows::draw_indexed(shared, columns, marks_preceding))

@@ -1,4 +1,4 @@
-//! Describes the rows of logs with the numbers of their columns, which are not the indexes of the log.
+//! Describes the rows of logs with the terms that they show.
 
 use model::frame::Frame;
 use model::words::{Words, plain, word};
@@ -23,27 +23,15 @@ pub(super) fn describe(picture: &Rows, frame: &Frame, words: &Words) -> Vec<Stri
 }
 
 fn entries(picture: &Rows, row: &Row, words: &Words) -> Vec<String> {
-    let is_numbered = picture.grid.columns == Columns::Purchases;
     let mut sentences = Vec::new();
-    let mut last_committed = None;
     for (nth, (tile, _)) in row.entries.iter().enumerate() {
-        let number = picture.grid.hidden + row.snapshot + nth + 1;
         let item = tile.item.map(|item| format!("item.{}", item.name()));
         let values = args([
-            ("index", plain(number)),
             ("term", plain(tile.term.unwrap_or(0))),
             ("entry", word(item.unwrap_or("described.no-item".to_string()))),
             ("state", word(if nth < row.committed { "log.committed" } else { "log.uncommitted" })),
         ]);
-        let key = match (is_numbered, tile.item) {
-            (true, Some(_)) => "described.trade",
-            (true, None) => "described.blank-entry",
-            (false, _) => "described.entry-of-term",
-        };
-        sentences.push(words.fill(key, &values));
-        if is_numbered && tile.item.is_some() && nth < row.committed {
-            last_committed = Some(values);
-        }
+        sentences.push(words.fill("described.entry-of-term", &values));
     }
     if row.entries.is_empty() {
         let has_older = picture.grid.hidden + row.snapshot > 0;
@@ -51,7 +39,5 @@ fn entries(picture: &Rows, row: &Row, words: &Words) -> Vec<String> {
             words.text(if has_older { "described.only-older" } else { "described.no-orders" }).to_string(),
         );
     }
-    let bar = if picture.flag == "applied" { "described.applied" } else { "described.committed" };
-    sentences.extend(last_committed.map(|values| words.fill(bar, &values)));
     sentences
 }

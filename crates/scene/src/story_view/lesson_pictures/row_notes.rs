@@ -5,7 +5,7 @@ use model::frame::Frame;
 use model::words::{Words, plain};
 
 use super::parts::{below, label};
-use super::rows::{Columns, Grid, Row};
+use super::rows::{Grid, Row};
 use crate::graphics::geometry::Point;
 use crate::graphics::label::{Anchor, Label, wrap};
 use crate::graphics::shape::Shape;
@@ -19,49 +19,15 @@ pub(super) struct RowNote {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Kind {
-    /// The row ends with the purchase that the lesson asks about.
-    CheolsusSword,
-    /// The server has applied a purchase that the leader lacks.
-    NeverCommitted,
-    /// The leader has something else where another server has that sword.
-    NoSword,
-    /// The server that Cheolsu has asked has a purchase that it may not show yet.
-    HeldBack,
-    Leads {
-        term: u64,
-    },
+    Leads { term: u64 },
     Overwritten,
 }
 
 /// The most important comes first. Each row has at most one.
-pub(super) fn of(frame: &Frame, rows: &[Row], grid: &Grid) -> Vec<RowNote> {
-    let leader =
-        frame.leader().and_then(|it| Some((rows.iter().position(|row| row.server == it.id)?, it.term)));
+pub(super) fn of(frame: &Frame, rows: &[Row]) -> Vec<RowNote> {
     let mut found = vec![(rows.iter().position(|row| row.deleted.is_some()), Kind::Overwritten)];
-    if grid.columns != Columns::Purchases {
-        found.extend(leader.map(|(row, term)| (Some(row), Kind::Leads { term })));
-    } else {
-        let has_purchase =
-            |row: &Row, column: usize| row.entries.get(column).is_some_and(|(tile, _)| tile.item.is_some());
-        let lacks_purchase = |leader: &usize| {
-            let is_missing = |column| {
-                !has_purchase(&rows[*leader], column) && rows.iter().any(|row| has_purchase(row, column))
-            };
-            (0..rows[*leader].entries.len()).any(is_missing)
-        };
-        let asked = frame.clients.first().and_then(|client| Some(client.last_view.as_ref()?.server));
-        let holds_back = |row: &Row| Some(row.server) == asked && has_purchase(row, row.committed);
-        let is_choosing = frame.game.as_ref().is_some_and(|game| game.slider.is_some());
-        let longest = rows.iter().map(Row::length).max();
-        found.extend([
-            (
-                rows.iter().rposition(|row| row.entries.iter().any(|(_, mark)| mark.is_some())),
-                Kind::NeverCommitted,
-            ),
-            (leader.map(|(row, _)| row).filter(lacks_purchase), Kind::NoSword),
-            (rows.iter().position(holds_back), Kind::HeldBack),
-            (rows.iter().rposition(|row| is_choosing && Some(row.length()) == longest), Kind::CheolsusSword),
-        ]);
+    if let Some(leader) = frame.leader() {
+        found.push((rows.iter().position(|row| row.server == leader.id), Kind::Leads { term: leader.term }));
     }
     let mut notes: Vec<RowNote> = Vec::new();
     for (row, kind) in found {
@@ -79,10 +45,6 @@ pub(super) fn text_of(notes: &[RowNote], row: usize, words: &Words) -> Option<St
 impl Kind {
     fn text(self, words: &Words) -> String {
         let (name, term) = match self {
-            Kind::CheolsusSword => ("cheolsus-sword", 0),
-            Kind::NeverCommitted => ("never-committed", 0),
-            Kind::NoSword => ("no-sword", 0),
-            Kind::HeldBack => ("held-back", 0),
             Kind::Leads { term } => ("leads", term),
             Kind::Overwritten => ("overwritten", 0),
         };
@@ -91,14 +53,13 @@ impl Kind {
 
     /// Whether the picture can do without it.
     fn is_aside(self) -> bool {
-        matches!(self, Kind::NoSword | Kind::Leads { .. })
+        matches!(self, Kind::Leads { .. })
     }
 
     fn style(self, label: Label) -> Label {
         match self {
-            Kind::NeverCommitted | Kind::Overwritten => label.bold().class("alarm"),
-            Kind::CheolsusSword | Kind::HeldBack => label.bold(),
-            Kind::NoSword | Kind::Leads { .. } => label.faint(),
+            Kind::Overwritten => label.bold().class("alarm"),
+            Kind::Leads { .. } => label.faint(),
         }
     }
 }

@@ -1,27 +1,24 @@
-//! The picture of lesson 8 and the boss: each server's log as a row, from the first purchase on. A band runs up to the
-//! server's commit index and ends in a bar. Lesson 8 numbers the purchases, and the boss spells out the terms. The
-//! article's figures show whole logs with their indexes instead, and no bands.
+//! The picture of the boss: each server's log as a row, from the first purchase on, with the term of each entry. A band
+//! runs up to the server's commit index and ends in a bar. The article's figures show whole logs with their indexes
+//! instead, and no bands.
 
 use model::frame::{Entry, EntryKind, Fact, Frame, MessageKind, Packet, Role, Server};
 use model::ids::{ClientId, Endpoint, ServerId};
-use model::lesson::LessonId;
-use model::rules::CommitIndexRule;
 use model::words::{Words, plain};
 
 use super::lane::moving;
-use super::parts::{counted, label, text};
+use super::parts::{label, text};
 use super::row_notes::{self, RowNote};
 use super::{LessonPicture, Picture, Shared};
 use crate::Scene;
 use crate::cluster::customer::ClientShape;
 use crate::cluster::layout::Arrangement;
-use crate::cluster::layout::Layout;
 use crate::cluster::message::{self, Look};
-use crate::cluster::{Face, PacketShape, ServerShape, Speech};
+use crate::cluster::{PacketShape, Speech};
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::items::draw_item;
 use crate::graphics::label::{Anchor, FONT, Label};
-use crate::graphics::shape::{Shape, circle, group, line, path_shape, rectangle};
+use crate::graphics::shape::{Shape, group, line, path_shape, rectangle};
 use crate::graphics::tile::Tile;
 use crate::story_view::strip::Mark;
 use crate::text::labels::args;
@@ -39,8 +36,8 @@ pub(super) struct Plan {
     /// The upper left corner of the first row's first column.
     corner: Point,
     pub row_height: f64,
-    /// The width of a column of purchases and of terms, unless there are too many columns.
-    column_widths: [f64; 2],
+    /// Unless there are too many columns.
+    column_width: f64,
     pub font: f64,
     /// Where Cheolsu's messages start.
     hand: Point,
@@ -53,7 +50,7 @@ const WIDE: Plan = Plan {
     scale: 0.71,
     corner: Point::new(270.0, 92.0),
     row_height: 66.0,
-    column_widths: [70.0, 150.0],
+    column_width: 150.0,
     font: 18.0,
     hand: Point::new(168.0, 76.0),
 };
@@ -65,7 +62,7 @@ const PHONE: Plan = Plan {
     scale: 0.45,
     corner: Point::new(74.0, 130.0),
     row_height: 41.0,
-    column_widths: [62.0, 106.0],
+    column_width: 106.0,
     font: FONT,
     hand: Point::new(15.0, 104.0),
 };
@@ -136,8 +133,6 @@ pub(super) struct Grid {
 /// The meaning of the columns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Columns {
-    /// Lesson 8 numbers the purchases, and shows no terms.
-    Purchases,
     /// The boss spells out the term of each entry.
     Terms,
     /// The article shows whole logs with their own indexes.
@@ -153,15 +148,14 @@ impl Grid {
         let first = first.unwrap_or(last);
         let all = (last + 1).saturating_sub(first) as usize;
         let (count, hidden) = (all.clamp(1, COLUMNS_MAX), all.saturating_sub(COLUMNS_MAX));
-        let columns = if frame.lesson == Some(LessonId::Boss) { Columns::Terms } else { Columns::Purchases };
         let room = (plan.size.x - plan.corner.x - 6.0) / count as f64;
         Grid {
             plan,
             first: first + hidden as u64,
             hidden,
             count,
-            width: plan.column_widths[usize::from(columns == Columns::Terms)].min(room),
-            columns,
+            width: plan.column_width.min(room),
+            columns: Columns::Terms,
         }
     }
 
@@ -184,17 +178,11 @@ impl Grid {
         (index + 1).saturating_sub(self.first) as usize
     }
 
-    /// The number that the column of this log index has, even if it is hidden.
-    fn number(&self, index: u64) -> usize {
-        (index + 1 + self.hidden as u64).saturating_sub(self.first) as usize
-    }
-
     fn tile_size(&self) -> Point {
         let height = 0.8 * self.plan.row_height;
         let width = match self.columns {
             Columns::Indexes => self.width - f64::min(0.12 * self.width, 8.0),
             Columns::Terms => self.width - 12.0,
-            Columns::Purchases => (0.74 * self.width).min(1.4 * height),
         };
         Point::new(width, height)
     }
@@ -202,10 +190,6 @@ impl Grid {
     fn tile(&self, tile: Tile, words: &Words) -> Shape {
         let size = self.tile_size();
         let term = tile.term.unwrap_or(0);
-        if self.columns == Columns::Purchases {
-            let item = tile.item.map(|item| draw_item(item, Point::default(), 0.72 * size.x.min(size.y)));
-            return tile.with_content(size.x, size.y, item.into_iter().collect());
-        }
         let icon = tile.item.map_or(0.0, |_| f64::min(0.62 * size.y, size.x - 14.0));
         let name = |text: String| Label::new(text, 0.0, 0.0).size(self.plan.font).bold();
         let spelled = name(words.fill("shop.term", &args([("term", plain(term))])));
@@ -267,11 +251,7 @@ impl Row {
 pub(super) struct Rows {
     pub grid: Grid,
     pub rows: Vec<Row>,
-    /// The name of the text on the first row's bar.
-    pub flag: &'static str,
     pub notes: Vec<RowNote>,
-    /// The purchase that a heartbeat in flight announces to a server that does not know of its commit.
-    announced: Option<usize>,
     /// The places that a message in flight compares, each as a row and a column.
     compared: Vec<(usize, usize)>,
 }
@@ -320,18 +300,10 @@ fn compared_places(packets: &[PacketShape]) -> Vec<(usize, usize)> {
 }
 
 impl Rows {
-    /// The servers only head their rows, so they have neither badges nor links.
     fn into_scene(self, shared: Shared, cheolsu: Option<ClientShape>, packets: Vec<PacketShape>) -> Scene {
-        let head = |server: ServerShape| ServerShape {
-            face: if shared.is_wide() { server.face } else { Face::Plain },
-            timer: None,
-            speech: None,
-            is_isolated: false,
-            ..server
-        };
         Scene {
             lesson_picture: Some(LessonPicture { picture: Picture::Rows(self), wires: Vec::new() }),
-            servers: shared.servers().map(head).collect(),
+            servers: shared.row_heads(),
             clients: Vec::from_iter(cheolsu),
             packets,
             ..Scene::empty(shared.frame, shared.layout)
@@ -352,47 +324,21 @@ impl Rows {
         let row = |server| Row { committed: 0, ..Row::of(shared.frame, server, &grid) };
         let rows = shared.frame.servers.iter().map(row).collect();
         let compared = if marks_preceding { compared_places(&packets) } else { Vec::new() };
-        let picture = Rows { grid, rows, flag: "", notes: Vec::new(), announced: None, compared };
+        let picture = Rows { grid, rows, notes: Vec::new(), compared };
         picture.into_scene(shared, shared.cheolsu(), packets)
     }
 
     pub(super) fn draw(shared: Shared) -> Option<Scene> {
         let frame = shared.frame;
         let plan = plan(shared.is_wide());
-        let game = frame.game.as_ref()?;
         let grid = Grid::of(frame, plan);
         let rows: Vec<Row> = frame.servers.iter().map(|server| Row::of(frame, server, &grid)).collect();
         let mut cheolsu = shared.cheolsu()?;
         cheolsu.speech =
             cheolsu.view.as_ref().map(|view| Speech::Read { server: view.server, won: view.money });
 
-        let carried = |packet: &Packet| {
-            if packet.kind != MessageKind::Heartbeat || grid.columns != Columns::Purchases {
-                return None;
-            }
-            let purchases = grid.number(packet.rpc.leader_commit?);
-            (purchases > 0).then_some(purchases)
-        };
-        let packets = messages(shared, plan, |packet| Some(numbered_heartbeat(carried(packet)?, plan.font)));
-        let announced = frame.packets.iter().find_map(|packet| {
-            let row = rows.iter().find(|row| packet.to == Endpoint::Server(row.server) && !row.is_down)?;
-            carried(packet).filter(|purchases| {
-                row.committed < row.entries.len().min(purchases.saturating_sub(grid.hidden)) && !packet.cut
-            })
-        });
-        let flag = match frame.rules.commit_index {
-            CommitIndexRule::ApplyOnAppend => "applied",
-            _ if grid.columns == Columns::Purchases && game.is_complete() => "high-water-mark",
-            _ => "committed",
-        };
-        let picture = Rows {
-            notes: row_notes::of(frame, &rows, &grid),
-            grid,
-            rows,
-            flag,
-            announced: if game.ending.is_some() { None } else { announced },
-            compared: Vec::new(),
-        };
+        let packets = messages(shared, plan, |_| None);
+        let picture = Rows { notes: row_notes::of(frame, &rows), grid, rows, compared: Vec::new() };
         Some(picture.into_scene(shared, Some(cheolsu), packets))
     }
 
@@ -405,18 +351,10 @@ impl Rows {
             group("", rows().map(|(nth, row)| self.bar(nth, row, words)).collect()),
             group(
                 "columns",
-                if self.grid.columns == Columns::Indexes {
-                    self.indexes(words)
-                } else {
-                    self.column_numbers()
-                },
+                if self.grid.columns == Columns::Indexes { self.indexes(words) } else { Vec::new() },
             ),
             group("", self.compared.iter().map(|&(row, column)| self.outline(row, column)).collect()),
             group("", row_notes::paint(&self.notes, &self.rows, &self.grid, words)),
-            group(
-                "",
-                self.announced.map(|purchases| self.heartbeat_name(purchases, words)).unwrap_or_default(),
-            ),
         ];
         vec![group("rows", shapes)]
     }
@@ -445,7 +383,7 @@ impl Rows {
             shapes.push(path_shape("water-mark", &line(&[Point::new(0.0, -above), Point::new(0.0, half)])));
         }
         if row.committed > 0 && nth == 0 {
-            let name = Label::new(text(self.flag, words), -8.0, -self.flag_height()).anchor(Anchor::End);
+            let name = Label::new(text("committed", words), -8.0, -self.flag_height()).anchor(Anchor::End);
             let name = name.size(plan.font).bold().class("on-ink");
             let cloth =
                 Rect { left: -name.width() - 16.0, width: name.width() + 18.0, ..name.rect().grown(5.0) };
@@ -454,10 +392,10 @@ impl Rows {
         group("glides", shapes).at(Point::new(self.grid.edge(row.committed), plan.y(nth)))
     }
 
-    /// The distance from the middle of the first row to that of the flag, which stands above the columns' numbers.
+    /// The distance from the middle of the first row to that of the flag.
     fn flag_height(&self) -> f64 {
         let plan = self.grid.plan;
-        plan.row_height / 2.0 + plan.font * if self.grid.columns != Columns::Purchases { 1.0 } else { 2.2 }
+        plan.row_height / 2.0 + plan.font
     }
 
     fn row(&self, nth: usize, row: &Row, words: &Words) -> Shape {
@@ -513,91 +451,5 @@ impl Rows {
         let numbers =
             (0..longest).map(|column| heading((column + 1).to_string(), self.grid.cell(0, column).x));
         std::iter::once(name).chain(numbers).map(Label::shape).collect()
-    }
-
-    fn column_numbers(&self) -> Vec<Shape> {
-        if self.grid.columns != Columns::Purchases {
-            return Vec::new();
-        }
-        let has_purchase = |column: &usize| {
-            self.rows.iter().any(|row| row.entries.get(*column).is_some_and(|(tile, _)| tile.item.is_some()))
-        };
-        let plan = self.grid.plan;
-        let number = |column: usize| {
-            let at = Point::new(self.grid.cell(0, column).x, plan.corner.y - 0.65 * plan.font);
-            label(self.grid.hidden + column + 1, at).size(plan.font).faint().shape()
-        };
-        (0..self.grid.count).filter(has_purchase).map(number).collect()
-    }
-
-    /// Beside the lane or, on a phone, at the end of the last row.
-    fn heartbeat_name(&self, purchases: usize, words: &Words) -> Vec<Shape> {
-        let plan = self.grid.plan;
-        let last = self.rows.len() - 1;
-        let name = |at| label(words.text("part.heartbeat"), at).size(plan.font).bold();
-        if plan == &WIDE {
-            let [above, below] =
-                [-11.0, 11.0].map(|y| Point::new(plan.lane - 24.0, plan.y(last - 1) - 20.0 + y));
-            let said = label(counted("up-to", purchases as u32, words), below).size(plan.font).faint();
-            return vec![name(above).anchor(Anchor::End).shape(), said.anchor(Anchor::End).shape()];
-        }
-        let at = Point::new(self.grid.edge(self.rows[last].length()) + 40.0, plan.y(last));
-        let name = name(Point::new(at.x + 18.0, at.y)).anchor(Anchor::Start);
-        let sample = group("gen-1", vec![numbered_heartbeat(purchases, plan.font)]).at(at);
-        if name.rect().right() <= plan.size.x { vec![sample, name.shape()] } else { Vec::new() }
-    }
-}
-
-fn numbered_heartbeat(purchases: usize, font: f64) -> Shape {
-    let number = Label::new(purchases, 0.0, 0.0).size(font).bold().class("on-gen");
-    group("", vec![circle("pulse", 0.74 * font), number.shape()])
-}
-
-/// The line that the user drags across the rows, to choose how many purchases are committed.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Chooser {
-    grid: Grid,
-    rows: usize,
-}
-
-impl Chooser {
-    pub fn of(frame: &Frame, layout: &Layout) -> Chooser {
-        Chooser { grid: Grid::of(frame, plan(!layout.form.is_small())), rows: frame.servers.len() }
-    }
-
-    /// The area in which the line can be dragged.
-    pub fn area(&self) -> Rect {
-        let Plan { size, corner, .. } = *self.grid.plan;
-        Rect { left: corner.x, top: corner.y, width: size.x - corner.x, height: size.y - corner.y }
-    }
-
-    /// The number of purchases to the left of a line at this position.
-    pub fn value_at(&self, x: f64) -> u32 {
-        ((x - self.grid.plan.corner.x) / self.grid.width).round() as u32 + self.grid.hidden as u32
-    }
-
-    /// The line after this many purchases, and a handle that says how many servers have the last of them.
-    pub fn shapes(&self, purchases: u32, copies: usize, words: &Words) -> Vec<Shape> {
-        let plan = self.grid.plan;
-        let x = self.grid.edge((purchases as usize).saturating_sub(self.grid.hidden));
-        let y = (plan.y(self.rows - 1) + plan.row_height / 2.0 + plan.size.y) / 2.0;
-        let name = Label::new(counted("copies", copies as u32, words), 0.0, 0.0).bold().class("on-gold");
-        let half = name.width() / 2.0 + 26.0;
-        let height = 1.5 * plan.font;
-        let arrow = |side: f64| {
-            let tip = side * (half - 10.0);
-            let back = side * (half - 15.0);
-            path_shape(
-                "chooser-arrow",
-                &line(&[Point::new(back, -5.0), Point::new(tip, 0.0), Point::new(back, 5.0)]),
-            )
-        };
-        let handle =
-            rectangle("chooser-handle", Rect::around(Point::default(), 2.0 * half, height), height / 2.0);
-        vec![
-            path_shape("trail", &line(&[Point::new(x, plan.corner.y), Point::new(x, y)])),
-            group("", vec![handle, name.shape(), arrow(-1.0), arrow(1.0)])
-                .at(Point::new((x - half + 16.0).max(half + 2.0), y)),
-        ]
     }
 }

@@ -10,7 +10,7 @@ use crate::cluster::customer::ClientShape;
 use crate::cluster::layout::Layout;
 use crate::cluster::layout::LessonPictureKind;
 use crate::cluster::message::Look;
-use crate::cluster::{PacketShape, ServerShape, links, packet_shape};
+use crate::cluster::{Face, PacketShape, ServerShape, links, packet_shape};
 use crate::graphics::geometry::Point;
 use crate::story_view::{customers, servers};
 
@@ -38,6 +38,18 @@ impl Shared<'_> {
             shown_term: None,
             ..server
         })
+    }
+
+    /// Servers that only head their rows have neither badges nor links.
+    pub(super) fn row_heads(self) -> Vec<ServerShape> {
+        let head = |server: ServerShape| ServerShape {
+            face: if self.is_wide() { server.face } else { Face::Plain },
+            timer: None,
+            speech: None,
+            is_isolated: false,
+            ..server
+        };
+        self.servers().map(head).collect()
     }
 
     /// The messages in flight. `way` gives the path of each that travels between a customer and one of `servers`, which

@@ -1,0 +1,211 @@
+//! Turns lesson 8's rows into shapes.
+
+use model::words::{Words, plain};
+
+use super::grid::{Plan, ROWS};
+use super::notes::{Kind, Note};
+use super::{Absence, Cell, HighWater, MarkLine, News, Row, Viewpoint};
+use crate::graphics::arrow::{Arrow, ArrowKind};
+use crate::graphics::geometry::{Point, Rect};
+use crate::graphics::items::draw_item;
+use crate::graphics::label::{Anchor, Label};
+use crate::graphics::shape::{Shape, circle, group, line, path_shape, rectangle, term_class};
+use crate::graphics::tile::{Tile, corner_radius};
+use crate::story_view::lesson_pictures::parts::{counted, label, text};
+use crate::text::labels::args;
+
+/// The space between a tile and an outline around it.
+const OUTLINE_MARGIN: f64 = 3.0;
+
+/// The space around the words on the flag.
+const FLAG_PADDING: Point = Point::new(8.0, 4.0);
+
+/// A sample in the key, and the space between it and its name.
+const SAMPLE: Point = Point::new(24.0, 20.0);
+const SAMPLE_GAP: f64 = 6.0;
+
+impl HighWater {
+    pub(in crate::story_view::lesson_pictures) fn paint(&self, words: &Words) -> Vec<Shape> {
+        let rows = self.rows.iter().enumerate().map(|(nth, row)| self.row(nth, row, words));
+        let shapes = vec![
+            group("", self.lane(words)),
+            group("", rows.collect()),
+            group("", self.title(words).into_iter().map(|title| title.bold().shape()).collect()),
+            group("", self.counted_column().into_iter().collect()),
+            group("", self.mark.map(|mark| self.flag(mark, words)).unwrap_or_default()),
+            group("", self.notes.iter().flat_map(|note| self.note(*note, words)).collect()),
+            group("", if self.has_key { self.key(words) } else { Vec::new() }),
+        ];
+        vec![group("rows", shapes)]
+    }
+
+    pub(super) fn title_text(&self, words: &Words) -> Option<String> {
+        let (key, server) = match self.viewpoint? {
+            Viewpoint::Follower(server) => ("shop.sees", server),
+            Viewpoint::Leader { server, .. } => ("shop.counts", server),
+        };
+        Some(words.fill(key, &args([("server", plain(server))])))
+    }
+
+    fn title(&self, words: &Words) -> Option<Label> {
+        let plan = self.grid.plan;
+        let at = Point::new((plan.corner.x + plan.size.x) / 2.0, plan.heading_y());
+        Some(label(self.title_text(words)?, at).size(plan.font))
+    }
+
+    fn row(&self, nth: usize, row: &Row, words: &Words) -> Shape {
+        let (grid, plan) = (&self.grid, self.grid.plan);
+        if row.is_covered {
+            let first = grid.tile(nth, grid.hidden + 1);
+            let cover = Rect { width: first.width + grid.width * (grid.count - 1) as f64, ..first };
+            let question = label("?", cover.center()).size(plan.font).bold().faint();
+            return group("row", vec![rectangle("cover", cover, corner_radius(cover)), question.shape()]);
+        }
+
+        let cells = row.cells.iter().map(|cell| self.cell(nth, cell)).collect();
+        let state = row.absence.map(|absence| {
+            let name = text(if absence == Absence::Down { "down" } else { "cut-off" }, words);
+            let style = |line: Label| line.size(plan.note_font).bold().faint();
+            lines(name, Point::new(plan.states, plan.y(nth)), plan.note_font, style)
+        });
+        let class = if row.absence == Some(Absence::Down) { "row down" } else { "row" };
+        group(class, vec![group("", cells), group("", state.unwrap_or_default())])
+    }
+
+    fn cell(&self, row: usize, cell: &Cell) -> Shape {
+        let place = self.grid.tile(row, cell.number);
+        let Some(tile) = cell.tile else {
+            let lacks_sword = self.notes.iter().any(|note| {
+                note.kind == Kind::NoSword && note.subject == Some(row) && note.number == cell.number
+            });
+            return rectangle(
+                if lacks_sword { "no-op lacking" } else { "no-op" },
+                place,
+                corner_radius(place),
+            );
+        };
+
+        let number = |x| Label::new(cell.number, x, 0.0).size(self.grid.plan.font).bold().shape();
+        let icon = 0.62 * place.shorter_side();
+        let content = match tile.item {
+            Some(item) if place.width > 1.3 * place.height => {
+                vec![number(-0.28 * place.width), draw_item(item, Point::new(0.14 * place.width, -1.0), icon)]
+            }
+            Some(item) => vec![draw_item(item, Point::default(), icon)],
+            None => vec![number(0.0)],
+        };
+        let mut shapes = vec![tile.with_content(place.width, place.height, content).at(place.center())];
+        if cell.is_contradicted {
+            shapes.push(rectangle("contradicted", place.grown(OUTLINE_MARGIN), 0.3 * place.height));
+        }
+        group("", shapes)
+    }
+
+    /// The outline around the copies of the last entry that a majority has.
+    fn counted_column(&self) -> Option<Shape> {
+        let Viewpoint::Leader { majority, .. } = self.viewpoint? else { return None };
+        let last = self.rows.iter().rposition(|row| majority > 0 && row.end() >= majority)?;
+        let top = self.grid.tile(0, majority);
+        let column = Rect { height: self.grid.tile(last, majority).bottom() - top.top, ..top };
+        Some(rectangle("compared", column.grown(OUTLINE_MARGIN), 0.3 * top.height))
+    }
+
+    pub(super) fn flag_text(mark: MarkLine, words: &Words) -> String {
+        counted(if mark.is_named { "high-water-mark" } else { "committed-up-to" }, mark.number as u32, words)
+    }
+
+    /// The line reaches down to the leader's row, and across all rows once the followers have heard.
+    fn flag(&self, mark: MarkLine, words: &Words) -> Vec<Shape> {
+        let plan = self.grid.plan;
+        let x = self.grid.edge_after(mark.number);
+        let last_row = if mark.news == News::Heard { ROWS - 1 } else { mark.leader_row };
+        let pole = [Point::new(x, plan.heading_y()), Point::new(x, plan.y(last_row) + plan.row_height / 2.0)];
+
+        let name = label(HighWater::flag_text(mark, words), Point::default()).size(plan.font).bold();
+        let size = Point::new(name.width() + 2.0 * FLAG_PADDING.x, name.rect().height + 2.0 * FLAG_PADDING.y);
+        // Near the first column, the flag flies to the right.
+        let left = if x - size.x >= plan.corner.x { x + 2.0 - size.x } else { x - 2.0 };
+        let middle = Point::new(left.min(plan.size.x - size.x) + size.x / 2.0, plan.heading_y());
+        let name = label(HighWater::flag_text(mark, words), middle).size(plan.font).bold().class("on-ink");
+        let cloth = rectangle("bubble", Rect::around(middle, size.x, size.y), 6.0);
+        vec![path_shape("water-mark", &line(&pole)), cloth, name.shape()]
+    }
+
+    /// The mark that the lane shows. The words beside an absent server have the lane's place.
+    pub(super) fn announced(&self) -> Option<MarkLine> {
+        if self.rows.iter().any(|row| row.absence.is_some()) { None } else { self.mark }
+    }
+
+    /// The heartbeat's way to each follower, and its number while that waits or has arrived.
+    fn lane(&self, words: &Words) -> Vec<Shape> {
+        let Some(mark) = self.announced() else { return Vec::new() };
+        let plan = self.grid.plan;
+        let followers = (0..ROWS).filter(|row| *row != mark.leader_row);
+
+        let mut shapes = Vec::new();
+        for row in followers.clone() {
+            let [follower, on_lane] = plan.from_row(row);
+            let path = [plan.from_row(mark.leader_row), [on_lane, follower]].concat();
+            shapes.push(Arrow { kind: ArrowKind::Solid, path }.shape());
+        }
+        let holders = match mark.news {
+            News::Unsent => vec![mark.leader_row],
+            News::Flying => Vec::new(),
+            News::Heard => followers.collect(),
+        };
+        shapes.extend(holders.into_iter().map(|row| heartbeat(mark.number, plan).at(plan.from_row(row)[1])));
+
+        let name = label(words.text("part.heartbeat"), Point::default()).size(plan.note_font).bold();
+        let at = Point::new(plan.lane.max(name.width() / 2.0 + 1.0), plan.heading_y());
+        shapes.push(label(words.text("part.heartbeat"), at).size(plan.note_font).bold().shape());
+        vec![group(&format!("announcement {}", term_class(mark.term)), shapes)]
+    }
+
+    /// A note is centred in its place, unless it is wider. It then begins there, and ends inside the picture.
+    fn note(&self, note: Note, words: &Words) -> Vec<Shape> {
+        let plan = self.grid.plan;
+        let place = self.grid.tile(note.row, note.number);
+        let text = note.kind.text(words);
+        let style = |line: Label| match note.kind {
+            Kind::NoSword => line.size(plan.note_font).bold().class("alarm"),
+            Kind::TooFew { .. } => line.size(plan.note_font),
+            _ => line.size(plan.note_font).bold(),
+        };
+
+        let widths = text.lines().map(|line| style(label(line, Point::default())).width());
+        let half = widths.fold(place.width, f64::max) / 2.0;
+        let x = (place.left + half - OUTLINE_MARGIN).max(place.center().x).min(plan.size.x - half);
+        lines(&text, Point::new(x, place.center().y + 1.0), plan.note_font, style)
+    }
+
+    fn key(&self, words: &Words) -> Vec<Shape> {
+        let plan = self.grid.plan;
+        let mut left = self.grid.tile(0, self.grid.hidden + 1).left;
+        let mut shapes = Vec::new();
+        for (name, is_committed) in [("stored", false), ("applied", true)] {
+            let tile = Tile { term: Some(1), is_committed, ..Tile::default() };
+            let middle = Point::new(left + SAMPLE.x / 2.0, plan.footer_y());
+            shapes.push(tile.with_content(SAMPLE.x, SAMPLE.y, Vec::new()).at(middle));
+
+            let name = label(text(name, words), Point::new(left + SAMPLE.x + SAMPLE_GAP, middle.y));
+            let name = name.size(plan.note_font).anchor(Anchor::Start).faint();
+            left = name.rect().right() + SAMPLE.x;
+            shapes.push(name.shape());
+        }
+        shapes
+    }
+}
+
+/// The lines of a text around this point.
+fn lines(text: &str, middle: Point, font: f64, style: impl Fn(Label) -> Label) -> Vec<Shape> {
+    let height = 1.12 * font;
+    let top = middle.y - height * (text.lines().count() - 1) as f64 / 2.0;
+    let line = |(nth, line)| style(label(line, Point::new(middle.x, top + height * nth as f64))).shape();
+    text.lines().enumerate().map(line).collect()
+}
+
+/// A heartbeat with the number that it carries.
+pub(super) fn heartbeat(number: usize, plan: &Plan) -> Shape {
+    let number = Label::new(number, 0.0, 0.0).size(plan.font).bold().class("on-gen");
+    group("", vec![circle("pulse", 0.8 * plan.font), number.shape()])
+}

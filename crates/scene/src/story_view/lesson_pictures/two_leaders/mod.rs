@@ -1,0 +1,198 @@
+//! The picture of lesson 6. Every server wears its term, and A and B show their own copies of Cheolsu's balance. The
+//! middle names the old leader's message with its term, and says what became of it.
+
+mod paint;
+mod plan;
+
+use model::frame::{Fact, Frame, MessageKind, Packet, Role, Server, Verdict};
+use model::ids::{ClientId, Endpoint, ServerId};
+use model::promise::PromiseId;
+use model::time::Span;
+
+use super::{Picture, Shared};
+use crate::Scene;
+use crate::cluster::customer::ClientShape;
+use crate::cluster::message::{self, Look};
+use crate::cluster::{PacketShape, ServerShape, packet_path, packet_shape};
+use crate::graphics::tile::Tile;
+use crate::queries::is_isolated;
+use crate::story_view::strip;
+pub use paint::no_entry_sign;
+use plan::Plan;
+pub(super) use plan::arrangement;
+
+const A: ServerId = ServerId::new(0);
+const B: ServerId = ServerId::new(1);
+
+/// If the user plays on, the middle is empty again this long after the last line.
+const OUTCOME_LASTS: Span = Span::from_ms(2_000);
+
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct TwoLeaders {
+    plan: &'static Plan,
+    /// The term of the newest leader, which colours the floor.
+    newest_term: Option<u64>,
+    /// Each server's newest purchases, oldest first.
+    purchases: Vec<Vec<Purchase>>,
+    balances: Vec<Balance>,
+    is_cut_off: bool,
+    exchange: Option<Exchange>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct Purchase {
+    tile: Tile,
+    is_deleted: bool,
+}
+
+/// Cheolsu's balance on a server.
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct Balance {
+    server: ServerId,
+    money: i64,
+    /// Present once the servers have applied different purchases.
+    spent: Option<i64>,
+}
+
+/// A message between A and other servers.
+#[derive(Clone, Debug, PartialEq)]
+struct Exchange {
+    stage: Stage,
+    term: u64,
+    others: Vec<ServerId>,
+    /// The order that A has sent, unless the message goes to A.
+    order: Option<Tile>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Stage {
+    Flying,
+    Obeyed,
+    Refused,
+    /// A has heard of the newer term, from a refusal or from the new leader's own message.
+    Deposed {
+        by_refusal: bool,
+    },
+}
+
+impl TwoLeaders {
+    pub(super) fn draw(shared: Shared) -> Option<Scene> {
+        let frame = shared.frame;
+        let picture = TwoLeaders {
+            plan: Plan::of(shared.is_wide()),
+            newest_term: frame.leader().map(|leader| leader.term),
+            purchases: frame.servers.iter().map(|server| purchases(frame, server)).collect(),
+            balances: [A, B].into_iter().filter_map(|server| balance(frame, server)).collect(),
+            is_cut_off: is_isolated(frame, A) && !frame.is_down(A),
+            exchange: exchange(frame),
+        };
+        let packets = frame.packets.iter().filter_map(|packet| picture.message(packet, shared)).collect();
+
+        let with_term = |server: ServerShape| {
+            let shown_term = (server.role != Role::Down).then_some(server.term);
+            ServerShape { shown_term, speech: None, ..server }
+        };
+        let cheolsu = ClientShape { shows_balance: false, ..shared.cheolsu()? };
+        let scene = shared.scene(Picture::TwoLeaders(picture), cheolsu, packets);
+        Some(Scene { servers: shared.servers().map(with_term).collect(), ..scene })
+    }
+
+    /// `None` for a message that would distract from the exchange.
+    fn message(&self, packet: &Packet, shared: Shared) -> Option<PacketShape> {
+        let (Endpoint::Server(from), Endpoint::Server(to)) = (packet.from, packet.to) else {
+            let is_shown = !shared.frame.has_ended() || self.exchange.is_none();
+            return of_cheolsu(packet, shared).filter(|_| is_shown);
+        };
+        let own_term = shared.frame.servers[0].term;
+        let is_refusal = to == A && packet.granted == Some(false) && packet.term > Some(own_term);
+        let is_order = from == A && packet.kind == MessageKind::Append && packet.item.is_some();
+        let is_shown = match &self.exchange {
+            Some(Exchange { stage: Stage::Flying, .. }) => is_order,
+            Some(Exchange { stage: Stage::Refused, .. }) => is_refusal,
+            Some(_) => false,
+            None => !packet.kind.is_heartbeat() || shared.frame.has_ended(),
+        };
+        if !is_shown || packet.cut {
+            return None;
+        }
+
+        let path = match (from, to) {
+            (A, other) => self.plan.way_from_a(other).to_vec(),
+            (other, A) => self.plan.way_from_a(other).into_iter().rev().collect(),
+            _ => return packet_shape(packet, shared.layout, Look::Items),
+        };
+        let symbol = match self.exchange.as_ref().and_then(|exchange| exchange.order) {
+            _ if is_refusal => vec![no_entry_sign()],
+            Some(order) if is_order => vec![order.square(self.plan.tile)],
+            _ => message::symbol(packet, None, Look::Items),
+        };
+        Some(PacketShape::new(packet, path, symbol))
+    }
+}
+
+/// An order looks like the entry that it will become.
+fn of_cheolsu(packet: &Packet, shared: Shared) -> Option<PacketShape> {
+    let requests = &shared.frame.clients.first()?.requests;
+    let order =
+        requests.iter().find(|it| packet.kind == MessageKind::Request && packet.number == Some(it.number));
+    let Some(order) = order else { return packet_shape(packet, shared.layout, Look::Items) };
+
+    let tile = Tile { item: Some(order.item), is_several: order.count > 1, ..Tile::default() };
+    let symbol = std::iter::once(tile.square(Plan::of(shared.is_wide()).tile)).chain(message::cross(packet));
+    Some(PacketShape::new(packet, packet_path(packet, shared.layout, Look::Items)?, symbol.collect()))
+}
+
+/// The old leader also keeps the order that it has dropped.
+fn purchases(frame: &Frame, server: &Server) -> Vec<Purchase> {
+    let sales = server.log.iter().filter(|entry| entry.item.is_some());
+    let tile = |entry| Tile { is_unsynced: false, ..Tile::of(server, entry) };
+    let mut all: Vec<Purchase> =
+        sales.map(|entry| Purchase { tile: tile(entry), is_deleted: false }).collect();
+    if server.id == A && all.len() < 2 {
+        let deleted = strip::deleted(frame, A).filter(|tile| tile.item.is_some());
+        all.extend(deleted.map(|tile| Purchase { tile, is_deleted: true }));
+    }
+    all.split_off(all.len().saturating_sub(2))
+}
+
+fn balance(frame: &Frame, server: ServerId) -> Option<Balance> {
+    let cheolsu = &frame.client(ClientId::of_customer(1))?.name;
+    let account = frame.accounts.iter().find(|it| it.server == server && it.owner == *cheolsu)?;
+    let have_diverged =
+        frame.promises.iter().any(|it| it.name == PromiseId::SameOrder && it.verdict == Verdict::Broken);
+    let spent = account.items.iter().map(|(item, count)| frame.prices.of(*item) * count).sum();
+    Some(Balance { server, money: account.money, spent: have_diverged.then_some(spent) })
+}
+
+fn exchange(frame: &Frame) -> Option<Exchange> {
+    let old = &frame.servers[0];
+    let order = old.log.iter().rfind(|entry| entry.item.is_some() && entry.term == old.term);
+    let order = order.map(|entry| Tile { is_committed: false, is_unsynced: false, ..Tile::of(old, entry) });
+    let of_old =
+        |stage, others: &[ServerId]| Exchange { stage, term: old.term, others: others.to_vec(), order };
+
+    let lines = &frame.episode.as_ref()?.lines;
+    if frame.at.since(lines.last()?.at) > OUTCOME_LASTS {
+        return None;
+    }
+    let mut exchange: Option<Exchange> = None;
+    for line in lines {
+        exchange = Some(match &line.fact {
+            Fact::SendsInTerm { leader: A, .. } => of_old(Stage::Flying, &[]),
+            Fact::Deletes { servers, term, .. } if *term > old.term => of_old(Stage::Obeyed, servers),
+            Fact::RefusesOldTerm { servers, sender: A, .. } if old.role == Role::Leader => {
+                of_old(Stage::Refused, servers)
+            }
+            Fact::Deposed { server: A, term } => {
+                let is_refusal = |fact: &Fact| matches!(fact, Fact::RefusesOldTerm { sender: A, .. });
+                let by_refusal = lines.iter().any(|it| it.at < line.at && is_refusal(&it.fact));
+                let others = vec![frame.leader()?.id];
+                Exchange { stage: Stage::Deposed { by_refusal }, term: *term, others, order: None }
+            }
+            // The story has moved on to Cheolsu's retry.
+            Fact::SendsInTerm { .. } => return None,
+            _ => continue,
+        });
+    }
+    exchange.filter(|exchange| exchange.others != [A] && !frame.is_down(A))
+}

@@ -1,0 +1,156 @@
+//! Turns lesson 6's picture into shapes, and into words for a screen reader.
+
+use model::words::{Words, grouped, plain};
+
+use super::{A, Balance, Exchange, Stage, TwoLeaders};
+use crate::graphics::arrow::{Arrow, ArrowKind};
+use crate::graphics::geometry::{Point, Rect};
+use crate::graphics::label::LINE;
+use crate::graphics::shape::{Shape, circle, group, line, path_shape, rectangle, term_class};
+use crate::graphics::tile::Tile;
+use crate::story_view::lesson_pictures::parts::{SMALL_FONT, alarm, label, text};
+use crate::story_view::strip::Mark;
+use crate::text::labels::{args, money, server_list};
+
+const SIGN_RADIUS: f64 = 12.0;
+
+/// Half the width of a bubble's tail at its base.
+const TAIL_BASE: f64 = 9.0;
+
+/// The space around the words in the message's name.
+const NAME_PADDING: f64 = 9.0;
+
+/// A refusal. A cross would mean that the message was lost.
+pub fn no_entry_sign() -> Shape {
+    group("no-entry", vec![circle("disc-of-sign", SIGN_RADIUS), path_shape("bar-of-sign", "M-6 0 H6")])
+}
+
+impl TwoLeaders {
+    pub(in crate::story_view::lesson_pictures) fn paint(&self, words: &Words) -> Vec<Shape> {
+        let plan = self.plan;
+        let floor = format!("floor {}", self.newest_term.map_or("dark".to_string(), term_class));
+        let cut_off = alarm(label(words.text("part.cut-off"), plan.port.plus(Point::new(0.0, 1.0), 10.0)));
+        vec![
+            circle(&floor, plan.floor_radius).at(plan.floor_middle),
+            group("", self.tiles()),
+            group("", self.balances.iter().map(|balance| self.bubble(*balance, words)).collect()),
+            group("", Vec::from_iter(self.is_cut_off.then(|| cut_off.size(plan.font).shape()))),
+            group("", self.exchange.iter().flat_map(|exchange| self.exchange(exchange, words)).collect()),
+        ]
+    }
+
+    fn tiles(&self) -> Vec<Shape> {
+        let size = self.plan.tile;
+        let mut shapes = Vec::new();
+        for (server, purchases) in self.purchases.iter().enumerate() {
+            for (nth, purchase) in purchases.iter().enumerate() {
+                let cross = purchase.is_deleted.then(|| Mark::Deleted.shape(size));
+                let tile = group("", std::iter::once(purchase.tile.square(size)).chain(cross).collect());
+                shapes.push(tile.at(self.plan.tile_at(
+                    server,
+                    nth,
+                    purchases.len(),
+                    server == 0 && self.is_cut_off,
+                )));
+            }
+        }
+        shapes
+    }
+
+    /// Once the copies differ, each shows how it has come about.
+    fn bubble(&self, balance: Balance, words: &Words) -> Shape {
+        let (body, tip) = self.plan.bubbles[usize::from(balance.server.index())];
+        let (base, across) = if tip.y > body.bottom() {
+            (Point::new(tip.x, body.bottom() - 2.0), Point::new(1.0, 0.0))
+        } else {
+            (Point::new(body.left + 2.0, body.center().y), Point::new(0.0, 1.0))
+        };
+        let tail = line(&[base.plus(across, -TAIL_BASE), tip, base.plus(across, TAIL_BASE)]);
+
+        let name = match balance.spent {
+            Some(spent) => format!("{} − {}", grouped(balance.money + spent), grouped(spent)),
+            None => text("balance-of", words).to_string(),
+        };
+        let font = self.plan.font;
+        let name = label(name, body.at(0.5, 0.28)).size((font - 2.0).max(SMALL_FONT)).class("on-ink");
+        let amount =
+            label(money(balance.money, words), body.at(0.5, 0.7)).size(font + 1.0).bold().class("on-ink");
+        let shapes =
+            vec![path_shape("bubble", &tail), rectangle("bubble", body, 10.0), name.shape(), amount.shape()];
+        group(if balance.spent.is_some() { "balance disputed" } else { "balance" }, shapes)
+    }
+
+    fn exchange(&self, exchange: &Exchange, words: &Words) -> Vec<Shape> {
+        let plan = self.plan;
+        let mut shapes = Vec::new();
+        for other in &exchange.others {
+            let [at_a, at_other] = plan.way_from_a(*other);
+            let path = match exchange.stage {
+                Stage::Deposed { .. } => vec![at_other, at_a],
+                // The refusal stands at the end of the way.
+                Stage::Refused => vec![at_a, at_other.plus(at_other.direction_to(at_a), SIGN_RADIUS + 4.0)],
+                _ => vec![at_a, at_other],
+            };
+            shapes.push(Arrow { kind: ArrowKind::Solid, path }.shape());
+        }
+
+        let verdict = match exchange.stage {
+            Stage::Obeyed => Some(text("obeyed", words)),
+            Stage::Refused => Some(text("refused", words)),
+            _ => None,
+        };
+        shapes.push(self.message_name(exchange, words));
+        shapes.extend(verdict.map(|verdict| alarm(label(verdict, plan.verdict)).size(plan.font).shape()));
+        vec![group(&format!("announcement {}", term_class(exchange.term)), shapes)]
+    }
+
+    /// A wide tile with the order and the term. A message to A has its name beside its arrow.
+    fn message_name(&self, exchange: &Exchange, words: &Words) -> Shape {
+        let plan = self.plan;
+        let key = if exchange.stage == (Stage::Deposed { by_refusal: true }) {
+            "shop.no-newer-term"
+        } else {
+            "shop.term"
+        };
+        let name = words.fill(key, &args([("term", plain(exchange.term))]));
+        let icon = if exchange.order.is_some() { plan.tile - 4.0 } else { 0.0 };
+        let name = label(name, Point::new(icon / 2.0, 0.0)).size(plan.font).bold();
+        let size = Point::new(name.width() + icon + 2.0 * NAME_PADDING, plan.font + LINE - 4.0);
+
+        let icon_at = Point::new((NAME_PADDING + icon - size.x) / 2.0 + 2.0, 0.0);
+        let icons = exchange.order.map(|order| group("", order.icons(plan.tile)).at(icon_at));
+        let tile = Tile { term: Some(exchange.term), ..Tile::default() };
+        let tile = tile.with_content(size.x, size.y, icons.into_iter().chain([name.shape()]).collect());
+
+        let Stage::Deposed { .. } = exchange.stage else { return tile.at(plan.message) };
+        let [at_a, at_other] = plan.way_from_a(exchange.others[0]);
+        let middle = at_a.middle(at_other);
+        tile.at(Rect {
+            left: middle.x - size.x + NAME_PADDING,
+            top: middle.y + size.y / 2.0,
+            width: size.x,
+            height: size.y,
+        }
+        .center())
+    }
+
+    pub(in crate::story_view::lesson_pictures) fn describe(&self, words: &Words) -> Vec<String> {
+        let mut sentences = Vec::new();
+        if let Some(exchange) = &self.exchange {
+            let key = match exchange.stage {
+                Stage::Flying => "described.sent",
+                Stage::Obeyed => "described.obeyed",
+                Stage::Refused => "described.refused",
+                Stage::Deposed { .. } => "described.told-term",
+            };
+            let others = server_list(&exchange.others, |id| id.to_string(), words);
+            let values = [("server", plain(A)), ("servers", plain(others)), ("term", plain(exchange.term))];
+            sentences.push(words.fill(key, &args(values)));
+        }
+        for balance in &self.balances {
+            let values = [("server", plain(balance.server)), ("money", plain(money(balance.money, words)))];
+            sentences.push(words.fill("described.balance-at", &args(values)));
+        }
+        sentences
+    }
+}
