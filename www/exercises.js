@@ -8,7 +8,7 @@
    * @typedef {{label: string, mark: string, is_mistake: boolean}} Choice
    * @typedef {object} Screen
    * @property {string} [mistake] The input is invalid, and no other field is present.
-   * @property {string | null} [warning] A line that was read as a log may be a header.
+   * @property {string | null} [warning] What was read as a log may mean something else.
    * @property {string} heading The question.
    * @property {string} task How to answer an exercise.
    * @property {string} question The question's name in the URL.

@@ -72,7 +72,7 @@ impl Picture {
         Picture::read_with_warning(text).map(|(picture, _)| picture)
     }
 
-    /// The warning names a line that was read as a log, but may be a header.
+    /// The warning says what was read as a log, but may be a header or a last term and index.
     ///
     /// # Errors
     /// Returns the first mistake.

@@ -15,6 +15,8 @@ pub(super) struct Row<'a> {
     pub log: Option<Log>,
     /// No log is written, not even `-`.
     pub is_bare: bool,
+    /// The log is written as two numbers in parentheses, such as `(3, 7)`.
+    pub is_pair: bool,
     /// The number of empty cells before the first entry.
     pub indent: usize,
     /// Such as `leader`, `4` and `down`.
@@ -48,6 +50,7 @@ impl Row<'_> {
             has_colon: label.ends_with(':'),
             log: if words(entries) == ["?"] { None } else { Some(log(entries)?) },
             is_bare,
+            is_pair: is_pair(entries),
             indent: empty_cells.saturating_sub(usize::from(!label.is_empty())),
             remarks: [remark_words(before), remark_words(after)].concat(),
         })
@@ -144,6 +147,11 @@ fn log(text: &str) -> Result<Log> {
         return mistake("empty-cell", "");
     }
     if log.len() > ENTRIES_MAX { mistake("too-many-entries", ENTRIES_MAX) } else { Ok(log) }
+}
+
+fn is_pair(entries: &str) -> bool {
+    let inside = entries.split_once('(').and_then(|(_, rest)| rest.split_once(')'));
+    inside.is_some_and(|(inside, _)| words(inside).len() == 2) && words(entries).len() == 2
 }
 
 /// Whether some of the `count` numbers belong together, as in `(1,1) (2,1)`, `1:1 2:1` or `1 1 2 | 3`.

@@ -9,7 +9,7 @@ use super::vocabulary::{
 use super::{Mistake, Result, SERVERS_MAX, SERVERS_MIN, at, mistake};
 use crate::letter;
 
-/// Also returns a warning if the first row may be a header.
+/// Also returns a warning if the first row may be a header, or if the rows may be no logs at all.
 pub(super) fn rows(lines: &[Line]) -> Result<(Vec<Row<'_>>, Option<Mistake>)> {
     let is_dashes =
         |line: &Line| line.text.contains('|') && words(&line.text).iter().all(|word| *word == "-");
@@ -51,6 +51,9 @@ pub(super) fn rows(lines: &[Line]) -> Result<(Vec<Row<'_>>, Option<Mistake>)> {
             warning = mistake::<()>("may-be-header", "").map_err(at(rows[0].line)).err();
         }
     }
+    if may_be_last_entries(&rows) {
+        warning = mistake::<()>("may-be-last-entries", "").err();
+    }
     if let Some(row) = rows.get(SERVERS_MAX) {
         return mistake("too-many-servers", SERVERS_MAX).map_err(at(row.line));
     }
@@ -59,6 +62,12 @@ pub(super) fn rows(lines: &[Line]) -> Result<(Vec<Row<'_>>, Option<Mistake>)> {
     }
     (0..rows.len()).try_for_each(|nth| check_belongs(&rows, nth).map_err(at(rows[nth].line)))?;
     Ok((rows, warning))
+}
+
+/// Some exercises give only the term and the index of each server's last entry, as in `A (3, 7)`. A row
+/// without entries fits either reading.
+fn may_be_last_entries(rows: &[Row]) -> bool {
+    rows.iter().any(|row| row.is_pair) && rows.iter().all(|row| row.is_pair || row.entries().is_empty())
 }
 
 /// Whether the first row counts up, and its name does not show that it is a server like those below it.

@@ -163,3 +163,21 @@ fn a_row_that_counts_the_columns_is_never_silently_a_log_unless_its_name_is_in_t
         }
     }
 }
+
+#[test]
+fn rows_that_are_all_pairs_in_parentheses_get_a_warning() {
+    for (text, warns) in [
+        ("A (3, 7) / B (2, 9) / C (3, 5) / D (3, 7) / E (1, 4)", true),
+        ("(1,2) / (1,3) / (1,1) / (1,1)", true),
+        ("S1: (3, 7) leader 3 / S2: (2 9) down / S3: ?", true),
+        ("| A | (3, 7) |\n| B | (2, 9) |\n| C | (3, 5) |", true),
+        ("A (3, 7) / B (2, 9) / C (3, 5, 5)", false),
+        ("A (3) (7) / B (2) (9) / C (3) (5)", false),
+        ("A [3, 7] / B [2, 9] / C [3, 5]", false),
+        ("(a) 3 7 / (b) 2 9 / (c) 3 5", false),
+        ("- / - / -", false),
+    ] {
+        let (_, warning) = Picture::read_with_warning(text).expect(text);
+        assert_eq!(warning.map(|warning| warning.name), warns.then_some("may-be-last-entries"), "{text}");
+    }
+}
