@@ -3,6 +3,7 @@
 use serde_json::{Map, Value, json};
 
 use super::maintenance::story;
+use super::{Recording, file};
 
 /// The minute and second, the message, and the fields.
 type Record = (&'static str, &'static str, &'static [(&'static str, &'static str)]);
@@ -150,4 +151,25 @@ fn the_same_events_give_the_same_story_in_every_form() {
             }
         }
     }
+}
+
+#[test]
+fn an_export_on_one_line_is_refused_and_its_remedy_works() {
+    let lines: Vec<String> =
+        ETCD[1].iter().map(|record| text(record, "raft").trim_end().to_string()).collect();
+    let hit = |line: &String| json!({ "_source": { "message": line, "original": line, "tags": ["a", "b"] } });
+    let values: Vec<Value> = lines.iter().map(|line| json!(["1772359200000000000", line])).collect();
+    for export in [
+        json!({ "result": [{ "stream": { "pod": "etcd-0" }, "values": values }] }),
+        json!({ "hits": { "hits": lines.iter().map(hit).collect::<Vec<_>>() } }),
+        json!({ "events": ETCD[1].iter().map(|record| plain_json(record, "raft")).collect::<Vec<_>>() }),
+        json!({ "lines": lines }),
+    ] {
+        let why = Recording::open(&[file(export.to_string())]).err().map(|why| why.text);
+        assert_eq!(why.as_deref(), Some("recording.refused.export"), "{export}");
+        assert_eq!(story(&[format!("{export:#}")])[1..], ONE_SERVER, "{export}");
+    }
+
+    let one_per_line: String = lines.iter().map(|line| format!("{}\n", hit(line))).collect();
+    assert_eq!(story(&[one_per_line])[1..], ONE_SERVER);
 }

@@ -110,10 +110,19 @@ impl Records<'_> {
 
 type Fields = BTreeMap<String, IgnoredAny>;
 
+fn has_message(fields: &Fields) -> bool {
+    fields.keys().any(|key| ["msg", "message"].iter().any(|name| key.to_lowercase().ends_with(name)))
+}
+
+/// Whether a line begins with an object that has a message, and so is one record.
+pub(super) fn has_own_message(line: &str) -> bool {
+    let first = serde_json::Deserializer::from_str(line).into_iter::<Fields>().next();
+    matches!(first, Some(Ok(fields)) if has_message(&fields))
+}
+
 /// Whether an object only holds a list of records or lines, as the exports of log services do.
 fn is_export(object: &str, fields: &Fields) -> bool {
-    let is_message = |key: &String| ["msg", "message"].iter().any(|name| key.to_lowercase().ends_with(name));
-    if fields.keys().any(is_message) {
+    if has_message(fields) {
         return false;
     }
     let compact: String = compact(object).collect();

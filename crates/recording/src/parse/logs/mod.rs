@@ -8,6 +8,7 @@ mod clusters;
 mod directory;
 mod duplicates;
 mod etcd;
+mod exports;
 mod hashicorp;
 mod histories;
 mod implied_roles;
@@ -212,6 +213,7 @@ pub(crate) fn events(
 ) -> Result<Option<(Vec<History>, LogInfo)>, LocalizedText> {
     let flattened: Vec<Flattened> = texts.iter().map(|text| json_layout::flatten(text)).collect();
     let texts: Vec<&str> = flattened.iter().map(|file| file.text.as_ref()).collect();
+    exports::check(files, &texts)?;
     let (mut lines, other_lines) = selection::election_lines(files, &texts)?;
     for line in &mut lines {
         line.number = flattened[usize::from(line.source.file)].file_line(line.number);

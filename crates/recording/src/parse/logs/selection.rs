@@ -157,7 +157,7 @@ pub(crate) fn last_times(text: &str) -> BTreeMap<&str, Timestamp> {
     times
 }
 
-fn truncate(line: &str) -> &str {
+pub(super) fn truncate(line: &str) -> &str {
     &line[..line.floor_char_boundary(LINE_BYTES_MAX)]
 }
 
