@@ -173,3 +173,22 @@ fn an_export_on_one_line_is_refused_and_its_remedy_works() {
     let one_per_line: String = lines.iter().map(|line| format!("{}\n", hit(line))).collect();
     assert_eq!(story(&[one_per_line])[1..], ONE_SERVER);
 }
+
+#[test]
+fn a_column_after_the_message_adds_no_server() {
+    for lines in [
+        ["1a became leader at term 2", "1a switched to configuration voters=(26 43)"],
+        ["entering follower state: leader=", r#"entering Follower state (Leader: "") raft"#],
+        ["[RaftManager id=1] Completed transition to Voted(epoch=5, votedId=1, voters=[1, 2])", ""],
+        [
+            "I REPL [a] transition to PRIMARY from SECONDARY",
+            r#"I REPL [a] New replica set config in use: { members: [ { host: "a:1" } ] }"#,
+        ],
+    ] {
+        let with = |column: &str| story(&[lines.map(|line| format!("10:00:00 {line}{column}\n")).concat()]);
+        for column in [",1772359200000000000", "\t7", ",10.0.0.9:9100", " 10.0.0.9:9100", " host=node-1:9100"]
+        {
+            assert_eq!(with(column), with(""), "{lines:?}{column}");
+        }
+    }
+}

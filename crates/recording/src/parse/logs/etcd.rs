@@ -5,7 +5,7 @@
 use model::frame::{MessageKind, Role};
 
 use super::implied_roles::ImpliedRole;
-use super::{Kind, Name, ParsedLine, VoteMessage, after, duration_after, number, words};
+use super::{Kind, Name, ParsedLine, VoteMessage, after, duration_after, list_after, number, words};
 use crate::event::{Hint, Symptom, SymptomKind};
 
 /// Parses lines such as `8e9e05c52164 became leader at term 2`, and tells the products apart.
@@ -196,9 +196,10 @@ fn parse_election<'a>(line: &str, words: &[&'a str], nth: usize) -> Option<Parse
             with_symptom(SymptomKind::NoMajority, None)
         }
         // This message prints IDs in decimal; all others use hexadecimal.
-        ["switched", "to", "configuration", "voters", ref rest @ ..] => {
-            let voters =
-                rest.iter().map_while(|voter| Some(format!("{:x}", voter.parse::<u64>().ok()?).into()));
+        ["switched", "to", "configuration", "voters", ..] => {
+            let voters = list_after(line, rest, "voters")
+                .iter()
+                .map_while(|voter| Some(format!("{:x}", voter.parse::<u64>().ok()?).into()));
             about(ParsedLine { voters: voters.collect(), ..ParsedLine::default() })
         }
         _ => None,

@@ -4,7 +4,9 @@
 
 use model::frame::{MessageKind, Role};
 
-use super::{Name, ParsedLine, VoteMessage, after, begins_statement, is_address, number, prefix, words};
+use super::{
+    Name, ParsedLine, VoteMessage, after, begins_statement, is_address, number, offset, prefix, words,
+};
 use crate::event::{Hint, Symptom, SymptomKind};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -39,7 +41,8 @@ pub(super) fn read(line: &str) -> Option<ParsedLine<'_>> {
     // contains brackets.
     let server = line.split_once("Node at ").and_then(|(_, rest)| Some(rest.split_once(" [")?.0.into()));
     let mut statements = (0..words.len()).filter(|nth| begins_statement(line, words[*nth]));
-    let parsed = statements.find_map(|nth| parse_message(line, &words[nth..]))?;
+    let mut parsed = statements.find_map(|nth| parse_message(line, &words[nth..]))?;
+    parsed.aliases.extend(leader_alias(line, &words));
     Some(ParsedLine { server: server.or(parsed.server.clone()), program: program(line, &words), ..parsed })
 }
 
@@ -103,12 +106,7 @@ fn parse_message<'a>(line: &str, words: &[&'a str]) -> Option<ParsedLine<'a>> {
         let symptom = Symptom { kind, duration_us: None, other: other.map(Name::from) };
         Some(ParsedLine { symptom: Some(symptom), ..ParsedLine::default() })
     };
-    // An empty field is followed by the next field's name, so accept only an address. `words` has
-    // taken an IPv6 address apart.
-    let address_after = |names: &[&str]| {
-        let values = words.windows(2).filter(|words| names.contains(&words[0])).map(|words| words[1]);
-        values.into_iter().find(|value| is_address(value) && value.matches(':').count() == 1)
-    };
+    let address_after = |names: &[&str]| address(line, words, names);
     // Client agents write these lines too.
     let of_any_agent = |parsed| Some(ParsedLine { may_be_observer: true, ..parsed });
     match *words {
@@ -229,6 +227,29 @@ fn parse_message<'a>(line: &str, words: &[&'a str]) -> Option<ParsedLine<'a>> {
         ["Vault", "shutdown", "triggered", ..] => with_symptom(SymptomKind::Stops, None),
         _ => None,
     }
+}
+
+/// The values of the fields with these names. The word after an empty field is no value, but the name of the
+/// next field, or a column that a tool has added.
+fn values<'a>(line: &str, words: &[&'a str], names: &[&str]) -> Vec<&'a str> {
+    let is_value = |pair: &&[&str]| {
+        let between = &line[offset(line, pair[0]) + pair[0].len()..offset(line, pair[1])];
+        let is_empty = between.starts_with('=') && between.contains(' ');
+        !is_empty && !between.contains([',', ';', '\t', ')', '}'])
+    };
+    words.windows(2).filter(|pair| names.contains(&pair[0])).filter(is_value).map(|pair| pair[1]).collect()
+}
+
+/// An IPv6 address is not returned, because `words` has taken it apart.
+fn address<'a>(line: &str, words: &[&'a str], names: &[&str]) -> Option<&'a str> {
+    values(line, words, names).into_iter().find(|value| is_address(value) && value.matches(':').count() == 1)
+}
+
+/// The ID and the address of a leader, if the line has both.
+fn leader_alias<'a>(line: &str, words: &[&'a str]) -> Option<(Name<'a>, Name<'a>)> {
+    let address = address(line, words, &["leader", "leader-address", "last-leader-addr"])?;
+    let id = *values(line, words, &["leader-id", "last-leader-id"]).first()?;
+    Some((id.into(), address.into()))
 }
 
 /// Parses a configuration. Votes name a server by ID and other lines by address, so each ID becomes an

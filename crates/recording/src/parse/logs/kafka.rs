@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use model::frame::Role;
 
 use super::selection::Line;
-use super::{Name, ParsedLine, after, duration_after, number, words};
+use super::{Name, ParsedLine, after, duration_after, list_after, number, words};
 use crate::event::{Hint, Symptom, SymptomKind};
 
 /// Parses lines such as `[RaftManager id=1] Completed transition to Leader(localId=1, epoch=2, …) from
@@ -28,7 +28,7 @@ pub(super) fn read(line: &str) -> Option<ParsedLine<'_>> {
     let parsed = match rest {
         ["Completed", "transition", "to", state, rest @ ..] => {
             let ends = rest.iter().position(|word| *word == "from").unwrap_or(rest.len());
-            let (parsed, before) = (transition(server, state, &rest[..ends])?, &rest[ends..]);
+            let (parsed, before) = (transition(line, server, state, &rest[..ends])?, &rest[ends..]);
             let previous = before.get(1).map(|state| state.trim_end_matches("State"));
             let is_same_epoch = after(before, &["epoch"]).and_then(number) == parsed.term;
             let hint = match previous {
@@ -115,7 +115,7 @@ fn leader<'a>(fields: &[&'a str]) -> Option<Name<'a>> {
     })
 }
 
-fn transition<'a>(server: &'a str, state: &str, fields: &[&'a str]) -> Option<ParsedLine<'a>> {
+fn transition<'a>(line: &str, server: &'a str, state: &str, fields: &[&'a str]) -> Option<ParsedLine<'a>> {
     let name = |found: &&'a str| number(found).map(|_| Name::from(*found));
     let role = match state.trim_end_matches("State") {
         "Leader" => Role::Leader,
@@ -124,8 +124,7 @@ fn transition<'a>(server: &'a str, state: &str, fields: &[&'a str]) -> Option<Pa
         "Follower" | "Unattached" | "Voted" | "Resigned" => Role::Follower,
         _ => return None,
     };
-    let voters = fields.iter().skip_while(|word| **word != "voters").skip(1);
-    let voters: Vec<Name> = voters.map_while(name).collect();
+    let voters: Vec<Name> = list_after(line, fields, "voters").iter().map_while(name).collect();
     let vote = find_id(fields, |fields| match *fields {
         ["votedId", vote, ..]
         | ["votedKey", "ReplicaKey", "id", vote, ..]

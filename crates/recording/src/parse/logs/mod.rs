@@ -327,15 +327,39 @@ fn words(line: &str) -> Vec<&str> {
     words.filter(|word| !word.is_empty()).collect()
 }
 
+/// The position of `word`, which is a slice of `line`.
+fn offset(line: &str, word: &str) -> usize {
+    word.as_ptr().addr() - line.as_ptr().addr()
+}
+
 /// Whether a word of a line begins a statement, and does not continue a sentence.
 fn begins_statement(line: &str, word: &str) -> bool {
-    let before = &line[..word.as_ptr() as usize - line.as_ptr() as usize];
+    let before = &line[..offset(line, word)];
     !before.strip_suffix(' ').is_some_and(|before| before.ends_with(|last: char| last.is_ascii_lowercase()))
 }
 
 /// Returns the word after the first of `names` that occurs.
 fn after<'a>(words: &[&'a str], names: &[&str]) -> Option<&'a str> {
     names.iter().find_map(|name| words.iter().skip_while(|word| *word != name).nth(1).copied())
+}
+
+/// Returns the words of the bracketed list that follows the word `name`. What comes after its closing
+/// bracket, such as a column that a tool has added, is no part of it.
+fn list_after<'w, 'a>(line: &str, words: &'w [&'a str], name: &str) -> &'w [&'a str] {
+    let Some(nth) = words.iter().position(|word| *word == name) else { return &[] };
+    let start = offset(line, words[nth]);
+    let mut depth = 0;
+    let closes_list = |character| {
+        match character {
+            '(' | '[' => depth += 1,
+            ')' | ']' => depth -= 1,
+            _ => return false,
+        }
+        depth <= 0
+    };
+    let end = line[start..].find(closes_list).map_or(line.len(), |length| start + length);
+    let rest = &words[nth + 1..];
+    &rest[..rest.iter().take_while(|word| (start..end).contains(&offset(line, word))).count()]
 }
 
 /// Returns the duration that follows one of `names`, in microseconds.

@@ -7,7 +7,9 @@ use std::collections::BTreeMap;
 use model::frame::{MessageKind, Role};
 
 use super::selection::Line;
-use super::{Kind, Name, ParsedLine, VoteMessage, after, duration_after, is_address, number, words};
+use super::{
+    Kind, Name, ParsedLine, VoteMessage, after, duration_after, is_address, list_after, number, words,
+};
 use crate::event::{Hint, Symptom, SymptomKind};
 
 const COMPONENTS: [&str; 4] = ["ELECTION", "REPL", "REPL_HB", "CONTROL"];
@@ -31,10 +33,10 @@ pub(super) fn read(line: &str) -> Option<ParsedLine<'_>> {
     // If a tool has sorted the keys, the attributes come before the message.
     let (before, message) = words.split_at_checked(message)?;
     let attributes = before.iter().position(|word| *word == "attr").map_or(&[][..], |key| &before[key..]);
-    parse_message(&[message, attributes].concat())
+    parse_message(line, &[message, attributes].concat())
 }
 
-fn parse_message<'a>(words: &[&'a str]) -> Option<ParsedLine<'a>> {
+fn parse_message<'a>(line: &str, words: &[&'a str]) -> Option<ParsedLine<'a>> {
     let value = |names: &[&str]| after(words, names).and_then(number);
     let becomes = |role, term| {
         let hint = (role != Role::Leader).then_some(Hint::Campaigns);
@@ -55,7 +57,7 @@ fn parse_message<'a>(words: &[&'a str]) -> Option<ParsedLine<'a>> {
         ["This", "node", "is", server, "in", "the", "config", ..] => {
             Some(ParsedLine { server: Some(server.into()), ..ParsedLine::default() })
         }
-        ["New", "replica", "set", "config", ..] => Some(members(words)),
+        ["New", "replica", "set", "config", ..] => Some(members(line, words)),
         ["Conducting" | "conducting", "a", "dry", "run", ..] => {
             becomes(Role::PreCandidate, value(&["currentTerm", "term"]))
         }
@@ -164,10 +166,10 @@ fn received_vote<'a>(term: u64, is_dry: bool, vote: &str, voter: &'a str) -> Par
 }
 
 /// Parses a configuration. Hosts with `votes: 0` are not voters.
-fn members<'a>(words: &[&'a str]) -> ParsedLine<'a> {
+fn members<'a>(line: &str, words: &[&'a str]) -> ParsedLine<'a> {
     let mut parsed =
         ParsedLine { version: after(words, &["version"]).and_then(number), ..ParsedLine::default() };
-    for words in words.windows(2) {
+    for words in list_after(line, words, "members").windows(2) {
         match *words {
             ["host", host] => {
                 parsed.hosts.push(host.into());
