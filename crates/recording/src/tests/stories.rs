@@ -549,3 +549,34 @@ fn a_log_opens_at_its_longest_outage_and_ends_with_the_server_shut_down() {
     let at = recording.run().end();
     assert_eq!(frame(&mut recording, ToWorker::Seek { at }).servers[0].role, Role::Down);
 }
+
+#[test]
+fn kafkas_controller_log_is_read_unless_the_raft_layer_tells_the_same() {
+    let lines = [
+        ("00:00", "Becoming the active controller at epoch 7, next write offset 9."),
+        (
+            "05:00",
+            "Renouncing the leadership due to a metadata log event. We were the leader at epoch 7, but in the new epoch 8, the leader is (none).",
+        ),
+        ("05:07", "In the new epoch 8, the leader is 3."),
+        ("07:00", "Creating new QuorumController with clusterId a."),
+        ("07:01", "In the new epoch 8, the leader is 3."),
+        ("09:00", "In the new epoch 19, the leader is 2."),
+    ];
+    let line =
+        |(time, message)| format!("[2026-03-01 10:{time},100] INFO [QuorumController id=1] {message}\n");
+    let controller = lines.map(line).concat();
+    assert_eq!(
+        story_of(&[&controller])[1..],
+        [
+            "10:00:00: A is the leader.",
+            "10:05:00: A steps down. A’s log shows no leader for 7 s.",
+            "By 10:05:07: C takes over from A. No cause was recognized.",
+            "By 10:09:00: B takes over from C. No cause was recognized.",
+        ]
+    );
+
+    let server = kafka("00:00", 1, "Leader(epoch=7)", "CandidateState(epoch=7)")
+        + &kafka("05:00", 1, "FollowerState(epoch=8, leader=3)", "Leader(epoch=7)");
+    assert_eq!(story_of(&[&server, &controller]), story_of(&[&server]));
+}

@@ -5,9 +5,12 @@ use std::collections::BTreeSet;
 
 use model::frame::Role;
 
-use super::selection::Line;
-use super::{Name, ParsedLine, after, duration_after, list_after, number, words};
+use super::selection::{Line, remove_marked};
+use super::{Kind, Name, ParsedLine, after, duration_after, list_after, number, words};
 use crate::event::{Hint, Symptom, SymptomKind};
+
+const CONTROLLER_MESSAGES: [&str; 3] =
+    ["n the new epoch", "Renouncing the leadership", "Creating new QuorumController"];
 
 /// Parses lines such as `[RaftManager id=1] Completed transition to Leader(localId=1, epoch=2, …) from
 /// CandidateState(…)`.
@@ -18,6 +21,9 @@ pub(super) fn read(line: &str) -> Option<ParsedLine<'_>> {
     }
     if line.contains("Becoming the active controller") {
         return active_controller(&words(line));
+    }
+    if CONTROLLER_MESSAGES.iter().any(|message| line.contains(message)) {
+        return controller_state(&words(line));
     }
     if !line.contains("RaftManager") {
         return None;
@@ -80,6 +86,67 @@ fn active_controller<'a>(words: &[&'a str]) -> Option<ParsedLine<'a>> {
     })?;
     let term = number(after(words, &["epoch"])?)?;
     Some(ParsedLine { server: Some(server), term: Some(term), ..ParsedLine::confirming(Role::Leader) })
+}
+
+/// Parses the other lines about elections in `controller.log`, such as `[QuorumController id=1] In the new
+/// epoch 19, the leader is 3.`
+fn controller_state<'a>(words: &[&'a str]) -> Option<ParsedLine<'a>> {
+    let (server, message) = (0..words.len()).find_map(|nth| match words[nth..] {
+        ["QuorumController", "id", id, ref message @ ..] | ["Controller", id, ref message @ ..] => {
+            number(id).map(|_| (id, message))
+        }
+        _ => None,
+    })?;
+    let parsed = match message {
+        ["Creating", "new", "QuorumController", ..] => {
+            ParsedLine { precedes_start: true, ..ParsedLine::default() }
+        }
+        ["In", "the", "new", "epoch", ..] => new_epoch(message)?,
+        ["Renouncing", "the", "leadership", ..] => {
+            // Older versions name only the epoch that has ended.
+            let term = after(message, &["oldEpoch"]).and_then(number);
+            let state = new_epoch(message).unwrap_or(ParsedLine { term, ..ParsedLine::default() });
+            ParsedLine { role: Some(Role::Follower), hint: Some(Hint::StepsDown), ..state }
+        }
+        ["We", "were", "the", "leader", ..] if message.contains(&"still") => {
+            let term = Some(number(new_epoch_word(message)?)?);
+            ParsedLine { role: Some(Role::Leader), term, ..ParsedLine::default() }
+        }
+        _ => return None,
+    };
+    Some(ParsedLine { server: Some(server.into()), is_from_controller: true, ..parsed })
+}
+
+fn new_epoch_word<'a>(message: &[&'a str]) -> Option<&'a str> {
+    message.windows(3).find(|words| words[..2] == ["new", "epoch"]).map(|words| words[2])
+}
+
+/// Parses `in the new epoch 19, the leader is 3.` During an election, the leader is `(none)`.
+fn new_epoch<'a>(message: &[&'a str]) -> Option<ParsedLine<'a>> {
+    let term = number(new_epoch_word(message)?)?;
+    let leader = after(message, &["is"])?.trim_end_matches('.');
+    let leader = number(leader).map(|_| Name::from(leader));
+    let hint = leader.clone().map_or(Hint::NoLeader, Hint::Leader);
+    Some(ParsedLine {
+        role: Some(Role::Follower),
+        term: Some(term),
+        leader,
+        hint: Some(hint),
+        ..ParsedLine::default()
+    })
+}
+
+/// Removes the controller's lines of each server whose Raft layer has lines too, and returns their number.
+/// They repeat those with a delay.
+pub(super) fn remove_repetitions(lines: &mut Vec<Line>) -> usize {
+    let is_transition = |line: &&Line| {
+        line.log == Kind::Kafka && line.parsed.role.is_some() && !line.parsed.is_from_controller
+    };
+    let servers: BTreeSet<_> =
+        lines.iter().filter(is_transition).map(|line| line.parsed.server.clone()).collect();
+    let is_repetition = |line: &Line| line.parsed.is_from_controller && servers.contains(&line.parsed.server);
+    let marks = lines.iter().map(is_repetition).collect();
+    remove_marked(lines, marks)
 }
 
 /// Decides from the line before whether a follower's leader is really in office. A starting server only

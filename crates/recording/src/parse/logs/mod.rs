@@ -94,6 +94,8 @@ pub(crate) struct ParsedLine<'a> {
     pub is_forced: bool,
     /// A majority has refused the server's pre-vote.
     pub is_refused: bool,
+    /// Kafka's controller repeats a transition of its Raft layer.
+    pub is_from_controller: bool,
     /// The HashiCorp program that wrote the line, if the line identifies it.
     pub program: Option<hashicorp::Program>,
     /// The line shows that HashiCorp's library holds pre-votes in this cluster.
@@ -215,6 +217,7 @@ pub(crate) fn events(
     let texts: Vec<&str> = flattened.iter().map(|file| file.text.as_ref()).collect();
     exports::check(files, &texts)?;
     let (mut lines, other_lines) = selection::election_lines(files, &texts)?;
+    let other_lines = other_lines + kafka::remove_repetitions(&mut lines);
     for line in &mut lines {
         line.number = flattened[usize::from(line.source.file)].file_line(line.number);
     }
