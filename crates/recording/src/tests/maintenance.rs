@@ -329,3 +329,21 @@ fn a_failed_transfer_changes_nothing_in_the_story() {
         assert!(told.concat().contains("transfers"), "{told:?}");
     }
 }
+
+#[test]
+fn a_prefix_that_several_servers_have_is_not_their_name() {
+    let prefixed = |prefix: &str, file: &String| -> String {
+        file.lines().map(|line| format!("{prefix} | {line}\n")).collect()
+    };
+    let [first, second, third] = handover_in_json();
+    let second = second.replace("00:00.000Z", "00:00.500Z");
+    let all = [&first, &second, &third].map(|file| prefixed("vault-1", file));
+    assert_eq!(story(&all), story(&handover_in_json()));
+
+    let some = [prefixed("vault-1", &first), prefixed("vault-1", &second), prefixed("vault-2", &third)];
+    assert_eq!(story(&some)[0], "A = log0, B = log1, C = vault-2");
+
+    let later = log(&["09:00 initial configuration|\"index\":9,\"servers\":\"[]\""], json);
+    let rotated = [prefixed("vault-1", &first), prefixed("vault-1", &later), prefixed("vault-2", &second)];
+    assert_eq!(story(&rotated)[0], "A = vault-1, B = vault-2");
+}

@@ -14,6 +14,7 @@ mod histories;
 mod implied_roles;
 mod json_layout;
 mod kafka;
+mod labels;
 mod mongodb;
 mod order;
 mod pre_votes;

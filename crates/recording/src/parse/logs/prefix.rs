@@ -9,6 +9,8 @@ const NAME_BYTES_MAX: usize = 128;
 const LEVELS: [&str; 10] =
     ["trace", "debug", "info", "notice", "warn", "warning", "err", "error", "fatal", "raft"];
 
+const WEEKDAYS: [&str; 7] = ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"];
+
 /// Returns an empty string if the line has no such prefix.
 pub(super) fn of(line: &str) -> &str {
     let line = line.trim_start();
@@ -19,6 +21,7 @@ pub(super) fn of(line: &str) -> &str {
     if let Some(name) = line.split_once('|').map(|(name, _)| name.trim_end()).filter(|name| is_name(name)) {
         return name;
     }
+    let line = without_weekday(line);
     let words: Vec<&str> = line.split_whitespace().take(8).collect();
     let rest = |nth: usize| &line[words[nth].as_ptr() as usize - line.as_ptr() as usize..];
     let begins_log =
@@ -29,6 +32,7 @@ pub(super) fn of(line: &str) -> &str {
             let after_time = words.iter().position(|word| word.contains(':')).map_or(0, |time| time + 1);
             match words[after_time..] {
                 [host, program, ..] if is_name(host) && program.ends_with(':') => host,
+                [zone, host, program, ..] if is_zone(zone) && is_name(host) && program.ends_with(':') => host,
                 _ => "",
             }
         }
@@ -47,6 +51,22 @@ pub(super) fn of(line: &str) -> &str {
 pub(super) fn program<'a>(line: &'a str, host: &str) -> &'a str {
     let tag = line.split_whitespace().take(8).skip(1).skip_while(|word| *word != host).nth(1);
     tag.and_then(|tag| tag.strip_suffix(':')?.split('[').next()).unwrap_or_default()
+}
+
+/// `journalctl -o short-full` and `date` write the weekday before the date.
+fn without_weekday(line: &str) -> &str {
+    match line.split_once(' ') {
+        Some((day, rest)) if WEEKDAYS.contains(&day) && timestamp::begins(rest) => rest,
+        _ => line,
+    }
+}
+
+/// Whether a word is a time zone, such as `UTC` or `+09`.
+fn is_zone(word: &str) -> bool {
+    let is_offset = word.strip_prefix(['+', '-']).is_some_and(|hours| hours.parse::<u16>().is_ok());
+    let is_level = LEVELS.iter().any(|level| level.eq_ignore_ascii_case(word));
+    is_offset
+        || ((3..=5).contains(&word.len()) && word.bytes().all(|it| it.is_ascii_uppercase()) && !is_level)
 }
 
 fn is_name(word: &str) -> bool {
@@ -75,6 +95,9 @@ mod tests {
             ("10.0.0.1 ", "10.0.0.1"),
             ("Mar  1 10:00:00 node-1 nomad: ", "node-1"),
             ("2026-03-01T10:00:00+0000 node-1 nomad[812]: ", "node-1"),
+            ("Sun 2026-03-01 10:00:00 UTC node-1 nomad[812]: ", "node-1"),
+            ("Sun 2026-03-01 10:00:00 +09 node-1 nomad: ", "node-1"),
+            ("Sun ", ""),
             ("2026-03-01T10:00:00.1Z stderr F ", ""),
             ("1772359200100\t", ""),
             ("INFO ", ""),

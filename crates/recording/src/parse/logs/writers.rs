@@ -7,6 +7,7 @@ use model::frame::Role;
 use model::frame::recording::LocalizedText;
 
 use super::implied_roles::ImpliedRole;
+use super::labels::Labels;
 use super::selection::{Line, Source};
 use super::{Kind, Name};
 use crate::event::SymptomKind;
@@ -34,6 +35,7 @@ pub(super) struct Writers<'a> {
 
 /// Sets [`Line::writer`] wherever it is certain.
 pub(super) fn assign<'a>(files: &[&str], lines: &mut [Line<'a>], log: Kind) -> Writers<'a> {
+    let labels = Labels::new(files, lines);
     let mut sources: BTreeMap<Source, Vec<&mut Line>> = BTreeMap::new();
     // The lines of other products usually name their server, but an excerpt may have none of those.
     let takes_file_names = log.names_addresses() || lines.iter().all(|line| own_name(line).is_none());
@@ -41,17 +43,11 @@ pub(super) fn assign<'a>(files: &[&str], lines: &mut [Line<'a>], log: Kind) -> W
     lines.iter_mut().for_each(|line| sources.entry(line.source).or_default().push(line));
     let mut sources: Vec<_> = sources.into_iter().collect();
     sources.sort_by_key(|(_, lines)| lines[0].at);
-    let (file_names, mut writers) = (names_of_files(files), Writers::default());
+    let mut writers = Writers::default();
     for (source, mut lines) in sources {
         match stretches(&lines).filter(|stretches| !log.names_addresses() || !are_peers(stretches, &peers)) {
             Some(stretches) if stretches.is_empty() && takes_file_names && !is_mixed(&lines) => {
-                let name = if source.prefix.is_empty() {
-                    &file_names[usize::from(source.file)]
-                } else {
-                    source.prefix
-                };
-                let name =
-                    if source.part > 0 { format!("{name} ({})", source.part) } else { name.to_string() };
+                let name = labels.of(source);
                 lines.iter_mut().for_each(|line| line.writer = Some(name.clone().into()));
                 writers.servers.entry(name.into()).or_default();
             }
@@ -189,25 +185,4 @@ fn remarks(files: &[&str], lines: &[Line], servers: usize) -> Vec<LocalizedText>
     let count = ("count", dropped().count().to_string());
     let dropped = dropped().next().map(|line| localized("remark.unknown-writer", &[file(line), count]));
     joined.map(|line| localized("remark.joined", &[file(line)])).into_iter().chain(dropped).collect()
-}
-
-/// Derives a server name from each file name. The extension is dropped so that rotated logs get the same
-/// name. If several folders have a file of that name, the folder is the name. Files with identical paths
-/// are numbered.
-fn names_of_files(files: &[&str]) -> Vec<String> {
-    fn folder_and_stem(file: &str) -> (Option<&str>, &str) {
-        let mut parts = file.rsplit(['/', '\\']);
-        let name = parts.next().unwrap_or_default();
-        (parts.next(), name.split('.').next().filter(|stem| !stem.is_empty()).unwrap_or(name))
-    }
-    let parts: Vec<_> = files.iter().map(|file| folder_and_stem(file)).collect();
-    let name = |(nth, &(folder, stem)): (usize, &(Option<&str>, &str))| {
-        let copies = |among: &[&str]| among.iter().filter(|file| **file == files[nth]).count();
-        match folder {
-            _ if copies(files) > 1 => format!("{stem} {}", copies(&files[..=nth])),
-            Some(name) if parts.iter().any(|other| other.1 == stem && other.0 != folder) => name.to_string(),
-            _ => stem.to_string(),
-        }
-    };
-    parts.iter().enumerate().map(name).collect()
 }
