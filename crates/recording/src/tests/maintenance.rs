@@ -347,3 +347,28 @@ fn a_prefix_that_several_servers_have_is_not_their_name() {
     let rotated = [prefixed("vault-1", &first), prefixed("vault-1", &later), prefixed("vault-2", &second)];
     assert_eq!(story(&rotated)[0], "A = vault-1, B = vault-2");
 }
+
+#[test]
+fn a_leader_that_removes_itself_steps_down() {
+    let removed = r#"05:00 Replica set state transition|"newState":"REMOVED","oldState":"PRIMARY""#;
+    for file in [
+        log(&["00:01 entering leader state", "05:00 removed ourself, shutting down"], plain),
+        log(&["00:01 entering leader state", "05:00 removed ourself, transitioning to follower"], plain),
+        log(&[r#"00:01 Election succeeded, assuming primary role|"term":1"#, removed], mongodb),
+    ] {
+        let story = story(&[file]);
+        assert!(story.last().unwrap().starts_with("10:05:00: A steps down."), "{story:?}");
+    }
+}
+
+#[test]
+fn mongodb_declines_an_election_also_while_it_has_a_primary() {
+    let follows = r#"00:01 Member is in new state|"hostAndPort":"b:1","newState":"PRIMARY""#;
+    for (reason, is_outage) in
+        [("not an electable single node", false), ("shutting down", false), ("not electable", true)]
+    {
+        let declines = format!("05:00 Not starting an election, since we are {reason}");
+        let story = story(&[log(&[follows, &declines], mongodb)]);
+        assert_eq!(story.concat().contains("no leader"), is_outage, "{story:?}");
+    }
+}

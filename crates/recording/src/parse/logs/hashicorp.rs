@@ -50,7 +50,7 @@ pub(super) fn read(line: &str) -> Option<ParsedLine<'_>> {
 /// elections and heartbeats too, so each message must come with one of the library's fields, or with the rest
 /// of its sentence. Old versions begin with a capital letter, so some first letters are left out.
 fn is_library_message(line: &str) -> bool {
-    const MESSAGES: [(&str, &str); 26] = [
+    const MESSAGES: [(&str, &str); 27] = [
         ("entering ", "Node at "),
         // In JSON, these fields are empty.
         ("entering follower state", "follower"),
@@ -78,6 +78,7 @@ fn is_library_message(line: &str) -> bool {
         ("dded peer", "starting replication"),
         ("has newer term", "stopping replication"),
         ("emoved ourself", "transitioning to follower"),
+        ("emoved ourself", "shutting down"),
     ];
     MESSAGES.iter().any(|(message, field)| {
         line.contains(message) && line.split(message).any(|outside| outside.contains(field))
@@ -148,7 +149,7 @@ fn parse_message<'a>(line: &str, words: &[&'a str]) -> Option<ParsedLine<'a>> {
             Some(ParsedLine::confirming(Role::Leader))
         }
         ["new" | "New", "leader", "elected", "stepping", "down", ..]
-        | ["removed" | "Removed", "ourself", "transitioning", ..] => {
+        | ["removed" | "Removed", "ourself", "transitioning" | "shutting", ..] => {
             Some(ParsedLine::announcing(Role::Follower))
         }
         ["peer", "has", "newer", "term", ..] | ["peer", _, "has", "newer", "term", ..] => {

@@ -85,8 +85,11 @@ fn parse_message<'a>(line: &str, words: &[&'a str]) -> Option<ParsedLine<'a>> {
             Some(member_state(after(words, &["hostAndPort"])?, state))
         }
         ["Member", host, "is", "now", "in", "state", state, ..] => Some(member_state(host, state)),
-        // The election timeout has expired, but this server cannot win.
-        ["Not", "starting", "an", "election", "since", ..] => Some(ParsedLine::with_hint(Hint::NoLeader)),
+        // The election timeout has expired, but this server cannot win. The other reasons for not starting
+        // one, such as a shutdown, are logged whether or not there is a primary.
+        ["Not", "starting", "an", "election", "since", "we", "are", "not", "electable", ..] => {
+            Some(ParsedLine::with_hint(Hint::NoLeader))
+        }
         ["VoteRequester", "processResponse", ..] => {
             let is_dry = after(words, &["dryRun"])? == "true";
             Some(received_vote(value(&["term"])?, is_dry, after(words, &["vote"])?, after(words, &["from"])?))
@@ -153,6 +156,7 @@ fn transition<'a>(state: &str, before: Option<&str>) -> Option<ParsedLine<'a>> {
     let role = match state {
         "PRIMARY" => Role::Leader,
         "SECONDARY" | "STARTUP2" | "RECOVERING" | "ROLLBACK" | "ARBITER" => Role::Follower,
+        "REMOVED" if before == Some("PRIMARY") => Role::Follower,
         _ => return None,
     };
     let hint = (before == Some("PRIMARY") && role != Role::Leader).then_some(Hint::StepsDown);
