@@ -129,6 +129,8 @@ pub(crate) enum Hint<Server = Member> {
     NoLeader,
     /// This other server leads. Its term is known only if `Event::leader` names it too.
     Leader(Server),
+    /// The server has a leader, whose name may be an alias of any server.
+    UnknownLeader,
     /// This other server is down, or is not the leader.
     NotLeader(Server),
 }
@@ -137,7 +139,7 @@ impl<Server> Hint<Server> {
     pub(crate) fn server(&self) -> Option<&Server> {
         match self {
             Hint::Leader(server) | Hint::NotLeader(server) => Some(server),
-            Hint::Campaigns | Hint::StepsDown | Hint::NoLeader => None,
+            Hint::Campaigns | Hint::StepsDown | Hint::NoLeader | Hint::UnknownLeader => None,
         }
     }
 
@@ -147,6 +149,7 @@ impl<Server> Hint<Server> {
             Hint::Campaigns => Hint::Campaigns,
             Hint::StepsDown => Hint::StepsDown,
             Hint::NoLeader => Hint::NoLeader,
+            Hint::UnknownLeader => Hint::UnknownLeader,
             Hint::Leader(_) => Hint::Leader(server?),
             Hint::NotLeader(_) => Hint::NotLeader(server?),
         })

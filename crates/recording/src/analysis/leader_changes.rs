@@ -38,14 +38,14 @@ pub(crate) struct LeaderChange {
     before: Option<Member>,
     reason: Reason,
     /// The log shows only when another server learned of the win, which can be much later.
-    is_learned: bool,
+    pub is_learned: bool,
     /// The index of the event that shows the reason, if there is one.
     pub shown_by: Option<usize>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Reason {
-    /// No earlier leader is known.
+    /// The previous leader is unknown.
     First,
     /// The previous leader was reelected.
     Reelected,

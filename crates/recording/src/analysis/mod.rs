@@ -6,6 +6,7 @@ pub(crate) mod checker;
 pub(crate) mod leader_changes;
 pub(crate) mod log_terms;
 pub(crate) mod outage;
+mod restarts;
 pub(crate) mod server_state;
 pub(crate) mod state_change;
 pub(crate) mod story;
@@ -146,7 +147,8 @@ impl Run {
         let story = files.info.as_ref().map_or_else(Vec::new, |info| {
             let last = events.iter().rfind(|event| !event.is_inferred).unwrap_or(&events[0]);
             let ends_at = info.end_after(&files.names[usize::from(last.server)], last.at);
-            story(&events, servers, ends_at, info)
+            let coverage: Vec<_> = files.names.iter().map(|name| info.coverage(name)).collect();
+            story(&events, &coverage, ends_at, info)
         });
         // A single server's vendor log may not mention its peers, so they can be missing without
         // appearing in `silent`.
@@ -282,6 +284,7 @@ impl Run {
         let (message, outage, shown_by) = match turn {
             Turn::Leader(change) => (change.describe(clock, name), None, change.shown_by),
             Turn::Outage(outage) => (outage.describe_cause(clock, name), outage.describe_length(name), None),
+            Turn::Restart(_) => (localized("loss.all-restart", &[("clock", clock)]), None, None),
         };
         let proof = shown_by.into_iter().chain([nth]).map(|nth| self.proof(nth, None, log));
         LeaderChange { at: self.time(nth), message, outage, proof: proof.collect() }
@@ -360,6 +363,15 @@ impl Run {
         marks
     }
 
+    /// Names the servers whose logs cannot show a win.
+    fn hidden_wins_remark(&self, log: &Log) -> Option<LocalizedText> {
+        let info = log.info.as_ref()?;
+        let writers = log.names.iter().zip(&self.wrote).filter(|(_, wrote)| wrote.is_some());
+        let names: Vec<&str> =
+            writers.map(|(name, _)| name.as_str()).filter(|name| !info.coverage(name).wins).collect();
+        (!names.is_empty()).then(|| localized("remark.hidden-wins", &[("servers", names.join(", "))]))
+    }
+
     /// The servers' names, and notes for the user on missing or hidden servers and on a recording that
     /// starts in the middle of a run.
     pub(crate) fn remarks(&self, log: &Log) -> Vec<LocalizedText> {
@@ -367,6 +379,7 @@ impl Run {
         if log.info.is_some() && self.story.is_empty() {
             remarks.push(localized("remark.no-story", &[]));
         }
+        remarks.extend(self.hidden_wins_remark(log));
         let is_incomplete = !self.silent.is_empty() || self.wrote.iter().flatten().count() < 2;
         if is_incomplete && matches!(self.story.last(), Some(Turn::Outage(outage)) if outage.is_unconfirmed())
         {

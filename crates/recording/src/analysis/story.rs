@@ -1,17 +1,19 @@
 //! Follows the leadership of a cluster through a vendor log, in one pass. The result is its story: the
 //! [leader changes](super::leader_changes) and the [outages](super::outage) between them.
 
+mod proof;
+
 use std::collections::BTreeSet;
 
 use model::frame::Role;
 
 use super::leader_changes::{LeaderChange, Reasons};
-use super::outage::{Cause, End, HANDOVER_US, OpenOutage, Outage, SILENCE_US};
-use crate::event::{Event, Hint, Kind, Member, Members, SymptomKind};
-use crate::parse::logs::{Kind as LogKind, LogInfo};
-
-/// Lines of one server within this time describe the same moment. Some logs have only whole seconds.
-const SAME_MOMENT_US: i64 = 2_000_000;
+use super::outage::{
+    Cause, Circumstances, End, HANDOVER_US, NOTICE_US, OpenOutage, Outage, SAME_MOMENT_US, SILENCE_US,
+};
+use super::restarts;
+use crate::event::{Event, Hint, Kind, Member, Members, Symptom, SymptomKind};
+use crate::parse::logs::{Coverage, Kind as LogKind, LogInfo, SERVERS_MIN};
 
 /// A win in an earlier term than the current leader's was logged late, unless it comes this much later.
 /// Then the cluster was set up again and restarts its terms.
@@ -21,6 +23,8 @@ const STALE_WIN_US: i64 = 300_000_000;
 pub(crate) enum Turn {
     Leader(LeaderChange),
     Outage(Outage),
+    /// All servers restart, beginning with the event that has this index.
+    Restart(usize),
 }
 
 impl Turn {
@@ -29,6 +33,7 @@ impl Turn {
         match self {
             Turn::Leader(change) => change.nth,
             Turn::Outage(outage) => outage.nth,
+            Turn::Restart(nth) => *nth,
         }
     }
 }
@@ -36,7 +41,7 @@ impl Turn {
 /// The turn to show first: the cluster's longest outage, or else the last turn that is not a shutdown.
 pub(crate) fn highlight(story: &[Turn]) -> Option<&Turn> {
     story.iter().max_by_key(|turn| match turn {
-        Turn::Leader(_) => (None, true),
+        Turn::Leader(_) | Turn::Restart(_) => (None, true),
         Turn::Outage(outage) => (outage.downtime_us(), !outage.follows_shutdown()),
     })
 }
@@ -50,6 +55,14 @@ struct Tenure {
     /// The index of the first event that shows it.
     nth: usize,
     has_ended: bool,
+    /// Up to this time, the files show that no other leader has followed.
+    is_latest_until: i64,
+}
+
+impl Tenure {
+    fn new(leader: Member, term: u64, nth: usize, event: &Event) -> Tenure {
+        Tenure { leader, term, nth, has_ended: false, is_latest_until: event.at }
+    }
 }
 
 /// A server's state according to its own lines so far.
@@ -78,6 +91,10 @@ struct Story<'a> {
     log: LogKind,
     reasons: Reasons<'a>,
     majority: u32,
+    /// By server.
+    coverage: &'a [Coverage],
+    /// Every server has a log that can show a win.
+    shows_all_wins: bool,
     /// The events that a server wrote as leader.
     led: Vec<&'a Event>,
     /// The servers and terms of those events.
@@ -86,6 +103,8 @@ struct Story<'a> {
     /// The time of each file's last line, unless several servers write to it.
     own_file_ends: Vec<Option<i64>>,
     tenure: Option<Tenure>,
+    /// The lowest term that this tenure can have, or 0 if no tenure so far has shown one.
+    term_min: u64,
     outage: Option<OpenOutage>,
     /// When the current leader was last reported missing, which is where its successor's reason lies.
     lost_at: Option<i64>,
@@ -95,7 +114,8 @@ struct Story<'a> {
 }
 
 /// `ends_at` is the time of the files' last line, which need not be an event.
-pub(crate) fn story(events: &[Event], servers: usize, ends_at: i64, info: &LogInfo) -> Vec<Turn> {
+pub(crate) fn story(events: &[Event], coverage: &[Coverage], ends_at: i64, info: &LogInfo) -> Vec<Turn> {
+    let servers = coverage.len();
     let file_ends = &info.file_ends;
     let mut of_files = vec![Members::default(); file_ends.len()];
     for event in events.iter().filter(|event| !event.is_inferred) {
@@ -105,35 +125,66 @@ pub(crate) fn story(events: &[Event], servers: usize, ends_at: i64, info: &LogIn
         file_ends.iter().zip(of_files).map(|(end, writers)| end.filter(|_| writers.count() == 1));
     let mut known = Members::default();
     events.iter().for_each(|event| known.join(event.mentioned_servers()));
+
+    let writers: Members = events.iter().filter(|it| !it.is_inferred).map(|it| it.server).collect();
+    let of_writers = || (0..).zip(coverage).filter(|(server, _)| writers.has(*server)).map(|(_, it)| it);
+    let size = cluster_size(known, of_writers().map(|it| it.voters).max().unwrap_or(0));
+    let has_all_logs = writers.count() == size;
+    let restarts = if has_all_logs { restarts::of_all_servers(events, size as usize) } else { Vec::new() };
+
     let led = events.iter().filter(|event| event.role == Role::Leader && !event.is_inferred);
     let mut story = Story {
         events,
         log: info.log,
         reasons: Reasons::new(events, servers),
-        // A log need not mention all servers, so assume at least three.
-        majority: known.count().max(3) / 2 + 1,
+        majority: size / 2 + 1,
+        coverage,
+        shows_all_wins: has_all_logs && of_writers().all(|it| it.wins),
         led: led.clone().collect(),
         led_terms: led.map(|event| (event.server, event.term)).collect(),
         writers: vec![Writer::default(); servers],
         own_file_ends: own_file_ends.collect(),
         tenure: None,
+        term_min: 0,
         outage: None,
         lost_at: None,
         latest_loss: None,
-        turns: Vec::new(),
+        turns: restarts.into_iter().map(Turn::Restart).collect(),
     };
     for (nth, event) in events.iter().enumerate().filter(|(_, event)| !event.is_inferred) {
         story.see(nth, event);
     }
-    story.expire_outage(ends_at);
-    story.close_outage(End::LogEnds);
+    story.finish(ends_at);
     story.turns.sort_by_key(Turn::nth);
     story.turns
+}
+
+/// The files need not mention all servers. Unless they list the voters, assume the next usual size: 3, 5, 7,
+/// …
+fn cluster_size(mentioned: Members, voters: usize) -> u32 {
+    let count = mentioned.count().max(voters.max(SERVERS_MIN) as u32);
+    if voters == 0 && count.is_multiple_of(2) { count + 1 } else { count }
+}
+
+fn is_loss(symptom: &Symptom) -> bool {
+    matches!(symptom.kind, SymptomKind::ElectionTimeout | SymptomKind::LosesLeader)
+}
+
+fn times_out(event: &Event) -> bool {
+    event.symptom.is_some_and(|symptom| symptom.kind == SymptomKind::ElectionTimeout)
+}
+
+fn steps_down(event: &Event) -> bool {
+    event.hint == Some(Hint::StepsDown) || event.symptom.is_some_and(|it| it.kind == SymptomKind::NoMajority)
 }
 
 impl Story<'_> {
     fn writer(&mut self, server: Member) -> &mut Writer {
         &mut self.writers[usize::from(server)]
+    }
+
+    fn coverage(&self, server: Member) -> Coverage {
+        self.coverage[usize::from(server)]
     }
 
     fn see(&mut self, nth: usize, event: &Event) {
@@ -142,14 +193,15 @@ impl Story<'_> {
             TransfersLeadership,
         };
         self.expire_outage(event.at);
+        self.extend_outage(event);
         // In an excerpt, a handover may be the only sign of the old leader.
         let old_leader = event.symptom.and_then(|symptom| match symptom.kind {
             AskedToLead => symptom.other,
             TransfersLeadership => Some(event.server),
             _ => None,
         });
-        self.tenure =
-            self.tenure.or(old_leader.map(|leader| Tenure { leader, term: 0, nth, has_ended: false }));
+        self.tenure = self.tenure.or(old_leader.map(|leader| Tenure::new(leader, 0, nth, event)));
+        self.extend_tenure(event, old_leader);
         let (events, symptom) = (self.events, event.symptom.map(|symptom| symptom.kind));
         let writer = self.writer(event.server);
         match symptom {
@@ -167,21 +219,25 @@ impl Story<'_> {
         }
         writer.follows = match event.hint {
             Some(Hint::Leader(leader)) => Some(leader),
+            Some(Hint::UnknownLeader) => None,
             _ if event.role == Role::Leader => None,
             _ => event.leader.or(writer.follows),
         };
         let before = writer.latest.replace(nth).map(|before| &events[before]);
         let led = before.filter(|before| before.role == Role::Leader);
         let leads = event.role == Role::Leader;
+        if leads && !self.coverage(event.server).wins {
+            return self.see_sign_of_office(nth, event);
+        }
         if leads && led.is_none_or(|before| before.term != event.term) {
             return self.see_win(nth, event);
         }
         if led.is_some() && event.role == Role::Unknown {
             return self.see_unlogged_step_down(event.server);
         }
-        let says_so = event.hint == Some(Hint::StepsDown) || symptom == Some(NoMajority);
+        let writer = self.writer(event.server);
         let is_repeated = writer.stepped_down.is_some_and(|at| led.is_some() || event.at - at <= SILENCE_US);
-        if says_so || led.is_some() && (!leads || matches!(symptom, Some(Stops | Sealed))) {
+        if steps_down(event) || led.is_some() && (!leads || matches!(symptom, Some(Stops | Sealed))) {
             self.see_step_down(nth, event, is_repeated);
         }
         // The log of a server that has stopped shows nothing about the others.
@@ -189,7 +245,9 @@ impl Story<'_> {
             outage.affected == Members::from_iter([event.server])
                 && !matches!(outage.cause, Cause::StepsDown(_))
         };
-        if symptom == Some(Stops) && self.outage.as_ref().is_some_and(is_alone) {
+        let has_leader =
+            |outage: &OpenOutage| outage.server == event.server && event.hint == Some(Hint::UnknownLeader);
+        if self.outage.as_ref().is_some_and(|it| (symptom == Some(Stops) && is_alone(it)) || has_leader(it)) {
             self.close_outage(End::Silence);
             self.lost_at = None;
         }
@@ -198,6 +256,7 @@ impl Story<'_> {
             _ if leads => {}
             _ => self.see_missing_leader(nth, event, before),
         }
+        self.keep_track_of(event);
         if let Some(outage) = &mut self.outage
             && !matches!(event.role, Role::Candidate | Role::PreCandidate)
         {
@@ -219,6 +278,16 @@ impl Story<'_> {
         (writer.has_won, writer.stepped_down, writer.trouble) = (true, None, None);
         if !self.is_stale(event.term) || self.tenure_age(event.at) > STALE_WIN_US {
             self.begin_tenure(nth, event.server, event.term);
+        }
+    }
+
+    /// Handles a line that only a leader writes, in a log that cannot show the win itself.
+    fn see_sign_of_office(&mut self, nth: usize, event: &Event) {
+        let is_known = self.tenure.is_some_and(|tenure| tenure.leader == event.server && !tenure.has_ended);
+        if is_known {
+            self.writer(event.server).has_won = true;
+        } else {
+            self.see_win(nth, event);
         }
     }
 
@@ -248,7 +317,12 @@ impl Story<'_> {
     /// Whether a server's own log shows its role around the time of an event. That log then takes
     /// precedence over what others say about the server.
     fn own_log_covers(&self, server: Member, nth: usize) -> bool {
-        let before = self.writers[usize::from(server)].latest.map(|before| &self.events[before]);
+        let writer = &self.writers[usize::from(server)];
+        if writer.latest.is_some() && !self.coverage(server).wins {
+            return writer.stepped_down.is_some_and(|at| self.events[nth].at - at <= NOTICE_US);
+        }
+
+        let before = writer.latest.map(|before| &self.events[before]);
         let Some(next) = self.reasons.next_own_event(server, nth).map(|next| &self.events[next]) else {
             return before.is_some_and(|before| {
                 let at = self.events[nth].at;
@@ -268,11 +342,22 @@ impl Story<'_> {
             term,
             is_own: event.server == leader,
         });
-        let before = self.tenure.map(|tenure| (tenure.leader, tenure.nth));
+        let before = self.tenure.filter(|it| it.leader == leader || self.is_latest(it, event));
+        let before = before.map(|tenure| (tenure.leader, tenure.nth));
         let lost_at = self.lost_at.take().unwrap_or(event.at);
-        let change = self.reasons.explain(nth, leader, before, lost_at, self.latest_loss.take());
+        let mut change = self.reasons.explain(nth, leader, before, lost_at, self.latest_loss.take());
+        change.is_learned |= !self.coverage(event.server).wins;
         self.turns.push(Turn::Leader(change));
-        self.tenure = Some(Tenure { leader, term, nth, has_ended: false });
+        self.set_tenure(Tenure::new(leader, term, nth, event));
+    }
+
+    fn set_tenure(&mut self, tenure: Tenure) {
+        if tenure.term > 0 {
+            self.term_min = tenure.term;
+        } else if self.term_min > 0 && self.tenure.is_some_and(|before| before.leader != tenure.leader) {
+            self.term_min = self.term_min.saturating_add(1);
+        }
+        self.tenure = Some(tenure);
     }
 
     /// A leader may report one step-down in several lines. `is_repeated` is true for all but the first.
@@ -307,9 +392,9 @@ impl Story<'_> {
                 return;
             }
             // The log does not show how this server became leader.
-            _ => Tenure { leader: server, term: event.term, nth, has_ended: false },
+            _ => Tenure::new(server, event.term, nth, event),
         };
-        self.tenure = Some(Tenure { has_ended: true, ..tenure });
+        self.set_tenure(Tenure { has_ended: true, ..tenure });
         match &mut self.outage {
             // The followers noticed the crash long before the restart.
             Some(_) if cause == Cause::Restarts => {}
@@ -329,9 +414,7 @@ impl Story<'_> {
     /// Handles the lines that show that a server has no leader, and ignores all others.
     fn see_missing_leader(&mut self, nth: usize, event: &Event, before: Option<&Event>) {
         let (server, at) = (event.server, event.at);
-        let loss = event.symptom.filter(|symptom| {
-            matches!(symptom.kind, SymptomKind::ElectionTimeout | SymptomKind::LosesLeader)
-        });
+        let loss = event.symptom.filter(is_loss);
         let current = self.tenure.filter(|tenure| !tenure.has_ended).map(|tenure| tenure.leader);
         let is_takeover = self.writer(server).takes_over.is_some_and(|since| at - since <= SAME_MOMENT_US);
         let is_sign = match event.hint {
@@ -356,9 +439,21 @@ impl Story<'_> {
                 !has_started_alone && matches!(before.role, Role::Follower | Role::Unknown)
             });
         // A server that is cut off may never have heard of the current leader.
-        let lost = lost.or(current.filter(|_| was_follower && follows == current));
+        let is_up_to_date = self.tenure.is_some_and(|tenure| self.is_latest(&tenure, event));
+        let lost = if lost.is_none() && was_follower && is_up_to_date && follows == current {
+            current
+        } else {
+            lost
+        };
         self.latest_loss = lost.map(|lost| (lost, nth)).or(self.latest_loss);
-        if self.outage.is_none() {
+        // Where a filter hides the ends of campaigns, each of them would begin an outage.
+        let campaigns = event.hint == Some(Hint::Campaigns) && self.coverage(server).lost_campaigns;
+        let may_be_over = |outage: &OpenOutage| {
+            (loss.is_some() || campaigns)
+                && outage.may_be_over(event)
+                && !self.lasts_until_next_win(outage, at)
+        };
+        if self.outage.as_ref().is_none_or(may_be_over) {
             self.open_outage(nth, event, lost.map_or(Cause::NoLeader, Cause::LosesLeader));
         }
         let Some(outage) = &mut self.outage else { return };
@@ -376,9 +471,8 @@ impl Story<'_> {
         let is_outdated = !is_known && self.tenure_age(event.at) <= SILENCE_US;
         // A server that loses the current leader twice has followed it in between.
         let is_current = is_known && self.tenure.is_some_and(|tenure| !tenure.has_ended);
-        let times_out = event.symptom.is_some_and(|symptom| symptom.kind == SymptomKind::ElectionTimeout);
         let timed_out_before =
-            if times_out { self.writer(event.server).timed_out.replace(event.at) } else { None };
+            if times_out(event) { self.writer(event.server).timed_out.replace(event.at) } else { None };
         let outage = self.outage.as_mut().filter(|outage| outage.affected.has(event.server));
         match outage {
             Some(outage) if event.at - outage.since <= SAME_MOMENT_US => {
@@ -399,7 +493,7 @@ impl Story<'_> {
         // The lost leader's own log may begin with its step-down.
         let is_first = self.tenure.is_none() && self.writer(lost).latest.is_none();
         if is_first || !is_known && !is_replaced && !self.own_log_covers(lost, nth) {
-            self.tenure = Some(Tenure { leader: lost, term: 0, nth, has_ended: false });
+            self.set_tenure(Tenure::new(lost, 0, nth, event));
         }
         true
     }
@@ -407,14 +501,19 @@ impl Story<'_> {
     fn open_outage(&mut self, nth: usize, event: &Event, cause: Cause) {
         self.close_outage(End::Silence);
         self.lost_at = Some(event.at);
-        self.outage = Some(OpenOutage::new(nth, event, cause, self.tenure.map_or(0, |tenure| tenure.term)));
+        let term = self.tenure.map_or(0, |tenure| tenure.term);
+        let is_leader_gone = self.tenure.is_some_and(|tenure| tenure.has_ended);
+        self.outage = Some(OpenOutage::new(nth, event, cause, term, is_leader_gone));
+    }
+
+    /// Between a step-down and the win in the next term, there is no term left for another leader.
+    fn lasts_until_next_win(&self, outage: &OpenOutage, at: i64) -> bool {
+        let next_win = self.led.get(self.led.partition_point(|event| event.at < at));
+        next_win.is_some_and(|win| outage.is_in_same_election(win))
     }
 
     fn expire_outage(&mut self, at: i64) {
-        let next_win = || self.led.get(self.led.partition_point(|event| event.at < at));
-        let is_over = |outage: &OpenOutage| {
-            outage.has_expired(at) && !next_win().is_some_and(|win| outage.lasts_until(win))
-        };
+        let is_over = |outage: &OpenOutage| outage.has_expired(at) && !self.lasts_until_next_win(outage, at);
         if self.outage.as_ref().is_some_and(is_over) {
             self.close_outage(End::Silence);
             self.lost_at = None;
@@ -439,8 +538,14 @@ impl Story<'_> {
             // A leader that is frozen or cut off learns only later that it was replaced.
             End::NewLeader { .. } => false,
             End::SameLeader { .. } => true,
-            End::Silence | End::LogEnds => self.is_in_office(outage.latest),
+            End::Silence | End::LogEnds { .. } => self.is_in_office(outage.latest),
         };
-        self.turns.extend(outage.close(end, self.majority, is_led).map(Turn::Outage));
+        let circumstances = Circumstances {
+            majority: self.majority,
+            is_led,
+            shows_own_wins: self.coverage(outage.server).wins,
+            shows_all_wins: self.shows_all_wins,
+        };
+        self.turns.extend(outage.close(end, circumstances).map(Turn::Outage));
     }
 }

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use model::frame::{MessageKind, Role};
 
+use super::logs::LogInfo;
 use crate::event::{Event, Hint, Kind, Member, Members, Message, SymptomKind};
 
 /// A server that is told to shut down writes its last line within this time.
@@ -13,12 +14,19 @@ const SHUTDOWN_US: i64 = 30_000_000;
 
 /// Adds inferred events for servers without a file. For vendor logs, it also adds votes that a server
 /// with a file did not log, and the end of each shutdown. The input and the output are sorted by time.
-pub(super) fn add_inferred_events(events: Vec<Event>, is_vendor_log: bool) -> Vec<Event> {
+pub(super) fn add_inferred_events(
+    events: Vec<Event>,
+    names: &[String],
+    info: Option<&LogInfo>,
+) -> Vec<Event> {
+    let is_vendor_log = info.is_some();
     let writers: Members = events.iter().map(|event| event.server).collect();
+    let hides_wins = |server: &Member| info.is_some_and(|it| !it.coverage(&names[usize::from(*server)]).wins);
+    let with_wins = writers.without((0..names.len() as Member).filter(hides_wins).collect());
     let sent = events.iter().filter(|event| event.kind == Kind::Sends).filter_map(|event| event.message);
     let sent: BTreeSet<Message> = sent.map(Message::pairing_key).collect();
     let mut inferred =
-        InferredState { writers, latest: BTreeMap::new(), requests: BTreeMap::new(), events: Vec::new() };
+        InferredState { with_wins, latest: BTreeMap::new(), requests: BTreeMap::new(), events: Vec::new() };
     let shutdowns = shutdowns(&events);
     for (nth, event) in events.into_iter().enumerate() {
         if let Some(message) = event.message {
@@ -63,8 +71,8 @@ fn shutdowns(events: &[Event]) -> BTreeSet<usize> {
 }
 
 struct InferredState {
-    /// The servers that have a file.
-    writers: Members,
+    /// The servers that have a file which can show their wins.
+    with_wins: Members,
     /// The latest event of each server, logged or inferred.
     latest: BTreeMap<Member, Event>,
     /// Vote requests, by sender, receiver and term.
@@ -123,13 +131,13 @@ impl InferredState {
         self.add(Event { kind: Kind::Sends, message: Some(message), ..state });
     }
 
-    /// Infers that a server without a file leads when another server names it as the leader. Term 0
+    /// Infers that a server without such a file leads when another server names it as the leader. Term 0
     /// means that the line does not give the leader's term.
     fn infer_leader(&mut self, evidence: &Event) {
         let Some(leader) = evidence.named_leader() else { return };
         let term = if evidence.leader == Some(leader) { evidence.term } else { 0 };
         let is_known = |latest: &Event| latest.role == Role::Leader && latest.term >= term;
-        if self.writers.has(leader) || self.latest.get(&leader).is_some_and(is_known) {
+        if self.with_wins.has(leader) || self.latest.get(&leader).is_some_and(is_known) {
             return;
         }
         self.depose_inferred_leaders(evidence, leader, term);
@@ -141,12 +149,12 @@ impl InferredState {
         });
     }
 
-    /// No file shows when a server without a file steps down, so its role is unknown once it has a
+    /// No file shows when a server without such a file steps down, so its role is unknown once it has a
     /// successor.
     fn depose_inferred_leaders(&mut self, evidence: &Event, successor: Member, term: u64) {
         let is_deposed = |latest: &&Event| {
             let is_other = latest.role == Role::Leader && latest.server != successor;
-            is_other && !self.writers.has(latest.server) && (term == 0 || latest.term < term)
+            is_other && !self.with_wins.has(latest.server) && (term == 0 || latest.term < term)
         };
         let deposed = self.latest.values().filter(is_deposed);
         let deposed = deposed.map(|latest| self.state(latest.server, evidence, Role::Unknown, latest.term));

@@ -88,7 +88,7 @@ pub(crate) fn read(files: &[File]) -> Result<Log, LocalizedText> {
     remarks.extend(clocks.reduce(Option::or).flatten());
     let histories = histories
         .into_iter()
-        .map(|events| inferred_state::add_inferred_events(events, info.is_some()))
+        .map(|events| inferred_state::add_inferred_events(events, &names, info.as_ref()))
         .collect();
     Ok(Log { names, files: files.iter().map(|file| file.name.clone()).collect(), remarks, info, histories })
 }

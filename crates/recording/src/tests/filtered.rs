@@ -1,6 +1,10 @@
 //! Tests logs from which lines were removed, as by `grep`.
 
+use model::frame::Role;
+use model::wire::ToWorker;
+
 use super::maintenance::{log, mongodb, plain, story};
+use super::{frame, open, remarks};
 
 /// Each element of a log is one fact: its minute and second, and the lines that prove it.
 type Facts = &'static [(&'static str, &'static [&'static str])];
@@ -158,10 +162,13 @@ fn a_step_down_without_its_line_is_not_dated() {
         "10:05:00: B takes over from A. No cause was recognized.",
         "10:09:00: A takes over from B. No cause was recognized.",
     ];
-    assert_eq!(story(&[log(&first, plain), second.clone()])[1..], expected);
+    let third = log(&["00:00 entering follower state"], plain);
+    assert_eq!(story(&[log(&first, plain), second.clone(), third.clone()])[1..], expected);
+    let without_third = story(&[log(&first, plain), second.clone()]);
+    assert_eq!(without_third[2], "10:05:00: B is the leader.", "C may have led in between");
 
     let with_campaign = log(&[first[0], "09:00 entering candidate state: term=4", first[1]], plain);
-    assert_eq!(story(&[with_campaign, second])[1..], expected);
+    assert_eq!(story(&[with_campaign, second, third])[1..], expected);
 
     let wins =
         |time: &str, term: u32| format!(r#"{time} Election succeeded, assuming primary role|"term":{term}"#);
@@ -213,4 +220,64 @@ fn a_late_confirmation_is_no_second_change() {
     ];
     let without = [lines[0], lines[1], lines[3]];
     assert_eq!(story(&[log(&lines, plain)]), story(&[log(&without, plain)]));
+}
+
+fn warning(time: &str, text: &str) -> String {
+    let (server, message) = text.split_once(' ').unwrap();
+    format!("{server} | {time} [WARN]  raft: {message}")
+}
+
+#[test]
+fn warnings_show_who_leads_but_no_duration() {
+    let lines = [
+        "00:00 n1 heartbeat timeout reached, starting election: last-leader-addr= last-leader-id=",
+        "00:04 n1 failed to contact: server-id=n2 time=500ms",
+        "00:06 n2 heartbeat timeout reached, starting election: last-leader-addr=10.0.0.1:1 last-leader-id=n1",
+        "00:15 n2 Election timeout reached, restarting election",
+        "00:16 n3 rejecting pre-vote request since we have a leader: leader=10.0.0.1:1 leader-id=n1",
+        "05:00 n3 failed to contact: server-id=n1 time=500ms",
+    ];
+    let text = log(&lines, warning);
+    let expected = [
+        "A = n1, B = n2, C = n3",
+        "10:00:04: A is the leader.",
+        "10:00:06: B loses its leader, A.",
+        "10:05:00: C is the leader.",
+    ];
+    assert_eq!(story(std::slice::from_ref(&text)), expected);
+
+    let mut recording = open(text);
+    assert_eq!(remarks(&recording), ["elections", "hidden-wins"]);
+    let at = recording.run().end();
+    let servers = frame(&mut recording, ToWorker::Seek { at }).servers;
+    assert_eq!(Vec::from_iter(servers.iter().map(|it| it.role == Role::Leader)), [false, false, true]);
+}
+
+#[test]
+fn a_follower_that_has_not_heard_of_a_step_down_elects_nobody() {
+    let lines = [
+        "05:00 n1 failed to contact quorum of nodes, stepping down",
+        "05:04 n2 rejecting pre-vote request since we have a leader: leader=10.0.0.1:1 leader-id=n1",
+    ];
+    let expected = ["A = n1, B = n2", "10:05:00: A cannot reach a majority and steps down."];
+    assert_eq!(story(&[log(&lines, warning)]), expected);
+}
+
+#[test]
+fn a_leader_whose_win_is_before_its_log_is_no_second_server() {
+    let leader = log(&["00:00 failed to contact: server-id=n3", "00:01 compacting logs"], plain);
+    let follower = log(&["00:05 rejecting vote request since we have a leader: leader=10.0.0.1:1"], plain);
+    assert_eq!(story(&[leader, follower])[0], "A = log0, B = log1");
+}
+
+#[test]
+fn a_log_that_lacks_the_win_because_of_its_filter_shows_no_lasting_outage() {
+    let candidates = ["00:00 entering candidate state: term=2", "01:00 entering candidate state: term=3"];
+    let votes =
+        ["00:00 a1 sent MsgVote request to b2 at term 2", "01:00 a1 sent MsgVote request to b2 at term 3"];
+    for lines in [candidates, votes] {
+        let text = log(&lines, plain);
+        assert!(remarks(&open(text.clone())).contains(&"hidden-wins".to_string()));
+        assert_eq!(story(&[text])[1..], ["10:00:00: A has no leader."]);
+    }
 }

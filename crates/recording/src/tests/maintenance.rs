@@ -331,24 +331,6 @@ fn a_failed_transfer_changes_nothing_in_the_story() {
 }
 
 #[test]
-fn a_prefix_that_several_servers_have_is_not_their_name() {
-    let prefixed = |prefix: &str, file: &String| -> String {
-        file.lines().map(|line| format!("{prefix} | {line}\n")).collect()
-    };
-    let [first, second, third] = handover_in_json();
-    let second = second.replace("00:00.000Z", "00:00.500Z");
-    let all = [&first, &second, &third].map(|file| prefixed("vault-1", file));
-    assert_eq!(story(&all), story(&handover_in_json()));
-
-    let some = [prefixed("vault-1", &first), prefixed("vault-1", &second), prefixed("vault-2", &third)];
-    assert_eq!(story(&some)[0], "A = log0, B = log1, C = vault-2");
-
-    let later = log(&["09:00 initial configuration|\"index\":9,\"servers\":\"[]\""], json);
-    let rotated = [prefixed("vault-1", &first), prefixed("vault-1", &later), prefixed("vault-2", &second)];
-    assert_eq!(story(&rotated)[0], "A = vault-1, B = vault-2");
-}
-
-#[test]
 fn a_leader_that_removes_itself_steps_down() {
     let removed = r#"05:00 Replica set state transition|"newState":"REMOVED","oldState":"PRIMARY""#;
     for file in [
@@ -371,4 +353,39 @@ fn mongodb_declines_an_election_also_while_it_has_a_primary() {
         let story = story(&[log(&[follows, &declines], mongodb)]);
         assert_eq!(story.concat().contains("no leader"), is_outage, "{story:?}");
     }
+}
+
+#[test]
+fn all_servers_restart_only_if_nobody_leads_in_between() {
+    let start = |time: &str, id: &str| format!("{time} newRaft {id} [peers: [a1,b2,c3], term: 2, commit: 3]");
+    let server =
+        |id: &str, time: &str, next: &str| log(&[&start("00:00", id), &start(time, id), next], plain);
+    let follows = "05:01 raft.node: a1 elected leader c3 at term 2";
+    let is_told =
+        |files: &[String]| story(files).iter().filter(|it| it.ends_with("All servers restart.")).count();
+
+    let together =
+        [server("a1", "05:00", "05:01 "), server("b2", "05:02", "05:03 "), server("c3", "05:04", "05:05 ")];
+    assert_eq!(story(&together)[1..], ["10:05:00: All servers restart."]);
+    assert_eq!(is_told(&together[..2]), 0);
+    assert_eq!(is_told(&[&[server("a1", "05:00", follows)], &together[1..]].concat()), 0);
+    assert_eq!(is_told(&[&[server("a1", "02:00", "02:01 ")], &together[1..]].concat()), 0);
+}
+
+#[test]
+fn a_prefix_that_several_servers_have_is_not_their_name() {
+    let prefixed = |prefix: &str, file: &String| -> String {
+        file.lines().map(|line| format!("{prefix} | {line}\n")).collect()
+    };
+    let [first, second, third] = handover_in_json();
+    let second = second.replace("00:00.000Z", "00:00.500Z");
+    let all = [&first, &second, &third].map(|file| prefixed("vault-1", file));
+    assert_eq!(story(&all), story(&handover_in_json()));
+
+    let some = [prefixed("vault-1", &first), prefixed("vault-1", &second), prefixed("vault-2", &third)];
+    assert_eq!(story(&some)[0], "A = log0, B = log1, C = vault-2");
+
+    let later = log(&["09:00 initial configuration|\"index\":9,\"servers\":\"[]\""], json);
+    let rotated = [prefixed("vault-1", &first), prefixed("vault-1", &later), prefixed("vault-2", &second)];
+    assert_eq!(story(&rotated)[0], "A = vault-1, B = vault-2");
 }

@@ -99,6 +99,9 @@ const ETCD_SPLIT_VOTE: &str = "
 10:05:01.503 raft.node: c3 elected leader b2 at term 4
 ";
 
+/// Shows that a log is not filtered.
+const OTHER_LINE: &str = "2026/03/01 09:00:00 [INFO] agent: Synced node info\n";
+
 pub(super) const SAMPLES: [&str; 9] = [
     CONSUL_LOSES_MAJORITY,
     CONSUL_FOLLOWER,
@@ -145,12 +148,19 @@ fn take(log: &str, count: usize) -> String {
 
 #[test]
 fn a_step_down_is_told_with_the_outage_after_it() {
-    let outage = "10:05:00: A cannot reach a majority and steps down. There is still no leader when the log ends; 3 elections fail.";
+    let outage = "10:05:00: A cannot reach a majority and steps down. A’s log shows no leader until it ends; 3 elections fail.";
     assert_eq!(
         story_of(&[CONSUL_LOSES_MAJORITY]),
         ["A = 10.0.0.1:8300", "10:00:00: A is the leader.", outage]
     );
-    assert_eq!(story_of(&[&skip(CONSUL_LOSES_MAJORITY, 5)])[1..], [outage], "without the win");
+    assert_eq!(
+        story_of(&[&skip(CONSUL_LOSES_MAJORITY, 5)])[1..],
+        [
+            "10:05:00: A cannot reach a majority and steps down. The log doesn’t show when a new leader is elected.",
+            "10:05:10: A has no leader. A’s log shows no leader until it ends; 3 elections fail."
+        ],
+        "without the term of the win, another leader may have come in between"
+    );
     let opens_with = frame(&mut open(CONSUL_LOSES_MAJORITY), ToWorker::State).servers;
     assert_eq!(opens_with[0].role, Role::Follower);
     assert!(remarks(&open(CONSUL_LOSES_MAJORITY)).contains(&"unconfirmed".to_string()));
@@ -280,7 +290,9 @@ fn an_outage_is_not_assumed_where_the_log_is_silent() {
         story_of(&[&campaigns])[2..],
         ["10:05:00: B loses its leader, A. The log ends during the election."]
     );
-    let errors = "2026/03/01 10:00:00 [ERR] agent: No cluster leader\n2026/03/01 10:00:50 [ERR] agent: No cluster leader\n";
+    let errors = &format!(
+        "{OTHER_LINE}2026/03/01 10:00:00 [ERR] agent: No cluster leader\n2026/03/01 10:00:50 [ERR] agent: No cluster leader\n"
+    );
     assert_eq!(
         story_of(&[errors])[1..],
         ["10:00:00: A has no leader. A’s log shows no leader until it ends."]
@@ -335,7 +347,7 @@ fn a_rejected_vote_request_names_the_leader() {
         "rejecting vote request since we have a leader: from=10.0.0.2:8300 leader=10.0.0.1:8300",
         "Rejecting vote from 10.0.0.2:8300 since we have a leader: 10.0.0.1:8300",
     ] {
-        let story = story_of(&[&format!("2026-03-01T10:00:00Z [WARN] raft: {message}")]);
+        let story = story_of(&[&format!("{OTHER_LINE}2026-03-01T10:00:00Z [WARN] raft: {message}")]);
         assert_eq!(story, ["A = 10.0.0.1:8300, B = log0", "10:00:00: A is the leader."], "{message}");
     }
 }
@@ -443,7 +455,7 @@ fn an_excerpt_without_a_change_of_role_tells_the_outage() {
         "[RaftManager id=4] Election timed out before receiving sufficient vote responses",
         r#""msg":"failed to get read index","error":"etcdserver: no leader""#,
     ] {
-        let story = story_of(&[&format!("2026-03-01T10:00:00Z {message}")]);
+        let story = story_of(&[&format!("{OTHER_LINE}2026-03-01T10:00:00Z {message}")]);
         assert_eq!(
             story[1..],
             ["10:00:00: A has no leader. A’s log shows no leader until it ends."],

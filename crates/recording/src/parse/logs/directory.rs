@@ -5,9 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use model::frame::Role;
 
+use super::coverage::Coverage;
 use super::selection::Line;
 use super::writers::Writers;
-use super::{Kind, Name, is_address};
+use super::{Kind, Name, SERVERS_MIN, claims, is_address};
 use crate::event::{Hint, Symptom, SymptomKind};
 
 /// A leader is announced within this time after its election.
@@ -43,6 +44,11 @@ pub(super) struct Directory<'a> {
     unlinked: BTreeSet<Name<'a>>,
     /// The names of leaders that may be one of these.
     doubtful: BTreeSet<Name<'a>>,
+    /// Those of the unlinked servers that may have led without a logged win. Each has the addresses that its
+    /// own lines show to be another server's.
+    hidden_leaders: BTreeMap<Name<'a>, BTreeSet<Name<'a>>>,
+    /// The addresses that all of them rule out. `None` if there is no such server.
+    strangers: Option<BTreeSet<Name<'a>>>,
 }
 
 /// The latest election that a server has won according to its own log.
@@ -56,9 +62,15 @@ struct Win<'a> {
 
 impl<'a> Directory<'a> {
     /// The lines must be in the order of their times.
-    pub(super) fn new(writers: &Writers<'a>, lines: &[&Line<'a>], log: Kind) -> Directory<'a> {
-        let (addresses, owners, unlinked, doubtful) = Default::default();
-        let mut directory = Directory { log, addresses, owners, unlinked, doubtful };
+    pub(super) fn new(
+        writers: &Writers<'a>,
+        lines: &[&Line<'a>],
+        coverage: &BTreeMap<Name<'a>, Coverage>,
+        log: Kind,
+    ) -> Directory<'a> {
+        let (addresses, owners, unlinked, doubtful, hidden_leaders, strangers) = Default::default();
+        let mut directory =
+            Directory { log, addresses, owners, unlinked, doubtful, hidden_leaders, strangers };
         for (label, stretches) in &writers.servers {
             stretches.iter().for_each(|stretch| directory.owners.add(&stretch.name, stretch.from, label));
             directory.unlinked.extend(stretches.is_empty().then(|| label.clone()));
@@ -73,11 +85,14 @@ impl<'a> Directory<'a> {
                 directory.link(id, line.at, writer);
             }
         }
+        directory.find_hidden_leaders(lines, coverage);
+        directory.link_labels(lines);
         directory.follow_moves(false);
         directory.link_leaders(writers, lines);
         directory.link_node_names(lines);
         directory.link_last_writer(writers, lines);
         directory.follow_moves(true);
+        directory.strangers = directory.hidden_leaders.values().cloned().reduce(|all, own| &all & &own);
         directory
     }
 
@@ -94,6 +109,56 @@ impl<'a> Directory<'a> {
         if self.owner(name, at).is_none() {
             self.owners.add(&self.address(name, at).clone(), at, label);
             self.unlinked.remove(label);
+            self.hidden_leaders.remove(label);
+        }
+    }
+
+    /// A win is missing if the log is filtered, or if it begins while its server leads. A leader may write
+    /// nothing about its role, so with the logs of a whole cluster, any that lacks its start may be the
+    /// leader's.
+    fn find_hidden_leaders(&mut self, lines: &[&Line<'a>], coverage: &BTreeMap<Name<'a>, Coverage>) {
+        let mut with_role = BTreeSet::new();
+        for line in lines {
+            let Some(writer) = line.writer.as_ref().filter(|it| self.unlinked.contains(*it)) else {
+                continue;
+            };
+            let may_have_led = claims::is_from_leader(line)
+                || claims::steps_down(&line.parsed)
+                || (coverage.len() >= SERVERS_MIN && !line.parsed.begins_process());
+            if !coverage[writer].wins || (may_have_led && !with_role.contains(writer)) {
+                self.hidden_leaders.entry(writer.clone()).or_default();
+            }
+            if line.parsed.role.is_some() || line.parsed.begins_process() {
+                with_role.insert(writer);
+            }
+        }
+
+        for Line { at, writer, parsed, .. } in lines {
+            // MongoDB reports only the states of other members.
+            let member = parsed.hint.as_ref().and_then(Hint::server);
+            let member = if self.log == Kind::MongoDb { member } else { None };
+            let Some(peer) = member.or(parsed.symptom.as_ref().and_then(|it| it.other.as_ref())) else {
+                continue;
+            };
+            let address = self.address(peer, *at).clone();
+            if let Some(peers) = writer.as_ref().and_then(|writer| self.hidden_leaders.get_mut(writer)) {
+                peers.insert(address);
+            }
+        }
+    }
+
+    /// Without a win to go by, a file or a container that is named like an ID is taken for that server.
+    fn link_labels(&mut self, lines: &[&Line<'a>]) {
+        let mut labels = BTreeMap::new();
+        for label in self.hidden_leaders.keys() {
+            labels.extend(label.split(['/', ' ']).map(|part| (part.to_string(), label.clone())));
+        }
+        for line in lines {
+            for (id, address) in &line.parsed.aliases {
+                if let Some(label) = labels.get(id.as_ref()) {
+                    self.link(address, line.at, label);
+                }
+            }
         }
     }
 
@@ -136,6 +201,8 @@ impl<'a> Directory<'a> {
             let (name, is_certain) = match (&parsed.hint, timeout.and_then(|timeout| timeout.other.as_ref()))
             {
                 (_, Some(name)) => (*lost.entry(writer).insert_entry(name).get(), false),
+                // MongoDB reports only the states of other members.
+                (Some(Hint::Leader(name)), _) if is_winner && self.log == Kind::MongoDb => continue,
                 (Some(Hint::Leader(name)), _) => {
                     (name, win.is_in_office && (is_winner || at - win.at <= ANNOUNCEMENT_US))
                 }
@@ -223,10 +290,12 @@ impl<'a> Directory<'a> {
         }
     }
 
-    /// Like [`Directory::peer`] for a leader. A server with a file would have logged its win, so this is less
+    /// Like [`Directory::peer`] for a leader. Most logs would show their server's win, so this is less
     /// strict.
     pub(super) fn leader(&self, name: &Name<'a>, at: i64) -> Option<Name<'a>> {
         let address = self.address(name, at);
-        self.owner(name, at).or_else(|| (!self.doubtful.contains(address)).then(|| address.clone()))
+        let may_have_file = self.doubtful.contains(address)
+            || self.strangers.as_ref().is_some_and(|strangers| !strangers.contains(address));
+        self.owner(name, at).or_else(|| (!may_have_file).then(|| address.clone()))
     }
 }

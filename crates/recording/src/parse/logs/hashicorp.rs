@@ -19,13 +19,14 @@ pub(crate) enum Program {
 /// Parses lines such as `raft: entering candidate state: node="Node at 10.0.0.1:8300 [Candidate]"
 /// term=12`.
 pub(super) fn read(line: &str) -> Option<ParsedLine<'_>> {
-    const KEYWORDS: [&str; 12] = [
+    const KEYWORDS: [&str; 13] = [
         "raft",
         "marked as sealed",
         "transferred leadership",
         "hutting down server",
         "shutdown triggered",
         "from active operation",
+        "stopping active operation",
         "ew leader elected",
         "cluster leadership",
         "No cluster leader",
@@ -225,6 +226,7 @@ fn parse_message<'a>(line: &str, words: &[&'a str]) -> Option<ParsedLine<'a>> {
         ["shutting" | "Shutting", "down", "server", ..] => {
             of_any_agent(with_symptom(SymptomKind::Stops, None)?)
         }
+        ["leadership", "lost", "stopping", "active", ..] => Some(ParsedLine::confirming(Role::Follower)),
         ["Vault", "shutdown", "triggered", ..] => with_symptom(SymptomKind::Stops, None),
         _ => None,
     }

@@ -1,10 +1,13 @@
 //! Parsers for vendor logs: the ordinary logs of products that embed Raft. Each vendor has a module that
 //! turns a line into a [`ParsedLine`]. Before anything is analyzed, [`events`] works out who wrote each line
-//! (`writers`), drops `duplicates`, fills in `implied_roles`, finds out whom each name meant at that time
-//! (`directory`), and splits the lines into `clusters`, and those at each restore (`histories`). This module
-//! also holds the shared types and tokenizing helpers.
+//! (`writers`), drops `duplicates`, determines what each log can show (`coverage`), fills in `implied_roles`,
+//! finds out whom each name meant at that time (`directory`), weighs `claims` of leadership, and splits the
+//! lines into `clusters`, and those at each restore (`histories`). This module also holds the shared types
+//! and tokenizing helpers.
 
+mod claims;
 mod clusters;
+mod coverage;
 mod directory;
 mod duplicates;
 mod etcd;
@@ -35,12 +38,16 @@ use super::timestamp::{Calendar, DAY, format_clock};
 use super::{count_remark, untimed_remark};
 use crate::event::{Event, Hint, Symptom, SymptomKind};
 use crate::text::localized;
+pub(crate) use coverage::Coverage;
 use directory::Directory;
 use histories::Histories;
 use implied_roles::ImpliedRole;
 use json_layout::Flattened;
 use order::Clock;
 use selection::Line;
+
+/// The smallest usual cluster.
+pub(crate) const SERVERS_MIN: usize = 3;
 
 /// One cluster's events between two restores.
 type History = Vec<Event>;
@@ -189,11 +196,18 @@ pub(crate) struct LogInfo {
     pub file_ends: Vec<Option<i64>>,
     /// By server: when its cluster was last restored.
     restores: BTreeMap<String, i64>,
+    /// By server: what its log can show.
+    coverage: BTreeMap<String, Coverage>,
     /// How to print times, or `None` if the files have none.
     clock: Option<Clock>,
 }
 
 impl LogInfo {
+    /// A server without a log covers nothing.
+    pub(crate) fn coverage(&self, server: &str) -> Coverage {
+        self.coverage.get(server).copied().unwrap_or_default()
+    }
+
     /// Up to when the files show a server's run, whose last event is at the time `last`.
     pub(crate) fn end_after(&self, server: &str, last: i64) -> i64 {
         let is_restored = self.restores.get(server).is_some_and(|at| *at > last);
@@ -241,14 +255,16 @@ pub(crate) fn events(
         remarks.extend(count_remark("temporary", temporary::remove(&mut lines)));
     }
     clusters::check_ids(files, &texts, &lines)?;
+    let coverage = coverage::of_writers(&texts, &lines, log);
     implied_roles::fill_in(&mut lines);
     mongodb::name_candidates(&mut lines);
-    let directory = Directory::new(&writers, &by_time(&lines), log);
+    let directory = Directory::new(&writers, &by_time(&lines), &coverage, log);
+    claims::weigh(&mut lines, &directory, &coverage);
     let (mut events, mut restores, mut starts) = (Vec::new(), BTreeMap::new(), Vec::new());
     for lines in clusters::split(lines, &directory) {
         let (histories, mut own_starts) = (Histories::new(&by_time(&lines)), Vec::new());
         for lines in clusters::group(lines, |line| histories.of(line)) {
-            let history = reconstruct::events(names, &directory, lines, log)?;
+            let history = reconstruct::events(names, &directory, &coverage, lines, log)?;
             own_starts.extend(history.iter().map(|event| event.at).min());
             events.extend((!history.is_empty()).then_some(history));
         }
@@ -269,7 +285,8 @@ pub(crate) fn events(
         times.map(|time| time.resolve(Some(last), utc_offset)).max()
     };
     let file_ends = texts.iter().map(end).collect();
-    let info = LogInfo { log, clusters: starts.len(), file_ends, restores, clock };
+    let coverage = coverage.into_iter().map(|(server, own)| (server.into_owned(), own)).collect();
+    let info = LogInfo { log, clusters: starts.len(), file_ends, restores, coverage, clock };
     remarks.extend(starts.iter().filter_map(|starts| restore_remark(starts, &info)));
     Ok(Some((events, info)))
 }

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use model::frame::recording::LocalizedText;
 use model::frame::{MessageKind, Role};
 
+use super::coverage::Coverage;
 use super::directory::Directory;
 use super::selection::Line;
 use super::{Kind as LogKind, Name, ParsedLine, VoteMessage, kafka, pre_votes};
@@ -22,6 +23,7 @@ const SAME_WIN_US: i64 = 2_000_000;
 pub(super) fn events<'a>(
     names: &mut Names,
     directory: &Directory<'a>,
+    coverage: &BTreeMap<Name<'a>, Coverage>,
     mut lines: Vec<Line<'a>>,
     log: LogKind,
 ) -> Result<Vec<Event>, LocalizedText> {
@@ -30,11 +32,11 @@ pub(super) fn events<'a>(
         kafka::confirm_leaders(&mut lines);
     }
     if log == LogKind::Hashicorp {
-        mark_own_leadership(&mut lines, directory);
         pre_votes::correct(&mut lines);
     }
     let (states, won_at, symptoms, events) = Default::default();
-    let mut reconstructor = Reconstructor { names, directory, log, states, won_at, symptoms, events };
+    let mut reconstructor =
+        Reconstructor { names, directory, coverage, log, states, won_at, symptoms, events };
     for line in &lines {
         if reconstructor.lacks_step_down(line) {
             reconstructor
@@ -60,19 +62,6 @@ fn mark_starts(lines: &mut Vec<Line>) {
     });
 }
 
-/// A leader that refuses a vote names itself. In an excerpt, that may be the only sign of its role.
-fn mark_own_leadership<'a>(lines: &mut [Line<'a>], directory: &Directory<'a>) {
-    let mut with_role = BTreeSet::new();
-    for Line { at, writer, parsed, .. } in lines {
-        let names_itself =
-            matches!(&parsed.hint, Some(Hint::Leader(name)) if directory.peer(name, *at) == *writer);
-        if names_itself && !parsed.may_be_observer && parsed.role.is_none() && !with_role.contains(writer) {
-            parsed.role = Some(Role::Leader);
-        }
-        with_role.extend(parsed.role.map(|_| writer.clone()));
-    }
-}
-
 /// A server's state after its latest line.
 #[derive(Clone, Debug, PartialEq)]
 struct ElectionState {
@@ -90,6 +79,7 @@ type SymptomKey = (Member, SymptomKind, Option<Member>);
 struct Reconstructor<'a, 'n> {
     names: &'n mut Names,
     directory: &'n Directory<'a>,
+    coverage: &'n BTreeMap<Name<'a>, Coverage>,
     log: LogKind,
     states: BTreeMap<Member, ElectionState>,
     /// When each server last logged a win.
@@ -101,23 +91,36 @@ struct Reconstructor<'a, 'n> {
 
 impl<'a> Reconstructor<'a, '_> {
     /// Whether a leader times out, campaigns or wins again. Then it has stepped down, but the files do not
-    /// show when.
-    fn lacks_step_down(&self, Line { at, writer, parsed, .. }: &Line) -> bool {
-        let Some(server) = writer.as_ref().and_then(|name| self.names.find(name)) else { return false };
+    /// show when. If its log hides step-downs, it may also have done so before a shutdown.
+    fn lacks_step_down(&self, Line { at, writer, parsed, .. }: &Line<'a>) -> bool {
+        let Some(name) = writer else { return false };
+        let Some(server) = self.names.find(name) else { return false };
         let Some(state) = self.states.get(&server) else { return false };
         if state.role != Role::Leader || parsed.starts || parsed.hint == Some(Hint::StepsDown) {
             return false;
         }
         let since_win = self.won_at.get(&server).map_or(0, |won_at| at - won_at);
+        let coverage = self.coverage[name];
         match parsed.role {
             Some(Role::Candidate | Role::PreCandidate) => true,
-            Some(Role::Leader) => parsed.term.is_none() && since_win > SAME_WIN_US,
+            Some(Role::Leader) => coverage.wins && parsed.term.is_none() && since_win > SAME_WIN_US,
             Some(_) => false,
+            None if !coverage.step_downs && self.may_be_from_follower(name, *at, parsed) => true,
             None => {
                 // MongoDB steps down before it answers a vote request of a later term.
                 let is_in_later_term = self.log == LogKind::MongoDb && parsed.term > Some(state.term);
                 since_win >= 0 && (parsed.has_symptom(SymptomKind::ElectionTimeout) || is_in_later_term)
             }
+        }
+    }
+
+    fn may_be_from_follower(&self, writer: &Name<'a>, at: i64, parsed: &ParsedLine<'a>) -> bool {
+        match &parsed.hint {
+            Some(Hint::Leader(name)) => {
+                self.directory.leader(name, at).is_some_and(|leader| leader != *writer)
+            }
+            Some(Hint::NoLeader) => true,
+            _ => parsed.has_symptom(SymptomKind::Stops) || parsed.has_symptom(SymptomKind::Sealed),
         }
     }
 
@@ -131,6 +134,7 @@ impl<'a> Reconstructor<'a, '_> {
         let current = self.next(server, at, before.clone(), parsed)?;
         let symptom = self.symptom(server, at, &current, parsed)?;
         let hint = self.hint(server, at, before.as_ref(), &current, parsed)?;
+        let hint = hint.or(self.was_leaderless(name, parsed).then_some(Hint::NoLeader));
         self.states.insert(server, current.clone());
         if parsed.starts {
             self.forget_first_state(server, at);
@@ -174,7 +178,12 @@ impl<'a> Reconstructor<'a, '_> {
             let (kind, vote) = if *is_sent { (Kind::Sends, vote) } else { (Kind::Receives, voted) };
             self.events.push(Event { kind, vote, message: Some(message), ..state.clone() });
         }
+        // A filter may have removed the campaign that this follower has lost.
+        let may_be_new_role = self.log == LogKind::Hashicorp
+            && parsed.role == Some(Role::Follower)
+            && !self.coverage[name].is_unfiltered;
         let has_changed = parsed.starts
+            || may_be_new_role
             || symptom.is_some()
             || hint.is_some()
             || before.is_none_or(|before| before != self.states[&server]);
@@ -185,6 +194,15 @@ impl<'a> Reconstructor<'a, '_> {
         // election.
         self.events[first..].iter_mut().for_each(|event| event.at += 100 * election_phase(event));
         Ok(())
+    }
+
+    /// HashiCorp's timeout names the last leader, so one without a name shows that the follower had none.
+    /// A restart also clears that name, and a filter would hide the restart.
+    fn was_leaderless(&self, writer: &Name<'a>, parsed: &ParsedLine) -> bool {
+        let is_nameless = |it: &Symptom<Name>| it.kind == SymptomKind::ElectionTimeout && it.other.is_none();
+        self.log == LogKind::Hashicorp
+            && self.coverage[writer].is_unfiltered
+            && parsed.symptom.as_ref().is_some_and(is_nameless)
     }
 
     /// Removes a follower state logged just before a start. Every server starts as a follower, and some
@@ -299,12 +317,14 @@ impl<'a> Reconstructor<'a, '_> {
             return Ok((is_new && campaigns).then_some(Hint::Campaigns));
         };
         let other = match hint {
-            Hint::Leader(name) => {
-                self.directory.leader(name, at).map(|name| self.names.member(&name)).transpose()?
-            }
+            Hint::Leader(name) => match self.directory.leader(name, at) {
+                Some(leader) => Some(self.names.member(&leader)?),
+                // A leader may be naming itself.
+                None => return Ok((current.role != Role::Leader).then_some(Hint::UnknownLeader)),
+            },
             // A server that nothing else mentions cannot be the current leader.
             Hint::NotLeader(name) => self.directory.leader(name, at).and_then(|name| self.names.find(&name)),
-            Hint::Campaigns | Hint::StepsDown | Hint::NoLeader => None,
+            Hint::Campaigns | Hint::StepsDown | Hint::NoLeader | Hint::UnknownLeader => None,
         };
         Ok(hint.with_server(other.filter(|other| *other != server)))
     }

@@ -9,7 +9,7 @@ use model::frame::recording::LocalizedText;
 use super::implied_roles::ImpliedRole;
 use super::labels::Labels;
 use super::selection::{Line, Source};
-use super::{Kind, Name};
+use super::{Kind, Name, is_address};
 use crate::event::SymptomKind;
 use crate::text::localized;
 
@@ -133,7 +133,8 @@ fn stretches<'a>(lines: &[&mut Line<'a>]) -> Option<Vec<(usize, Stretch<'a>)>> {
                 .or_else(|| (first..=last).take(3).any(|nth| starts(&nth)).then_some(first))
                 .or_else(|| {
                     (previous + 1..first).find(|nth| renames(&lines[*nth].parsed.hosts, previous, name))
-                })?,
+                })
+                .or_else(|| ends_initialization(lines[previous], name).then_some(first))?,
         };
         if let Some((_, before)) = stretches.last_mut() {
             before.to = lines[begins].at;
@@ -144,6 +145,13 @@ fn stretches<'a>(lines: &[&mut Line<'a>]) -> Option<Vec<(usize, Stretch<'a>)>> {
         ));
     }
     Some(stretches)
+}
+
+/// While Vault is initialized, it calls itself by its ID. A filter may hide the restart that follows.
+fn ends_initialization(previous: &Line, name: &str) -> bool {
+    previous.log == Kind::Hashicorp
+        && own_name(previous).is_some_and(|old| !is_address(old))
+        && is_address(name)
 }
 
 /// Whether one configuration lists two of these names, which therefore belong to different servers.
