@@ -178,17 +178,17 @@ impl<'a> Reconstructor<'a, '_> {
             let (kind, vote) = if *is_sent { (Kind::Sends, vote) } else { (Kind::Receives, voted) };
             self.events.push(Event { kind, vote, message: Some(message), ..state.clone() });
         }
-        // A filter may have removed the campaign that this follower has lost.
-        let may_be_new_role = self.log == LogKind::Hashicorp
-            && parsed.role == Some(Role::Follower)
-            && !self.coverage[name].is_unfiltered;
         let has_changed = parsed.starts
-            || may_be_new_role
             || symptom.is_some()
-            || hint.is_some()
+            || (parsed.hint.is_some() && hint.is_some_and(|hint| hint != Hint::UnknownLeader))
             || before.is_none_or(|before| before != self.states[&server]);
         if self.events.len() == first && has_changed {
             self.events.push(state);
+        } else if self.events.len() == first && (hint.is_some() || self.may_end_hidden_campaign(name, parsed))
+        {
+            // This event only bounds an outage, so it has no phase in an election.
+            self.events.push(state);
+            return Ok(());
         }
         // Timestamps have a resolution of milliseconds or even seconds, so break ties by the order of an
         // election.
@@ -203,6 +203,13 @@ impl<'a> Reconstructor<'a, '_> {
         self.log == LogKind::Hashicorp
             && self.coverage[writer].is_unfiltered
             && parsed.symptom.as_ref().is_some_and(is_nameless)
+    }
+
+    /// A follower's line changes no state if a filter has removed the campaign before it.
+    fn may_end_hidden_campaign(&self, writer: &Name<'a>, parsed: &ParsedLine) -> bool {
+        self.log == LogKind::Hashicorp
+            && parsed.role == Some(Role::Follower)
+            && !self.coverage[writer].is_unfiltered
     }
 
     /// Removes a follower state logged just before a start. Every server starts as a follower, and some
