@@ -256,14 +256,14 @@ fn a_follower_applies_only_what_the_heartbeat_has_announced() {
     screens[3].assert_says(&["What A counts", "3 copies", "only 2"]);
     assert!(screens[4].texts_of("packet heartbeat").contains(&"4".to_string()));
     assert_eq!(screens[5].texts_of("announcement"), ["4", "4", "4", "4", "heartbeat"]);
-    screens[5].assert_says(&["high-water mark: 4", "only 3", "B said “No sword yet”"]);
+    screens[5].assert_says(&["high-water mark: 4", "at 3", "B said “No sword yet”"]);
 }
 
 #[test]
 fn the_same_message_is_obeyed_without_terms_and_refused_with_them() {
     let screens = main_path(LessonId::GenerationClock);
     let middles: Vec<String> = screens.iter().map(|it| it.texts_of("announcement").join(", ")).collect();
-    assert_eq!(middles, ["", "term 1, obeyed", "", "term 1, refused", "“No: term 2”"]);
+    assert_eq!(middles, ["", "term 1, obeyed", "", "term 1, refused", "“No, it’s term 2”"]);
     assert_eq!(screens[3].parts("no-entry").len(), 4);
 
     let balances =

@@ -181,7 +181,7 @@ fn the_endings_of_lessons_4_to_10_keep_their_evidence_drawn() {
     let expected = [
         ["Sword at B: sold", "Sword at A: can’t pay"],
         ["Each voted twice", "B, C, E voted once"],
-        ["obeyed", "“No: term 2”"],
+        ["obeyed", "“No, it’s term 2”"],
         ["Nobody is in both", "C is in both"],
         ["B said “You have a sword”", "high-water mark: 4"],
         ["sold again", "refused"],
