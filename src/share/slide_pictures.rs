@@ -201,7 +201,7 @@ pub fn draw(
         let (text, height) =
             (caption.line.plain_lines().join("\n"), ring_and_logs::heading_height(&caption.line));
         let (title, caption) = (caption.line.decision, caption.line.reasons);
-        let description = ring_and_logs::description(frame, words);
+        let description = ring_and_logs::description(frame, panels, words).join(" ");
         let is_dark = theme == Some("dark");
         let heading =
             pptx::Heading { title, caption, height, is_dark, description, ..pptx::Heading::new(words) };

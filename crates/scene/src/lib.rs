@@ -56,6 +56,7 @@ pub mod rulebook;
 pub mod sandbox;
 pub mod selection;
 pub mod slide;
+mod state_machines;
 pub mod story_view;
 pub mod text;
 pub mod timeline;

@@ -61,7 +61,7 @@ pub fn RingAndLogs(store: Store) -> impl IntoView {
         if let Some(previous) = previous {
             scene.dropped = dropped(frame, previous, reduced_motion);
         }
-        if focus.selected == Some(Selection::Split) && layout.panels.ring && !layout.panels.roles {
+        if focus.selected == Some(Selection::Split) && layout.panels.ring && layout.panels.figure.is_none() {
             scene.overlay.extend(planned_split(frame, &layout.stage, &store.planned_groups.read()));
         }
         scene

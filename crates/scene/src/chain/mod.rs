@@ -173,5 +173,5 @@ fn panels(chain: &Chain, nth: usize) -> Panels {
     let ring = chain.clause.promise() == PromiseId::OneLeaderPerTerm
         || wrong.servers.iter().chain(&correct.servers).all(|server| server.last_index == 0);
     let caches = pins(wrong).chain(pins(correct)).any(|pin| matches!(pin, Pin::CacheRow { .. }));
-    Panels { ring, logs: !ring, caches, roles: false }
+    Panels { ring, logs: !ring, caches, figure: None }
 }

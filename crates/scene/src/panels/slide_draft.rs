@@ -48,7 +48,7 @@ impl Draft {
         let shown = Shown::Step(listed.steps.first().and(listed.chosen.first().copied())?);
         let ticks = listed.chosen.iter().copied().collect();
         // The dialog has no switch for the roles.
-        let panels = Panels { roles: false, ..panels };
+        let panels = Panels { figure: None, ..panels };
         Some(Draft { listed, stride, lesson, ticks, shown, panels, own_title: None, point: String::new() })
     }
 

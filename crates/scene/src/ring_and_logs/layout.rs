@@ -28,7 +28,8 @@ use crate::cluster::majority;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::LINE;
 use crate::role_diagram::Orientation;
-use crate::slide::panels::Panels;
+use crate::slide::panels::{Figure, Panels};
+use crate::state_machines;
 
 /// The space above and below the footer's contents.
 const FOOTER_MARGIN: f64 = 3.0;
@@ -83,8 +84,8 @@ impl RaftLayout {
         let table = Table::new(frame, space.room_for_table(areas.table), panels, viewport);
 
         let customers = if panels.caches { count_customers(frame, customer) } else { 0 };
-        let places = if panels.roles {
-            Places::in_role_diagram(viewport)
+        let places = if let Some(figure) = panels.figure {
+            Places::in_figure(figure, viewport)
         } else if panels.ring {
             Places::on_ring(frame, &space, areas.ring, customers)
         } else {
@@ -235,9 +236,13 @@ struct Places {
 }
 
 impl Places {
-    /// The diagram has a size of its own, and moves its servers in each frame.
-    fn in_role_diagram(viewport: Viewport) -> Places {
-        let size = Orientation::fitting(viewport.width, viewport.height).size();
+    /// A figure has a size of its own, and places its servers itself.
+    fn in_figure(figure: Figure, viewport: Viewport) -> Places {
+        let orientation = Orientation::fitting(viewport.width, viewport.height);
+        let size = match figure {
+            Figure::State => state_machines::size(orientation),
+            Figure::Roles => orientation.size(),
+        };
         let stage = Layout::of_servers(size, 1.0, Vec::new());
         Places { stage, seats: Vec::new(), lanes: Lanes::default(), count_corners: Vec::new() }
     }

@@ -64,6 +64,8 @@ use crate::Scene;
 use crate::cluster::twins;
 use crate::graphics::shape::group;
 use crate::role_diagram::Orientation;
+use crate::slide::panels::Figure;
+use crate::state_machines;
 use canvas::Canvas;
 pub use canvas::Focus;
 use counts::Counts;
@@ -75,9 +77,11 @@ pub use still::{description, heading_height, picture, still, thumbnail};
 pub use viewport::{Playback, Viewport};
 
 pub fn draw(frame: &Frame, layout: &RaftLayout, focus: Focus, words: &Words) -> Scene {
-    if layout.panels.roles {
-        let orientation = Orientation::fitting(layout.stage.width, layout.stage.height);
-        return Scene::of_roles(frame, orientation, focus.is_explained);
+    let orientation = Orientation::fitting(layout.stage.width, layout.stage.height);
+    match layout.panels.figure {
+        Some(Figure::Roles) => return Scene::of_roles(frame, orientation, focus.is_explained),
+        Some(Figure::State) => return state_machines::draw(frame, orientation, words),
+        None => {}
     }
 
     let canvas = &Canvas::new(frame, layout, focus, words);

@@ -11,18 +11,18 @@ use super::{Focus, RaftLayout, Viewport, draw};
 use crate::export::svg;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::shape::{Shape, group, translate, units};
-use crate::paint;
-use crate::slide::panels::Panels;
+use crate::slide::panels::{Figure, Panels};
 use crate::text::description::{Detail, describe};
 use crate::text::explanation::RuleLine;
 use crate::text::slide::Caption;
+use crate::{paint, role_diagram, state_machines};
 
 /// A thumbnail is laid out for a viewport of this width, or for the wide one if it has all panels.
 const THUMBNAIL_WIDTH: f64 = 480.0;
 const WIDE_THUMBNAIL_WIDTH: f64 = 760.0;
 const THUMBNAIL_HEIGHT_PER_WIDTH: f64 = 0.6;
-/// Low enough for the roles to stand side by side.
-const ROLES_HEIGHT_PER_WIDTH: f64 = 0.4;
+/// Low enough for a figure to be wide.
+const FIGURE_HEIGHT_PER_WIDTH: f64 = 0.4;
 
 /// A whole slide: the picture between its heading and its footer. `slide_text.rs` has the diagram.
 pub fn still(frame: &Frame, caption: &Caption, panels: Panels, words: &Words) -> String {
@@ -41,7 +41,7 @@ pub fn still(frame: &Frame, caption: &Caption, panels: Panels, words: &Words) ->
         .with("xmlns", "http://www.w3.org/2000/svg")
         .with("viewBox", view_box(SLIDE_WIDTH, SLIDE_HEIGHT))
         .with("role", "img")
-        .with("aria-label", format!("{sentences} {}", description(frame, words)));
+        .with("aria-label", format!("{sentences} {}", description(frame, panels, words).join(" ")));
     svg::text(&element.with_children(shapes))
 }
 
@@ -61,14 +61,15 @@ pub fn picture(frame: &Frame, viewport: Viewport, focus: Focus, words: &Words) -
     let element = svg::still(if focus.is_story { "cluster still orders" } else { "cluster still raft" })
         .with("viewBox", view_box(scene.width, scene.height))
         .with("role", "img")
-        .with("aria-label", description(frame, words));
+        .with("aria-label", description(frame, viewport.panels, words).join(" "));
     svg::text(&element.with_children(paint::picture(&scene, words)))
 }
 
 /// A small picture without a legend, for a card that has its own title.
 pub fn thumbnail(frame: &Frame, panels: Panels, words: &Words) -> String {
     let width = if panels == Panels::ALL { WIDE_THUMBNAIL_WIDTH } else { THUMBNAIL_WIDTH };
-    let height_per_width = if panels.roles { ROLES_HEIGHT_PER_WIDTH } else { THUMBNAIL_HEIGHT_PER_WIDTH };
+    let height_per_width =
+        if panels.figure.is_some() { FIGURE_HEIGHT_PER_WIDTH } else { THUMBNAIL_HEIGHT_PER_WIDTH };
     let viewport = Viewport::of_slide(width, height_per_width * width, panels);
     let of_slide = RaftLayout::new(frame, viewport);
 
@@ -87,8 +88,12 @@ pub fn thumbnail(frame: &Frame, panels: Panels, words: &Words) -> String {
 }
 
 /// The picture without its rule line, in words.
-pub fn description(frame: &Frame, words: &Words) -> String {
-    describe(frame, Detail::Entries, words).join(" ")
+pub fn description(frame: &Frame, panels: Panels, words: &Words) -> Vec<String> {
+    match panels.figure {
+        Some(Figure::Roles) if role_diagram::can_show(frame) => role_diagram::describe(frame, words),
+        Some(Figure::State) if state_machines::can_show(frame) => state_machines::describe(frame, words),
+        _ => describe(frame, Detail::Entries, words),
+    }
 }
 
 /// The height of the words above the picture in a [`still`].

@@ -19,8 +19,8 @@ use super::layout::{FOOTER_HEIGHT, RING_HEIGHT_MIN};
 use super::table::Table;
 use crate::graphics::geometry::Point;
 use crate::graphics::label::FONT;
-use crate::role_diagram;
-use crate::slide::panels::Panels;
+use crate::slide::panels::{Figure, Panels};
+use crate::{role_diagram, state_machines};
 
 /// The smallest type that is comfortable to read.
 const TYPE_PX_MIN: f64 = 14.0;
@@ -138,8 +138,11 @@ impl Viewport {
     /// The panels to draw. A space that is too small for both shows the ring during an election, and otherwise the
     /// logs.
     pub fn panels_for(&self, frame: &Frame) -> Panels {
-        if self.panels.roles {
-            return if role_diagram::can_show(frame) { Panels::ROLES } else { Panels::RING };
+        match self.panels.figure {
+            Some(Figure::Roles) if !role_diagram::can_show(frame) => return Panels::RING,
+            Some(Figure::State) if !state_machines::can_show(frame) => return Panels::LOGS,
+            Some(_) => return self.panels,
+            None => {}
         }
 
         // Without clients there are no replies, so the logs take the place of the caches.

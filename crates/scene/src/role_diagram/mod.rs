@@ -12,6 +12,7 @@ use crate::cluster::{Face, ServerShape};
 use crate::graphics::geometry::Point;
 use crate::graphics::label::{Anchor, LINE, Label, wrap};
 use crate::graphics::shape::{Shape, group, path_shape, rectangle};
+use crate::text::description::{Detail, describe_servers};
 use crate::text::labels::{args, server_list};
 pub use places::Orientation;
 use places::{Arrow, Places};
@@ -36,6 +37,14 @@ pub struct RoleDiagram {
 /// Any other cluster gets the ring.
 pub fn can_show(frame: &Frame) -> bool {
     frame.servers.len() == SERVERS && frame.recorded.is_none()
+}
+
+/// Who stands in which box, and where the arrows lead.
+pub(crate) fn describe(frame: &Frame, words: &Words) -> Vec<String> {
+    let mut sentences = vec![words.text("roles.described").to_string()];
+    sentences.extend(describe_servers(frame, Detail::Roles, words));
+    sentences.push(words.text("roles.described-arrows").to_string());
+    sentences
 }
 
 /// A crashed server waits among the followers, where it will restart. A pre-candidate has started no election yet.

@@ -8,6 +8,9 @@ use super::explanation::{Reason, RuleLine, rule_line};
 use super::headline::headline;
 use super::labels::args;
 
+/// This topic comes before terms and commits are taught, so its remarks stand alone.
+pub const BEFORE_RAFT: &str = "same-log";
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Caption {
     pub line: RuleLine,
@@ -46,9 +49,13 @@ impl Caption {
         let mut caption = ends.unwrap_or_else(|| Caption::of_frame(frame, words));
         // A remark says why a step matters to the topic, so it is the headline. Links without stops have other presses.
         if let Some(remark) = prepared(&format!("press-{press}")).filter(|_| !presses.stops.is_empty()) {
-            caption.line.reasons.truncate(1);
-            let event = std::mem::replace(&mut caption.line.decision, remark);
-            caption.line.reasons.insert(0, Reason { parts: vec![(event, true)], is_skipped: false });
+            if presses.topic.as_deref() == Some(BEFORE_RAFT) {
+                caption = Caption::plain(remark, String::new());
+            } else {
+                caption.line.reasons.truncate(1);
+                let event = std::mem::replace(&mut caption.line.decision, remark);
+                caption.line.reasons.insert(0, Reason { parts: vec![(event, true)], is_skipped: false });
+            }
         }
         if presses.stride == Stride::Term && caption.is_step && press > 0 {
             let position = args([("nth", plain(press)), ("count", plain(presses.count))]);
