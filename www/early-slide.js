@@ -16,8 +16,8 @@ const earlySlide = (() => {
   let recorded = [];
   /** @type {Promise<void> | undefined} Absent again after a failure. */
   let loading;
-  /** @type {number | undefined} Absent until it has changed. */
-  let press;
+  /** @type {number | undefined} Absent until it has changed, unless a lecture was reloaded. */
+  let press = lectureTurn.keptPress();
   let said = '';
   let isStopped = false;
   /** @type {(() => void) | undefined} Present once the app has failed to load. */
@@ -85,7 +85,7 @@ const earlySlide = (() => {
     show();
     // The limit on the length keeps a damaged link from filling the memory.
     const poster = /^#poster=([\w-]{1,20000})$/.exec(location.hash)?.[1];
-    if (!poster || opening > 0) return;
+    if (!poster || (press ?? opening) > 0) return;
     const alt = `${title}\n${words['card.loading']}`;
     loader.decodePoster(poster, alt).then(image => recorded.length || picture.replaceChildren(image), () => {});
   }
@@ -123,6 +123,7 @@ const earlySlide = (() => {
   function go(wanted) {
     if (isStopped || wanted === (press ?? opening)) return;
     press = wanted;
+    lectureTurn.keepPress(press);
     loading ??= loadFilm();
     retryApp?.();
     show();

@@ -1,7 +1,7 @@
 // Owns the input until the app takes over. Presses, shortcuts and clicker keys go into one queue. A film
 // (`early-home.js`, `early-slide.js`) answers them from the front for as long as it can, and the app gets the rest in
 // the same order (`src/browser/handover.rs`).
-/* global playground */
+/* global BUILD, playground */
 /* exported early */
 
 /**
@@ -45,7 +45,15 @@ const early = (() => {
 
   const isQuestion = () => html.matches('.ask');
   const hasPresses = () => !isQuestion() && query.get('view') === 'raft' && Number(query.get('presses') ?? query.get('steps')) > 0;
-  const takesClicker = () => (isQuestion() || hasPresses()) && !(query.get('host') === 'deck' && html.matches('.framed'));
+  const isCountedByDeck = () => query.get('host') === 'deck' && html.matches('.framed');
+  const takesClicker = () => (isQuestion() || hasPresses() || Boolean(ownPage())) && !isCountedByDeck();
+
+  /** The item of `deck` that this page shows, if it is neither a question nor a slide with presses. */
+  function ownPage() {
+    const item = query.get('outline') ?? 'two-buttons';
+    const isItem = BUILD.ownPages.includes(item) && query.get('deck')?.split(',').includes(item);
+    return isItem && !isQuestion() && !hasPresses() ? item : undefined;
+  }
 
   /** Speaks until `src/widgets/announcer.rs` does. */
   const announcer = element('div', { className: 'unseen', ariaLive: 'polite' });
@@ -184,6 +192,16 @@ const early = (() => {
     return true;
   }
 
+  /**
+   * Takes the input back from an app that has failed.
+   * @param {EarlyFilm['answer']} answer
+   */
+  function reclaim(answer) {
+    film = { answer, stop: () => ({}) };
+    if (owner !== 'next-page') owner = 'script';
+    setTimeout(answerQueue);
+  }
+
   /** @param {string} textContent */
   function announce(textContent) {
     if (textContent) announcer.replaceChildren(element('p', { textContent }));
@@ -220,17 +238,23 @@ const early = (() => {
     return true;
   }
 
-  /** Keeps the clicker's further presses and the focus for the slide of the lecture that is about to open. */
+  /**
+   * Keeps the clicker's further presses and the focus for the slide of the lecture that is about to open.
+   * @returns {() => void} Gives the clicker back to this slide.
+   */
   function passOn() {
-    if (owner === 'next-page') return;
+    if (owner === 'next-page') return () => {};
     const before = owner;
     owner = 'next-page';
-    // Nothing tells a page that the presenter has cancelled a turn that stalls.
-    setTimeout(() => {
-      owner = 'ready' in html.dataset ? 'app' : before;
+    const stay = () => {
+      clearTimeout(timer);
+      owner = 'ready' in html.dataset && !html.dataset.failed ? 'app' : before;
       forgetQueue();
-    }, TURN_MS_MAX);
-    const focus = document.activeElement?.closest('.popup') ? 'lecture-position' : document.activeElement?.id;
+    };
+    // Nothing tells a page that the presenter has cancelled a turn that stalls.
+    const timer = setTimeout(stay, TURN_MS_MAX);
+    // On the button of the list, the space bar would open the list again.
+    const focus = document.activeElement?.closest('.popup') ? 'step-forward' : document.activeElement?.id;
     addEventListener('pagehide', () => {
       const carried = { deck: query.get('deck'), focus, queue: queue.filter(input => input.direction) };
       try {
@@ -241,10 +265,11 @@ const early = (() => {
     }, { once: true });
     // The Back button may revive this page, which has given its input away.
     addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
+    return stay;
   }
 
   return {
-    query, element, isQuestion, hasPresses, takesClicker, listen, offer, answerQueue, announce, takeOver, passOn,
-    forgetQueue, isWaiting: () => queue.length > 0,
+    CLICKER_KEYS, query, element, isQuestion, hasPresses, ownPage, takesClicker, isSwitchedOff, listen, offer, answerQueue,
+    announce, takeOver, reclaim, passOn, forgetQueue, isWaiting: () => queue.length > 0,
   };
 })();

@@ -4,7 +4,7 @@
 declare const playground: {
   search: string;
   parsed: Promise<void>;
-  openPage(name: string, parameters: URLSearchParams): void;
+  openPage(page: string, parameters: URLSearchParams): void;
   hasSharedRun(url: string): boolean;
   reducesMotion(): boolean;
   whenShown(): Promise<void>;
@@ -20,10 +20,11 @@ declare const loader: {
   solve(request: object): Promise<any>;
   slideTools(): Promise<any>;
   prefetch(): void;
+  lecture: typeof lectureTurn & { lead: typeof lecturePages.lead };
 };
 
 /** From `film.js`. */
 declare function createProjector(picture: Element, reel: object): (take: object, time: number) => void;
 
 /** From `crates/site-generator/src/assets.rs`. */
-declare const BUILD: Record<'homeParameters' | 'slideParameters' | 'topics' | 'lessons', string[]>;
+declare const BUILD: Record<'homeParameters' | 'slideParameters' | 'ownPages' | 'topics' | 'lessons', string[]>;

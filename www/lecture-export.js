@@ -1,6 +1,6 @@
 // Saves the lecture, or one card of it, for PowerPoint, on paper or as one file. The app draws the pictures of a
-// slide (`src/share/slide_pictures.rs`), and a question's card has its own.
-/* global lecture, loader, shareDialog, site */
+// slide (`src/share/slide_pictures.rs`), and any other card has its own.
+/* global lecture, lectureOutline, loader, shareDialog, site */
 /* exported lectureExport */
 
 /** @typedef {{ svg: string, text: string, heading: object }} SlidePicture */
@@ -14,12 +14,13 @@ var lectureExport = (() => {
   let lastDrawing = Promise.resolve();
 
   /**
-   * @param {HTMLElement[]} cards
-   * @param {string} what `pptx`, `print` or `html`
+   * @param {Slides} slides
+   * @param {string} what `pptx`, `print`, `handout` or `html`
    * @param {string} theme
    * @param {(done: number) => void} onProgress
    */
-  async function save(cards, what, theme, onProgress) {
+  async function save(slides, what, theme, onProgress) {
+    const { cards } = slides;
     // For PowerPoint, the pictures then become PNG files, which takes longer than drawing them.
     const share = what === 'pptx' ? 1 / 3 : 1;
     const drawn = [];
@@ -27,9 +28,9 @@ var lectureExport = (() => {
       drawn.push({ card, pictures: await pictures(card, theme) });
       onProgress(share * drawn.length / cards.length);
     }
-    if (what === 'pptx') await savePowerPoint(drawn, done => onProgress(share + (1 - share) * done));
-    else if (what === 'html') await saveFile(drawn, theme);
-    else printPages(drawn);
+    if (what === 'pptx') await savePowerPoint(slides, drawn, theme, done => onProgress(share + (1 - share) * done));
+    else if (what === 'html') await saveFile(slides, drawn, theme);
+    else printPages(paper(slides, drawn, what === 'handout'));
   }
 
   /** @param {HTMLElement} card */
@@ -41,18 +42,18 @@ var lectureExport = (() => {
    * @returns {Promise<SlidePicture[]>}
    */
   async function pictures(card, theme) {
-    if (!isSlide(card)) return questionPictures(card);
+    if (!isSlide(card)) return ownPictures(card);
     const drawing = lastDrawing.then(async () => (await loader.slideTools()).drawSlide(lecture.itemOf(card), theme));
     lastDrawing = drawing.catch(() => {});
     return drawing;
   }
 
   /**
-   * The question and its answer. An image cannot use the page's style sheet, so each gets a copy.
+   * A question and its answer, or the result of the two buttons. An image cannot use the page's style sheet, so each gets a copy.
    * @param {HTMLElement} card
    * @returns {SlidePicture[]}
    */
-  function questionPictures(card) {
+  function ownPictures(card) {
     const rules = [...document.styleSheets].flatMap(sheet => [...sheet.cssRules]).map(rule => rule.cssText);
     return [...card.querySelectorAll('.slide-image > svg')].map(image => {
       const copy = image.cloneNode(true);
@@ -72,47 +73,72 @@ var lectureExport = (() => {
   }
 
   /**
+   * @param {Slides} slides
    * @param {Drawn} drawn
+   * @param {string} theme
    * @param {(done: number) => void} onProgress
    */
-  async function savePowerPoint(drawn, onProgress) {
+  async function savePowerPoint(slides, drawn, theme, onProgress) {
     const linked = drawn.flatMap(({ card, pictures }) =>
       pictures.map(picture => ({ ...picture, heading: { ...picture.heading, link: publicLink(card) } })));
-    const name = drawn.length === 1 ? lecture.offerOf(drawn[0].card).title : 'lecture';
-    await (await loader.slideTools()).savePowerPoint(linked, name, onProgress);
+    const [opening, summary] = lecture.endsOf(slides).map(screens => screens.map(screen => lectureOutline.forPowerPoint(screen, theme)));
+    const name = drawn.length === 1 && !slides.hasEnds ? lecture.offerOf(drawn[0].card).title : 'lecture';
+    await (await loader.slideTools()).savePowerPoint([...opening, ...linked, ...summary], name, onProgress);
   }
 
   /**
-   * The pages on paper: one for each press of a slide, and one for each question.
+   * The pages on paper: one for each question, and one for each press of a slide or for the whole slide.
+   * @param {Slides} slides
    * @param {Drawn} drawn
+   * @param {boolean} isOnePerSlide
    */
-  function handouts(drawn) {
-    // The app has escaped the words in its pictures.
-    const pages = drawn.flatMap(({ card, pictures }) =>
-      isSlide(card) ? pictures.map(({ svg }) => `<li class="press-page">${svg}</li>`) : `<li>${card.querySelector('.handout')?.outerHTML}</li>`);
-    const list = Object.assign(document.createElement('ul'), { className: 'shelf handouts', innerHTML: pages.join('') });
+  function paper(slides, drawn, isOnePerSlide) {
+    const page = (/** @type {string | undefined} */ content) => `<li class="press-page">${content}</li>`;
+    const pages = drawn.flatMap(({ card, pictures }) => {
+      // The app has escaped the words in its pictures.
+      if (isSlide(card)) return isOnePerSlide ? wholeSlide(card, pictures) : pictures.map(({ svg }) => page(svg));
+      const handout = card.querySelector('.handout');
+      return handout ? `<li>${handout.outerHTML}</li>` : page(card.querySelector('.slide-image')?.innerHTML);
+    });
+    const [opening, summary] = lecture.endsOf(slides).map(screens => screens.map(screen => page(lectureOutline.draw(screen).outerHTML)));
+    const list = Object.assign(document.createElement('ul'), { className: 'shelf handouts', innerHTML: [...opening, ...pages, ...summary].join('') });
     list.querySelectorAll('.slide-image').forEach(part => part.remove());
     return list;
   }
 
-  /** @param {Drawn} drawn */
-  function printPages(drawn) {
+  /**
+   * A slide's title and opening, the headline of each press, and its closing picture.
+   * @param {HTMLElement} card
+   * @param {SlidePicture[]} pictures
+   */
+  function wholeSlide(card, pictures) {
+    const element = (/** @type {string} */ name, /** @type {string} */ textContent) =>
+      Object.assign(document.createElement(name), { textContent }).outerHTML;
+    const [[, ...opening], ...steps] = pictures.map(({ text }) => text.split('\n'));
+    const headlines = steps.map(([headline]) => element('li', headline)).join('');
+    const words = `${element('h2', lecture.offerOf(card).title)}${element('p', opening.join(' '))}<ol>${headlines}</ol>`;
+    return `<li class="press-page whole-slide">${words}${pictures.at(-1)?.svg}</li>`;
+  }
+
+  /** @param {HTMLElement} pages */
+  function printPages(pages) {
     document.querySelector('.handouts')?.remove();
-    const pages = document.body.appendChild(handouts(drawn));
+    document.body.append(pages);
     addEventListener('afterprint', () => pages.remove(), { once: true });
     print();
   }
 
   /**
    * The site as one file, without the pages that the lecture does not need.
+   * @param {Slides} slides
    * @param {Drawn} drawn
    * @param {string} theme
    */
-  async function saveFile(drawn, theme) {
-    const cards = drawn.map(({ card }) => card);
-    const wanted = cards.map(card => `${site.language()}/${lecture.offerOf(card).page}`);
-    const start = `?page=${wanted[0]}&${lecture.offerOfAll(cards).query}&theme=${theme}`.replaceAll('&', '&amp;');
-    const pages = handouts(drawn).outerHTML;
+  async function saveFile(slides, drawn, theme) {
+    const offer = lecture.offerOfAll(slides);
+    const wanted = [offer, ...slides.cards.map(lecture.offerOf)].map(({ page }) => `${site.language()}/${page}`);
+    const start = `?page=${wanted[0]}&${offer.query}&theme=${theme}`.replaceAll('&', '&amp;');
+    const pages = paper(slides, drawn, false).outerHTML;
     const file = (await site.readFile())
       .replace(/<template data-path="([\w/-]+)"[^]*?<\/template>\n/g, (page, path) => wanted.includes(path) ? page : '')
       .replace('<html ', () => `<html data-start="${start}" `)

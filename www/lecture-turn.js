@@ -1,14 +1,19 @@
 // Opens the slides of a lecture (`?deck=…`), each of which is a page. It is a script, so that a lecture turns before the
 // app has loaded, and without it. `src/slides/deck.rs` uses it too.
-/* global BUILD, early, playground, site */
+/* global BUILD, early, lectureRoom, playground, site */
 /* exported lectureTurn */
 const lectureTurn = (() => {
   const { query } = early;
   const isQuestion = (/** @type {string} */ item) => BUILD.lessons.includes(item);
-  const items = (query.get('deck') ?? '').split(',').filter(item => isQuestion(item) || /^\d+\./.test(item));
+  const isOwnPage = (/** @type {string} */ item) => BUILD.ownPages.includes(item);
+  const items = (query.get('deck') ?? '').split(',').filter(item => isQuestion(item) || isOwnPage(item) || /^\d+\./.test(item));
+
+  /** How long the next slide's page may take. It is less than `early.js` waits for the turn. */
+  const PATIENCE_MS = 4_500;
 
   /** @param {string} item */
   function isShown(item) {
+    if (isOwnPage(item)) return item === early.ownPage();
     if (isQuestion(item)) return early.isQuestion() && item === document.documentElement.dataset.lesson;
     return [...site.slideParameters(item)].every(([name, value]) => name === 'present' || query.get(name) === value);
   }
@@ -31,29 +36,75 @@ const lectureTurn = (() => {
   }
 
   /**
-   * Opens a slide with the settings that apply to the whole lecture.
+   * Opens a slide, unless its page cannot load: the browser's error page would not listen to the clicker.
    * @param {string} item
    * @param {number} position
    * @param {boolean} isAtEnd
    */
-  function open(item, position, isAtEnd) {
-    const parameters = new URLSearchParams(query);
+  async function open(item, position, isAtEnd) {
+    const [page, parameters] = [pageOf(item), parametersOf(item, isAtEnd)];
     parameters.set('position', String(position));
-    if (early.hasPresses()) {
-      for (const name of [...BUILD.slideParameters, 'pictures']) parameters.delete(name);
-      parameters.set('ask', '1');
+    const stay = early.passOn();
+    if ('single' in document.documentElement.dataset || await canLoad(`${site.ownUrl(page)}?${parameters}`)) {
+      return playground.openPage(page, parameters);
     }
-    if (isQuestion(item)) {
-      // A page without a fix opens at its answer instead.
-      parameters.set('step', isAtEnd ? 'fix' : 'question');
-    } else {
-      for (const name of ['ask', 'step']) parameters.delete(name);
-      for (const [name, value] of site.slideParameters(item)) parameters.set(name, value);
-      if (isAtEnd) parameters.set('step', 'last');
-    }
-    early.passOn();
-    playground.openPage(isQuestion(item) ? item : 'sandbox', parameters);
+    stay();
+    lectureRoom.say('card.offline');
   }
 
-  return { position, turn, open, label: () => `${position() + 1} / ${items.length}` };
+  /** @param {string} url */
+  function canLoad(url) {
+    // A sandboxed frame has no origin. The browser keeps the page, so it is downloaded only once.
+    const loading = fetch(url, { mode: 'no-cors', signal: AbortSignal.timeout(PATIENCE_MS) });
+    return loading.then(response => response.blob()).then(() => true, () => false);
+  }
+
+  /** @param {string} item */
+  function pageOf(item) {
+    if (isOwnPage(item)) return item === 'two-buttons' ? '' : 'lecturers/';
+    return isQuestion(item) ? `${item}/` : 'sandbox/';
+  }
+
+  /**
+   * The item's own parameters, and those that apply to the whole lecture.
+   * @param {string} item
+   * @param {boolean} isAtEnd
+   */
+  function parametersOf(item, isAtEnd) {
+    const parameters = new URLSearchParams(query);
+    const remove = (/** @type {string[]} */ ...names) => names.forEach(name => parameters.delete(name));
+    if (early.hasPresses() || isOwnPage(item)) remove(...BUILD.slideParameters, 'pictures');
+    if (early.ownPage()) remove('outline', 'autoplay');
+
+    if (isQuestion(item)) {
+      if (!early.isQuestion()) parameters.set('ask', '1');
+      // A page without a fix opens at its answer instead.
+      parameters.set('step', isAtEnd ? 'fix' : 'question');
+      return parameters;
+    }
+    remove('ask', 'step');
+    if (isOwnPage(item)) {
+      remove('present');
+      parameters.set('embed', '1');
+      if (item === 'two-buttons') parameters.set('autoplay', '1');
+      else parameters.set('outline', item);
+    } else {
+      for (const [name, value] of site.slideParameters(item)) parameters.set(name, value);
+    }
+    if (isAtEnd) parameters.set('step', 'last');
+    return parameters;
+  }
+
+  /**
+   * A remote's button "Start" sends F5, so a reload must keep the place.
+   * @param {number} press
+   */
+  function keepPress(press) {
+    if (items.length) history.replaceState({ press }, '');
+  }
+
+  /** @returns {number | undefined} */
+  const keptPress = () => items.length && Number.isInteger(history.state?.press) ? history.state.press : undefined;
+
+  return { items, position, turn, open, keepPress, keptPress, label: () => `${position() + 1} / ${items.length}` };
 })();

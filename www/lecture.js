@@ -1,13 +1,20 @@
 // The lecture on the lecturers' page, which is an ordered list of cards, and the lecturer's own slides. The browser
 // remembers both.
-/* global loader, site */
+/* global lectureOutline, loader, site */
 /* exported lecture */
+
+/** @typedef {{ cards: HTMLElement[], hasEnds: boolean }} Slides Cards, perhaps between an opening and a summary. */
+
 var lecture = (() => {
   'use strict';
 
   /** Keys in `localStorage`: a JSON list of `{ item, title, poster }`, and one of the ids of the lecture's cards. */
   const OWN_SLIDES = 'playground.own-slides';
   const LECTURE = 'playground.lecture';
+
+  /** Another one: the list of the items that surround the cards. Lectures that earlier releases stored have none. */
+  const ENDS = 'playground.lecture-ends';
+  const BOTH_ENDS = ['opening', 'summary'];
 
   /** @typedef {{ item: string, title: string, poster?: string }} OwnSlide */
 
@@ -89,8 +96,16 @@ var lecture = (() => {
     const ready = [...document.querySelectorAll('[data-lecture]')].map(button => button.getAttribute('data-lecture')?.split(' ') ?? []);
     const isHandmade = [[], ...ready].every(cards => [...cards, ...own].join() !== order.join());
     if (isHandmade && !confirm(find('.lecture').dataset.replace)) return false;
+    write(ENDS, BOTH_ENDS);
     change([...ids, ...own]);
     return true;
+  }
+
+  const hasEnds = () => Boolean(read(ENDS)?.length);
+
+  function toggleEnds() {
+    write(ENDS, hasEnds() ? [] : BOTH_ENDS);
+    show();
   }
 
   /** @param {string} id */
@@ -118,6 +133,7 @@ var lecture = (() => {
     const [title, presses, query] = [String(name || template.dataset.untitled), parseInt(item), String(site.slideParameters(item))];
     Object.assign(card, { id: item, className: 'own' });
     card.dataset.offer = JSON.stringify({ kind: 'slide', title, page: 'sandbox/', query, presses, poster });
+    card.dataset.minutes = String(Math.ceil((presses + 1) / 2));
     find('a', card).setAttribute('href', `../sandbox/?${query}`);
     find('b', card).textContent = title;
     find('small', card).textContent = fill(template.dataset.steps, presses);
@@ -169,10 +185,19 @@ var lecture = (() => {
 
   const cards = () => order.flatMap(id => document.getElementById(id) ?? []);
 
-  const summary = () => `${fill(find('.lecture').dataset.count, order.length)} · ${duration(cards())}`;
+  /** The lecture as it is presented and saved. */
+  const whole = () => ({ cards: cards(), hasEnds: hasEnds() });
 
-  /** @param {HTMLElement[]} of */
-  const duration = of => fill(find('.lecture').dataset.minutes, of.reduce((sum, card) => sum + Number(card.dataset.minutes), 0));
+  /** The minutes follow `crates/site-generator/src/pages/lectures.rs`. A screen of the summary takes two. */
+  function summary() {
+    const items = itemsOf(whole());
+    const screens = hasEnds() ? lectureOutline.screens('summary', items).length : 0;
+    const minutes = cards().reduce((sum, card) => sum + Number(card.dataset.minutes), Math.ceil(screens / 2) + 2 * screens);
+    return `${fill(find('.lecture').dataset.count, items.length)} · ${fill(find('.lecture').dataset.estimate, minutes)}`;
+  }
+
+  /** @param {HTMLElement} card */
+  const duration = card => fill(find('.lecture').dataset.minutes, Number(card.dataset.minutes));
 
   /**
    * @param {HTMLElement} card
@@ -186,13 +211,26 @@ var lecture = (() => {
    */
   const itemOf = card => find('input', card).getAttribute('value') ?? '';
 
+  /** @param {Slides} slides */
+  const itemsOf = ({ cards, hasEnds }) => hasEnds ? ['opening', ...cards.map(itemOf), 'summary'] : cards.map(itemOf);
+
   /**
-   * A lecture opens as its first card, with all of them in the parameter `deck`.
-   * @param {HTMLElement[]} of
+   * The screens of the opening and those of the summary.
+   * @param {Slides} slides
    */
-  function offerOfAll(of) {
-    const first = offerOf(of[0]);
-    return { ...first, kind: 'lecture', query: `${first.query}&deck=${of.map(itemOf).map(encodeURIComponent).join(',')}` };
+  const endsOf = slides => BOTH_ENDS.map(kind => slides.hasEnds ? lectureOutline.screens(kind, itemsOf(slides)) : []);
+
+  /**
+   * A lecture opens as its first slide, with all of them in the parameter `deck`.
+   * @param {Slides} slides
+   * @returns {Offer}
+   */
+  function offerOfAll(slides) {
+    const first = slides.hasEnds ? { title: '', page: 'lecturers/', query: 'embed=1&outline=opening' } : offerOf(slides.cards[0]);
+    const query = `${first.query}&deck=${itemsOf(slides).map(encodeURIComponent).join(',')}`;
+    const [opening, closing] = endsOf(slides).map(screens =>
+      screens.map(({ title, lead, rows }) => ({ title, outline: { lead, rows: rows.map(({ text }) => text) } })));
+    return { ...first, kind: 'lecture', query, parts: [...opening, ...slides.cards.map(offerOf), ...closing] };
   }
 
   /**
@@ -209,5 +247,7 @@ var lecture = (() => {
     return /** @type {HTMLElement} */ (below.querySelector(selector));
   }
 
-  return Object.freeze({ restored, cards, toggle, move, choose, removeOwnSlide, summary, duration, offerOf, offerOfAll, itemOf });
+  return Object.freeze({
+    restored, cards, whole, toggle, toggleEnds, move, choose, removeOwnSlide, summary, duration, offerOf, offerOfAll, itemOf, endsOf,
+  });
 })();

@@ -17,8 +17,9 @@
   const PRESSES = {
     '[data-offer] > :is(a, button)': openCard,
     '[data-offer] input': input => lecture.toggle(cardOf(input).id),
-    '[data-lecture]': button => lecture.choose(button.dataset.lecture?.split(' ') ?? []) && openLecture(0),
+    '[data-lecture]': button => lecture.choose(button.dataset.lecture?.split(' ') ?? []) && openLecture(0, true),
     '#my-lecture': () => openLecture(0),
+    '.ends input': toggleEnds,
     '[data-turn]': button => showPress(press + Number(button.dataset.turn)),
     '.adds input': () => lecture.toggle(card.id),
     '.remove': removeCard,
@@ -42,9 +43,10 @@
   // The browser's own command would print before the slides are drawn.
   addEventListener('keydown', event => {
     if (event.code !== 'KeyP' || !(event.ctrlKey || event.metaKey) || event.shiftKey || !lecture.cards().length) return;
+    if ('outline' in document.documentElement.dataset) return;
     event.preventDefault();
     // If the app cannot load, the dialog says so.
-    lectureExport.save(lecture.cards(), 'print', lectureTheme, () => {}).catch(() => openLecture(0));
+    lectureExport.save(lecture.whole(), 'print', lectureTheme, () => {}).catch(() => openLecture(0));
   });
 
   /** @param {HTMLElement} inner */
@@ -64,6 +66,7 @@
     lecture.restored.then(() => Object.assign(part('.adds input'), { checked: lecture.cards().includes(own) }));
     const onTheme = async (/** @type {string} */ theme) => {
       part('.preview').style.colorScheme = theme === 'dark' && offer.kind !== 'question' ? 'dark' : 'light';
+      if (offer.kind === 'page') return;
       // Without the simulation, the card's picture stays, and an export says what is wrong.
       const drawn = await lectureExport.pictures(own, theme).catch(() => []);
       if (own !== card || !drawn.length) return;
@@ -71,7 +74,7 @@
       showPress(press);
     };
     if (offer.kind !== 'slide') onTheme('light');
-    shareDialog.open({ offer, about: own.dataset.about, onTheme, save: lectureExport.save.bind(null, [own]) });
+    shareDialog.open({ offer, about: own.dataset.about, onTheme, save: lectureExport.save.bind(null, { cards: [own], hasEnds: false }) });
   }
 
   /** @param {number} nth */
@@ -92,14 +95,19 @@
     /** @type {HTMLElement} */ (document.querySelector('#own-slides a')).focus();
   }
 
-  /** @param {number} chosen The position of the card that the buttons below the list move. */
-  function openLecture(chosen) {
-    const cards = lecture.cards();
+  /**
+   * @param {number} chosen The position of the card that the buttons below the list move.
+   * @param {boolean} focusesMain
+   */
+  function openLecture(chosen, focusesMain = false) {
+    const whole = lecture.whole();
+    const { cards } = whole;
     if (!cards.length) return shareDialog.close();
     part('.order').replaceChildren(...cards.map(orderItem));
-    const offer = { ...lecture.offerOfAll(cards), title: document.querySelector('#my-lecture b')?.textContent ?? '' };
+    Object.assign(part('.ends input'), { checked: whole.hasEnds });
+    const offer = { ...lecture.offerOfAll(whole), title: document.querySelector('#my-lecture b')?.textContent ?? '' };
     const onTheme = (/** @type {string} */ theme) => { lectureTheme = theme; };
-    shareDialog.open({ offer, about: lecture.summary(), onTheme, save: lectureExport.save.bind(null, cards) });
+    shareDialog.open({ offer, about: lecture.summary(), focusesMain, onTheme, save: lectureExport.save.bind(null, whole) });
     choose(Math.min(chosen, cards.length - 1));
   }
 
@@ -110,7 +118,7 @@
   function orderItem(of, nth) {
     const [item, button, title, minutes] = ['li', 'button', 'b', 'small'].map(tag => document.createElement(tag));
     title.textContent = `${nth + 1}. ${lecture.offerOf(of).title}`;
-    minutes.textContent = lecture.duration([of]);
+    minutes.textContent = lecture.duration(of);
     button.dataset.nth = String(nth);
     item.appendChild(button).append(copyOfThumb(of), title, ' ', minutes);
     return item;
@@ -123,6 +131,11 @@
     buttons.forEach((button, nth) => { button.ariaPressed = String(nth === chosen); });
     buttons[chosen].scrollIntoView({ block: 'nearest' });
     for (const by of [-1, 1]) part(`[data-move="${by}"]`).ariaDisabled = String(!buttons[chosen + by]);
+  }
+
+  function toggleEnds() {
+    lecture.toggleEnds();
+    openLecture(lecture.cards().indexOf(card));
   }
 
   function takeOut() {

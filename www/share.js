@@ -5,7 +5,7 @@
 
 /**
  * As in `crates/player/src/host/offer.rs`.
- * @typedef {{ kind: string, title: string, page?: string, query: string, presses?: number, poster?: string, resumes?: boolean }} Offer
+ * @typedef {{ kind: string, title: string, page?: string, query: string, presses?: number, poster?: string, resumes?: boolean, parts?: object[] }} Offer
  */
 
 /**
@@ -13,6 +13,7 @@
  * @typedef {object} Subject
  * @property {Offer} offer
  * @property {string} [about] A line beside the title.
+ * @property {boolean} [focusesMain] Whether the main button gets the focus.
  * @property {[svg: string, size: number[]]} [picture] The picture of an exercise.
  * @property {(theme: string) => void} [onTheme] Called when the app has loaded, and for each new theme.
  * @property {(what: string, theme: string, onProgress: (done: number) => void) => Promise<void>} [save] Exports slides.
@@ -46,6 +47,7 @@ var shareDialog = (() => {
     setPresentLinks(new URLSearchParams(subject.offer.query).get('theme') ?? 'light');
     dialog().onclick = onClick;
     if (!dialog().open) dialog().showModal();
+    if (subject.focusesMain) part('.main:not([hidden])').focus();
     showDestinations();
   }
 
@@ -79,6 +81,7 @@ var shareDialog = (() => {
       setPresentLinks(theme);
       own.onTheme?.(theme);
     };
+    const keepsFocus = own.focusesMain && !dialog().querySelector('.stand-in');
     showState('loading');
     try {
       const tools = await loader.slideTools();
@@ -90,7 +93,7 @@ var shareDialog = (() => {
     }
     const hadFocus = dialog().querySelector('.stand-in :focus');
     dialog().querySelector('.stand-in')?.remove();
-    if (hadFocus) part('.main').focus();
+    if (hadFocus || keepsFocus) part('.main').focus();
     if (isPressed && dialog().open) part('.main').click();
     isPressed = false;
   }

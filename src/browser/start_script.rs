@@ -30,8 +30,12 @@ extern "C" {
     pub fn when_shown() -> js_sys::Promise;
 
     /// Opens a slide of the lecture, given as an item of the parameter `deck`.
-    #[wasm_bindgen(js_namespace = loader, js_name = openSlide)]
+    #[wasm_bindgen(js_namespace = ["loader", "lecture"], js_name = open)]
     pub fn open_slide(item: &str, position: usize, is_at_end: bool);
+
+    /// Remembers the press of a lecture's slide, at which a reload opens.
+    #[wasm_bindgen(js_namespace = ["loader", "lecture"], js_name = keepPress)]
+    pub fn keep_press(press: u16);
 
     /// Whether the last wasm file that failed to load is missing from the server.
     #[wasm_bindgen(js_namespace = loader, js_name = isPartGone)]

@@ -14,7 +14,7 @@ use crate::widgets::Icon;
 use crate::widgets::shapes::StaticPicture;
 use model::words::plain;
 use player::host::embed_code::{EmbedTarget, SIZE, SIZE_BELOW_HEADING};
-use player::host::offer::{Export, Kind};
+use player::host::offer::{Choices, Export, Kind, Offer};
 use scene::graphics::qr;
 use scene::text::labels::args;
 
@@ -22,10 +22,7 @@ const SIZES: [(u32, u32); 4] = [SIZE, SIZE_BELOW_HEADING, (480, 270), (1280, 720
 
 pub fn code(form: Form) -> Parts {
     let target = Memo::new(move |_| form.choices.read().target);
-    let embedding = Memo::new(move |_| {
-        let (offer, choices) = (form.offer.read(), form.choices.get());
-        Embedding::new(offer.page.as_deref(), choices.target, offer.has_script(choices), choices.is_offline)
-    });
+    let embedding = Memo::new(move |_| embedding_of(&form.offer.read(), form.choices.get()));
     let needs_files = move || !embedding.read().files.is_empty();
     let fill = move |key: &str| {
         let Embedding { page, files, .. } = embedding.get();
@@ -35,9 +32,16 @@ pub fn code(form: Form) -> Parts {
     let copy_number = RwSignal::new(fresh_seed());
     let renumber = Callback::new(move |()| copy_number.set(fresh_seed()));
     let code = Signal::derive(move || {
-        let Embedding { page, script, .. } = embedding.get();
+        let (offer, choices) = (form.offer.read().numbered(copy_number.get()), form.choices.get());
         let needs = fill(if needs_files() { "share.needs-files" } else { "share.needs-site" });
-        form.offer.read().numbered(copy_number.get()).code(page, form.choices.get(), &script, &needs)
+        let code = |slide: &Offer| {
+            let Embedding { page, script, .. } = embedding_of(slide, choices);
+            slide.code(page, choices, &script, &needs)
+        };
+        match offer.kind {
+            Kind::Lecture => Vec::from_iter(offer.parts.iter().map(code)).join("\n\n"),
+            _ => code(&offer),
+        }
     });
     let note = move || {
         let target = target.get();
@@ -78,8 +82,15 @@ pub fn code(form: Form) -> Parts {
     }
 }
 
+fn embedding_of(offer: &Offer, choices: Choices) -> Embedding {
+    Embedding::new(offer.page.as_deref(), choices.target, offer.has_script(choices), choices.is_offline)
+}
+
 fn program(form: Form) -> AnyView {
-    let is_possible = |target: &EmbedTarget| target.is_document() || site::link(None).is_some();
+    let is_possible = |target: &EmbedTarget| match form.kind {
+        Kind::Lecture => target.is_deck(),
+        _ => target.is_document() || site::link(None).is_some(),
+    };
     let targets: Vec<_> = EmbedTarget::ALL.into_iter().filter(is_possible).collect();
     let names = targets
         .iter()

@@ -1,4 +1,4 @@
-//! The right side of the share dialog: four destinations, the details of the chosen one, and its main button.
+//! The right side of the share dialog: the destinations, the details of the chosen one, and its main button.
 
 use leptos::prelude::*;
 
@@ -26,7 +26,7 @@ pub fn Destinations(
     let chosen = Memo::new(move |_| form.destination());
     let has_pictures = form.kind.has_presses() || files.contains(&Export::Png);
     let offered =
-        form.kind.destinations().into_iter().filter(|it| has_pictures || *it != Destination::PowerPoint);
+        form.kind.destinations().iter().copied().filter(|it| has_pictures || *it != Destination::PowerPoint);
     let choices = offered.map(|destination| choice(form, destination, &files)).collect_view();
     let parts = move || {
         let chosen = chosen.get();
@@ -83,7 +83,7 @@ fn present(form: Form) -> Parts {
         with_parameters(&link, &format!("theme={}{poster}", form.theme()))
     };
     Parts {
-        details: view! { <p>{form.text("share.gets.present")}</p> {form.options(().into_any())} }.into_any(),
+        details: view! { <p>{form.text("share.gets.present")}</p> <p>{form.text("share.gets.in-room")}</p> {form.options(().into_any())} }.into_any(),
         buttons: view! { <a id="play-lecture" class="btn main large" href=url><Icon name="play"/>{form.text("share.start")}</a> }.into_any(),
     }
 }
@@ -118,10 +118,14 @@ fn picture_note(form: Form) -> String {
 fn print(form: Form) -> Parts {
     // The styles for paper read this checkbox.
     let answers = view! { <div id="with-answers">{form.tick("share.answers", |choices| &mut choices.with_answers)}</div> };
+    let is_handout = move || form.choices.read().is_handout;
+    let gets = move || form.text(if is_handout() { "share.gets.handout" } else { "share.gets.print" });
+    let export = Signal::derive(move || if is_handout() { Export::Handout } else { Export::Print });
+    let handout = form.tick("share.handout", |choices| &mut choices.is_handout);
     Parts {
-        details: view! { <p>{form.text("share.gets.print")}</p> {form.options(answers.into_any())} }
+        details: view! { <p prop:textContent=gets></p> {handout} {form.options(answers.into_any())} }
             .into_any(),
-        buttons: form.main_button("print", "share.print", Export::Print.into()),
+        buttons: form.main_button("print", "share.print", export),
     }
 }
 

@@ -78,7 +78,7 @@ impl Form {
     pub fn export(self, export: Export) {
         let results = match export {
             Export::CopiedPicture => (Some("share.copied"), "share.no-clipboard"),
-            Export::Print => (None, "share.not-exported"),
+            Export::Print | Export::Handout => (None, "share.not-exported"),
             _ => (Some("share.saved"), "share.not-exported"),
         };
         self.run(results, || (self.exporter.read_value())(self, export));

@@ -25,7 +25,7 @@ use scene::slide::panels::Panels;
 use scene::slide::presses::Presses;
 use scene::text::slide::Caption;
 
-/// An SVG document of 16:9, and the words in it.
+/// An SVG document of 16:9, and the words in it. A slide of text for PowerPoint has no document.
 #[derive(Serialize, Deserialize)]
 pub struct Picture {
     pub svg: String,
@@ -223,7 +223,7 @@ pub async fn save_powerpoint(
     let (mut slides, count) = (Vec::new(), pictures.len());
     for picture in pictures {
         slides.push(pptx::Slide {
-            png: png(&picture).await?,
+            png: if picture.svg.is_empty() { Vec::new() } else { png(&picture).await? },
             text: picture.text,
             heading: picture.heading.unwrap_or_default(),
         });

@@ -40,6 +40,7 @@ pub fn open(store: Store, position: usize, is_at_end: bool) {
     let item = match &store.settings.read_value().deck[position] {
         DeckSlide::Question(lesson) => lesson.to_string(),
         DeckSlide::Run(slide) => slide.to_string(),
+        DeckSlide::Page(page) => page.into_str().to_string(),
     };
     start_script::open_slide(&item, position, is_at_end);
 }

@@ -19,7 +19,7 @@ use super::{Chapter, Cue, Game, Lesson, LessonStep, Move, Question, Setup, Situa
 
 pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::Boss,
-    question: Some(Question { right: 3, walkthrough: "crash-a crash-b wake-e", minutes: 5 }),
+    question: Some(Question { right: 3, walkthrough: "crash-a crash-b wake-e" }),
     game: Game {
         setup: || Setup { rules: Rules { commit: Commit::IndexOnly, ..Rules::default() }, ..setup() },
         opening,

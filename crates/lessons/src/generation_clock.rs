@@ -29,7 +29,7 @@ pub(super) const CLOCK: StoryClock = StoryClock { start_minute: 10 * 60, minute:
 
 pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::GenerationClock,
-    question: Some(Question { right: 2, walkthrough: "switch ask-a", minutes: 5 }),
+    question: Some(Question { right: 2, walkthrough: "switch ask-a" }),
     game: Game {
         setup: || {
             let setup = two_leaders();

@@ -24,7 +24,7 @@ use super::{
 
 pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::Heartbeat,
-    question: Some(Question { right: 2, walkthrough: "crash 2000 b", minutes: 10 }),
+    question: Some(Question { right: 2, walkthrough: "crash 2000 b" }),
     game: Game {
         setup,
         opening: || vec![LessonStep::At(1_400)],

@@ -24,7 +24,7 @@ use super::{
 
 pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::HighWaterMark,
-    question: Some(Question { right: 2, walkthrough: "switch final-4", minutes: 5 }),
+    question: Some(Question { right: 2, walkthrough: "switch final-4" }),
     game: Game {
         setup: || {
             // A short timeout, so that clients soon try the next server.

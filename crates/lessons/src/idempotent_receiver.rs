@@ -23,7 +23,7 @@ use super::{
 
 pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::IdempotentReceiver,
-    question: Some(Question { right: 3, walkthrough: "switch catch crash-first", minutes: 10 }),
+    question: Some(Question { right: 3, walkthrough: "switch catch crash-first" }),
     game: Game {
         setup: || Setup {
             rules: Rules { dedupe: Dedupe::LeaderMemory, ..Rules::default() },

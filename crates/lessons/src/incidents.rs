@@ -63,7 +63,7 @@ const fn incident(
 
 /// Adds a classroom question about how the incident ends.
 const fn with_question(right: u8, incident: Lesson) -> Lesson {
-    Lesson { question: Some(Question { right, walkthrough: "", minutes: 5 }), ..incident }
+    Lesson { question: Some(Question { right, walkthrough: "" }), ..incident }
 }
 
 /// Returns the ending once all `commands` have run and `ms` milliseconds have passed since the last.

@@ -24,7 +24,7 @@ use super::{
 
 pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::LeaderAndFollowers,
-    question: Some(Question { right: 2, walkthrough: "at-once", minutes: 5 }),
+    question: Some(Question { right: 2, walkthrough: "at-once" }),
     game: Game {
         setup: || Setup { rules: Rules { writes: Writes::AnyServer, ..Rules::default() }, ..poor_cheolsu() },
         opening: || vec![LessonStep::At(500)],

@@ -70,8 +70,6 @@ pub struct Question {
     pub right: u8,
     /// The walkthrough that demonstrates the answer, in the format of [`Ending::walkthrough`].
     pub walkthrough: &'static str,
-    /// The lecture time to plan for the question.
-    pub minutes: u8,
 }
 
 /// A task to solve in free play.

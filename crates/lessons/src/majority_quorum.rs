@@ -24,7 +24,7 @@ use super::{
 
 pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::MajorityQuorum,
-    question: Some(Question { right: 2, walkthrough: "610 bought", minutes: 10 }),
+    question: Some(Question { right: 2, walkthrough: "610 bought" }),
     game: Game {
         setup,
         opening: || {

@@ -22,7 +22,7 @@ const JOIN: Cue = Cue::press("join", |_| true);
 
 pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::NewMachines,
-    question: Some(Question { right: 3, walkthrough: "join 5000 join 5000 join 5000 scrap", minutes: 5 }),
+    question: Some(Question { right: 3, walkthrough: "join 5000 join 5000 join 5000 scrap" }),
     game: Game {
         setup: || {
             // Cheolsu tries the next server quickly, and retries long enough to outlast most elections.

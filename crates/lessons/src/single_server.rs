@@ -18,7 +18,7 @@ use super::{Challenge, Chapter, Game, Goal, Lesson, LessonStep, Move, Question, 
 
 pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::SingleServer,
-    question: Some(Question { right: 3, walkthrough: "more more more more few", minutes: 5 }),
+    question: Some(Question { right: 3, walkthrough: "more more more more few" }),
     game: Game {
         setup,
         opening: Vec::new,

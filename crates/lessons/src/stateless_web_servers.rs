@@ -17,7 +17,7 @@ use super::{Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Quest
 
 pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::StatelessWebServers,
-    question: Some(Question { right: 3, walkthrough: "add add add", minutes: 5 }),
+    question: Some(Question { right: 3, walkthrough: "add add add" }),
     game: Game {
         // This gives 4,000 purchases per second. A web server can handle 2,000, and the database 3,000.
         setup: || machines(1, 400_000),

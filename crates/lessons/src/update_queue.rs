@@ -24,7 +24,7 @@ use super::{
 
 pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::UpdateQueue,
-    question: Some(Question { right: 2, walkthrough: "buy 150 buy", minutes: 5 }),
+    question: Some(Question { right: 2, walkthrough: "buy 150 buy" }),
     game: Game {
         setup: || Setup { rules: Rules { queue: Queue::ManyWriters, ..Rules::default() }, ..shop_with(1) },
         opening: || vec![LessonStep::At(300)],

@@ -19,7 +19,7 @@ use super::{Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Quest
 
 pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::WriteAheadLog,
-    question: Some(Question { right: 2, walkthrough: "1600 pull", minutes: 5 }),
+    question: Some(Question { right: 2, walkthrough: "1600 pull" }),
     game: Game {
         setup: || Setup { rules: Rules { log: LogRule::InPlace, ..Rules::default() }, ..slow_disk(500) },
         opening: || {

@@ -12,7 +12,7 @@ use model::lesson::LessonId;
 use model::words::toml_loader::Language;
 use model::words::{Words, panic_on_missing};
 use player::host::url_params::HOME_PARAMETERS;
-use scene::slide::Slide;
+use scene::slide::{OwnPage, Slide};
 
 use crate::pages::{article, prepared_slides};
 use crate::routes::PageKind::{self, Article, Exercises, Homework, Lecturers, YourRaft};
@@ -38,17 +38,27 @@ pub(crate) enum LoadedBy {
 }
 
 /// In the order in which they run.
-pub(crate) const SCRIPTS: [Script; 12] = [
+pub(crate) const SCRIPTS: [Script; 13] = [
     Script { name: "start.js", uses: &["site.js"], loaded_by: LoadedBy::EveryPage },
     Script {
         name: "launch.js",
-        uses: &["film.js", "early.js", "early-deck.js", "early-home.js", "early-slide.js", "lecture-turn.js"],
+        uses: &[
+            "film.js",
+            "early.js",
+            "early-deck.js",
+            "early-home.js",
+            "lecture-turn.js",
+            "early-slide.js",
+            "lecture-room.js",
+            "lecture-pages.js",
+        ],
         loaded_by: LoadedBy::EveryPage,
     },
     Script { name: "boot.js", uses: &[], loaded_by: LoadedBy::Workers },
     Script::of("article.js", &[Article]),
     Script::of("share.js", &[Lecturers, Exercises]),
     Script::of("exercises.js", &[Exercises]),
+    Script::of("lecture-outline.js", &[Lecturers]),
     Script::of("lecture.js", &[Lecturers]),
     Script::of("lecture-export.js", &[Lecturers]),
     Script::of("lecturers.js", &[Lecturers]),
@@ -78,6 +88,7 @@ fn build_facts() -> serde_json::Value {
     serde_json::json!({
         "homeParameters": HOME_PARAMETERS,
         "slideParameters": Slide::parameter_names(),
+        "ownPages": OwnPage::ALL.map(|page| page.into_str()),
         "topics": prepared_slides::topics(),
         "lessons": Vec::from_iter(PageKind::all().filter_map(PageKind::lesson).map(LessonId::name)),
     })

@@ -14,7 +14,7 @@ pub(crate) const STAGE_STYLES: &str = "stage.css";
 const REQUIRED_CSS_FEATURES: &str = "selector(&) and selector(:has(a)) and (grid-template-rows: subgrid)";
 
 /// The style sheets that home, the lessons and the sandbox do without.
-const NOT_FOR_STAGES: [&str; 10] = [
+const NOT_FOR_STAGES: [&str; 11] = [
     "article.css",
     "exercises.css",
     "handouts.css",
@@ -22,6 +22,7 @@ const NOT_FOR_STAGES: [&str; 10] = [
     "layout/editor.css",
     "layout/rulebook.css",
     "lecturers.css",
+    "outline.css",
     "task-bar.css",
     "write.css",
     "your-raft.css",

@@ -81,6 +81,26 @@ pub(super) fn percent_encoded(value: &str) -> String {
     utf8_percent_encode(value, RESERVED).to_string()
 }
 
+/// The code for a slide of plain text in a deck: a title, some sentences and a list.
+pub(super) fn list_slide(target: EmbedTarget, title: &str, lead: &[String], rows: &[String]) -> String {
+    // After an empty line, a deck would read the text as Markdown.
+    let element = |name: &str, text: &String| {
+        format!("<{name}>{}</{name}>", Escaped(&text.replace(char::is_control, " ")))
+    };
+    let lead: String = lead.iter().map(|sentence| element("p", sentence)).collect();
+    let rows: String = rows.iter().map(|row| element("li", row)).collect();
+    let list = format!("{lead}<ul>{rows}</ul>");
+    match target {
+        EmbedTarget::Quarto => format!("## {title} {{.smaller}}\n\n```{{=html}}\n{list}\n```\n"),
+        EmbedTarget::Slidev => format!("---\n\n# {title}\n\n<div v-pre>{list}</div>\n"),
+        EmbedTarget::Marp => format!("---\n\n## {title}\n\n<div style=\"font-size: 0.8em\">{list}</div>\n"),
+        _ => format!(
+            "<section><h2>{}</h2><div style=\"font-size: 0.65em\">{list}</div></section>",
+            Escaped(title)
+        ),
+    }
+}
+
 /// The settings of an iframe to embed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EmbedCode {

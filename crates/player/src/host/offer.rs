@@ -4,7 +4,7 @@ use scene::slide::Slide;
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
-use super::embed_code::{EmbedCode, EmbedTarget, SIZE, with_parameters};
+use super::embed_code::{EmbedCode, EmbedTarget, SIZE, list_slide, with_parameters};
 use super::url_params::Theme;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -42,6 +42,8 @@ pub enum Destination {
 pub enum Export {
     Pptx,
     Print,
+    /// A printout with one page for each slide.
+    Handout,
     /// The site as one file, which opens with these slides.
     Html,
     CopiedPicture,
@@ -54,12 +56,12 @@ pub enum Export {
 }
 
 impl Kind {
-    pub fn destinations(self) -> [Destination; 4] {
+    pub fn destinations(self) -> &'static [Destination] {
         use Destination::*;
         if self == Kind::Lecture {
-            [Present, PowerPoint, Print, File]
+            &[Present, PowerPoint, Code, Print, File]
         } else {
-            [PowerPoint, Code, Link, File]
+            &[PowerPoint, Code, Link, File]
         }
     }
 
@@ -101,6 +103,18 @@ pub struct Offer {
     pub is_too_long: bool,
     /// Whether its code gets an `id`, so that its run resumes after a deck has unloaded the iframe.
     pub resumes: bool,
+    /// The slides of a lecture.
+    #[serde(skip_serializing)]
+    pub parts: Vec<Offer>,
+    /// Present if the offer is a screen of a lecture's opening or summary.
+    #[serde(skip_serializing)]
+    pub outline: Option<Outline>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+pub struct Outline {
+    pub lead: Vec<String>,
+    pub rows: Vec<String>,
 }
 
 /// What the user has chosen in the dialog. With `None`, the offer decides.
@@ -117,6 +131,8 @@ pub struct Choices {
     pub is_offline: bool,
     /// Whether a printed question shows its answer.
     pub with_answers: bool,
+    /// Whether a printout has one page for each slide, and not for each picture.
+    pub is_handout: bool,
 }
 
 impl Default for Choices {
@@ -130,6 +146,7 @@ impl Default for Choices {
             is_plain: false,
             is_offline: false,
             with_answers: false,
+            is_handout: false,
         }
     }
 }
@@ -200,6 +217,9 @@ impl Offer {
 
     /// The code to paste. [`EmbedCode::counted_slide`] explains `script` and `needs`.
     pub fn code(&self, page: String, choices: Choices, script: &str, needs: &str) -> String {
+        if let Some(Outline { lead, rows }) = &self.outline {
+            return list_slide(choices.target, &self.title, lead, rows);
+        }
         let code = self.embed_code(page, choices);
         if self.has_script(choices) {
             code.counted_slide(choices.target, script, self.presses, needs)
@@ -227,6 +247,17 @@ mod tests {
                 assert!(code.contains("theme=light") && !code.contains("width="), "{code}");
                 assert_eq!(code.contains("<consensus-slide"), kind.has_presses(), "{code}");
             }
+        }
+    }
+
+    #[test]
+    fn the_rows_of_an_outline_stay_text_in_any_deck() {
+        let outline = Outline { lead: Vec::new(), rows: vec!["<b>{{ 1 }}\n\n# *".into()] };
+        let offer = Offer { outline: Some(outline), ..Offer::default() };
+        for target in EmbedTarget::ALL.into_iter().filter(|target| target.is_deck()) {
+            let code = offer.code(String::new(), Choices { target, ..Choices::default() }, "", "");
+            assert!(code.contains("<li>&lt;b&gt;{{ 1 }}  # *</li>"), "{code}");
+            assert_eq!(code.contains("v-pre"), target == EmbedTarget::Slidev, "{code}");
         }
     }
 

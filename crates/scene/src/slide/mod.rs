@@ -9,6 +9,7 @@ use model::frame::Stride;
 use model::lesson::LessonId;
 use panels::Panels;
 use presses::Presses;
+use strum::IntoStaticStr;
 
 /// A run to step through in the Raft view.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -71,10 +72,28 @@ pub enum DeckSlide {
     /// A lesson's question, written as the lesson's name.
     Question(LessonId),
     Run(Slide),
+    Page(OwnPage),
+}
+
+/// A slide of a lecture whose clicker is a script (`www/lecture-pages.js`).
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case", const_into_str)]
+pub enum OwnPage {
+    Opening,
+    Summary,
+    /// The home page's picture.
+    TwoButtons,
+}
+
+impl OwnPage {
+    pub const ALL: [OwnPage; 3] = [OwnPage::Opening, OwnPage::Summary, OwnPage::TwoButtons];
 }
 
 impl DeckSlide {
     pub fn parse(value: &str) -> Option<DeckSlide> {
+        if let Some(page) = OwnPage::ALL.into_iter().find(|page| page.into_str() == value) {
+            return Some(DeckSlide::Page(page));
+        }
         value.parse().ok().map(DeckSlide::Question).or_else(|| Slide::parse(value).map(DeckSlide::Run))
     }
 }
@@ -115,6 +134,11 @@ mod tests {
         }
         let slide = Slide { share: "v4AB".into(), presses, panels: Panels::ALL };
         assert_eq!(Slide::parse(&slide.to_string()), Some(slide));
+    }
+
+    #[test]
+    fn no_lesson_has_the_name_of_another_item() {
+        assert!(OwnPage::ALL.iter().all(|page| page.into_str().parse::<LessonId>().is_err()));
     }
 
     #[test]

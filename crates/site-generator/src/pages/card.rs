@@ -17,7 +17,9 @@ pub(super) struct Card<'a> {
     /// The press with which the dialog's preview opens.
     pub key_press: usize,
     /// If a lecture can hold it: its item in the parameter `deck`, and the minutes that it takes.
-    pub in_lecture: Option<(String, u8)>,
+    pub in_lecture: Option<(String, u16)>,
+    /// Its sentence in a lecture's summary.
+    pub point: Option<&'a str>,
     /// Further children of the card.
     pub more: Markup,
 }
@@ -27,7 +29,7 @@ impl Card<'_> {
         let url = self.offer.link(&format!("../{}", self.offer.page.as_deref().unwrap_or_default()));
         let (item, minutes) = self.in_lecture.unzip();
         html! {
-            li id=(self.id) data-offer=(serde_json::json!(self.offer)) data-about=(self.about) data-key-press=(self.key_press) data-minutes=[minutes] {
+            li id=(self.id) data-offer=(serde_json::json!(self.offer)) data-about=(self.about) data-key-press=(self.key_press) data-minutes=[minutes] data-point=[self.point] {
                 a href=(url) {
                     span.thumb aria-hidden="true" { (self.picture) }
                     b { (self.offer.title) } " " small { (self.line) }

@@ -20,7 +20,7 @@ use scene::graphics::geometry::Point;
 use scene::graphics::inline_styles::light;
 use scene::graphics::label::{bold_width, wrap};
 use scene::graphics::qr;
-use scene::graphics::shape::{Shape, group, translate};
+use scene::graphics::shape::{Shape, group};
 use scene::queries::Mood;
 use scene::rulebook::note::{RuleNote, named_note, unnamed_note};
 use scene::story_view::describe_story;
@@ -29,7 +29,9 @@ use scene::text::headline::sentences;
 use scene::text::labels::args;
 
 use super::card::Card;
+use super::lectures::minutes_of_question;
 use super::question_picture;
+use super::slide_image::{self, HEIGHT, text_shape};
 use crate::{stills, thumbnails};
 
 /// The questions whose right answer is moved to the top. The lessons list it second or third, and a class
@@ -190,11 +192,11 @@ impl Slide<'_> {
 
     /// The question's card on the lecturers' page, which prints as a one-page handout.
     fn card(&self, join_link: Option<Shape>) -> Result<Markup> {
-        let Slide { class_question: ClassQuestion { lesson, question, premise, last_frame, fix, .. }, words } =
-            *self;
+        let Slide { class_question: ClassQuestion { lesson, premise, last_frame, fix, .. }, words } = *self;
         let id = lesson.id;
         let is_incident = LessonId::INCIDENTS.contains(&id);
-        let minutes = words.fill("lecturers.minutes", &args([("minutes", plain(question.minutes))]));
+        let minutes = minutes_of_question(fix.is_some());
+        let estimate = words.fill("lecturers.estimate", &args([("minutes", plain(minutes))]));
         let myth =
             (!is_incident).then(|| words.fill("lecturers.myth", &args([("myth", plain(self.text("myth")))])));
         let handout = html! {
@@ -230,8 +232,9 @@ impl Slide<'_> {
                 thumbnails::picture(id)?
             },
             line: self.topic(),
-            about: Vec::from_iter([minutes].into_iter().chain(myth)).join(" · "),
-            in_lecture: Some((id.name().to_string(), question.minutes)),
+            about: Vec::from_iter([estimate].into_iter().chain(myth)).join(" · "),
+            in_lecture: Some((id.name().to_string(), minutes)),
+            point: Some(words.text(&format!("lecturers.point.{id}"))),
             more: handout,
             ..Card::default()
         };
@@ -264,10 +267,9 @@ impl Slide<'_> {
         why.lines().map(|text| line(vec![(text.to_string(), false)])).chain([line(last)]).collect()
     }
 
-    /// The question or its answer as an SVG image, to which `lecture-export.js` adds the page's style sheet.
+    /// The question or its answer as an image.
     fn picture(&self, is_answer: bool, join_link: Option<Shape>) -> String {
-        let mut shapes =
-            vec![Shape::new("rect").with("width", WIDTH).with("height", HEIGHT).with("fill", "#ffffff")];
+        let mut shapes = Vec::new();
         let note = unnamed_note(&self.class_question.last_frame, self.words);
         shapes.extend(note.as_ref().map(|note| {
             text_shape(&note.text, Point::new(90.0, 58.0), 36.0)
@@ -322,32 +324,14 @@ impl Slide<'_> {
         };
         let why = is_answer.then(|| self.text("slide.why"));
         let notes = Vec::from_iter([self.text("aloud")].into_iter().chain(choices).chain(why));
-        let picture = Shape::new("svg")
-            .with("data-heading", serde_json::json!(heading))
-            .with("aria-label", notes.join("\n"))
-            .with("data-theme", "light")
-            .with("data-motion", "reduce")
-            .with("viewBox", format!("0 0 {WIDTH} {HEIGHT}"))
-            .with("width", WIDTH)
-            .with("height", HEIGHT)
-            .with("font-family", light("--font"))
-            .with("font-weight", 700)
-            .with("fill", light("--ink"))
-            .with_children(shapes);
-        svg::text(&picture)
+        slide_image::image(shapes, &heading, &notes.join("\n"))
     }
 }
 
-const WIDTH: u32 = 1920;
-const HEIGHT: u32 = 1080;
 const QUESTION_SIZE: f64 = 72.0;
 const ANSWER_WIDTH: f64 = 880.0;
 /// An answer that does not fit at this font size gets a second line.
 const SMALLEST_ANSWER: f64 = 44.0;
-
-fn text_shape(content: &str, at: Point, size: f64) -> Shape {
-    Shape::new("text").with("transform", translate(at)).with("font-size", size).with_text(content)
-}
 
 /// Wraps a text into as few lines as possible, and then balances their widths.
 fn lines(text: &str, widest: f64) -> Vec<String> {

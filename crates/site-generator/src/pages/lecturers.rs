@@ -1,31 +1,19 @@
 //! Generates the lecturers' page: its cards, the bar of lectures, and the left side of its share dialog. `lecturers.js`,
-//! `lecture.js` and `lecture-export.js` make it work.
+//! `lecture.js`, `lecture-outline.js` and `lecture-export.js` make it work.
 
 use anyhow::Result;
-use lessons::Lesson;
 use maud::{Markup, html};
 use model::wire::VERSION;
 use model::words::{Words, plain};
 use player::host::url_params::FREE_PLAY;
+use scene::export::pptx::Heading;
 use scene::text::labels::args;
 
 use super::card::Card;
 use super::share_dialog::{self, icon};
 use super::text_pages::TextPage;
-use super::{class_questions, gallery, heading, list_items, prepared_slides};
+use super::{class_questions, gallery, heading, lectures, list_items, prepared_slides};
 use crate::routes::PageKind;
-
-/// The ready lectures, as the ids of their cards. A question comes before the slides that explain its answer.
-const LECTURES: [&str; 2] = [
-    "leader-and-followers roles majority-quorum replication election split-vote forgotten-vote election-timeout \
-     heartbeats two-logs leader-completeness retry",
-    "leader-and-followers heartbeat roles majority-quorum replication election split-vote forgotten-vote \
-     election-timeout heartbeats two-logs log-repair leader-completeness boss figure-8 figure-8-e \
-     idempotent-receiver retry linearizable-read add-server github-2018",
-];
-
-/// The time that a lecture plans for one slide.
-pub(super) const SLIDE_MINUTES: u8 = 3;
 
 impl TextPage<'_> {
     pub(super) fn lecturers(&self) -> Result<Markup> {
@@ -46,6 +34,8 @@ impl TextPage<'_> {
                     }
                 }
                 div.lecture-parts {
+                    // It is drawn below the cards, but the keyboard reaches it first.
+                    (lecture_bar(words))
                     section #animation {
                         h2.unseen { (text("errand.animation")) }
                         ul.cards {
@@ -60,7 +50,6 @@ impl TextPage<'_> {
                         p.goal { (text("questions")) }
                         (class_questions::question_list(self.class_questions, words, self.lang, self.site)?)
                     }
-                    (lecture_bar(words))
                 }
                 section #gallery {
                     h2 { (text("errand.gallery")) }
@@ -68,6 +57,7 @@ impl TextPage<'_> {
                     ul.cards { (gallery::examples(words)?) }
                 }
                 (notes(words))
+                (outline_words(words))
             }
         })
     }
@@ -79,7 +69,7 @@ fn own_slides(words: &Words) -> Markup {
     let card = Card {
         about: text("own-kept").to_string(),
         picture: icon("play"),
-        in_lecture: Some((String::new(), SLIDE_MINUTES)),
+        in_lecture: Some((String::new(), 0)),
         ..Card::default()
     };
     html! {
@@ -90,6 +80,18 @@ fn own_slides(words: &Words) -> Markup {
             }
         }
     }
+}
+
+/// The words of a lecture's opening and summary, for `lecture-outline.js`.
+fn outline_words(words: &Words) -> Markup {
+    let text = |key: &str| words.text(&format!("lecturers.outline.{key}"));
+    let all = serde_json::json!({
+        "opening": { "title": text("opening"), "lead": [text("lead"), text("lead-more")], "footer": text("keys") },
+        "summary": { "title": text("summary"), "lead": [], "footer": text("end") },
+        "untitled": words.text("slide.untitled"),
+        "heading": Heading::new(words),
+    });
+    html! { template #outline-words data-words=(all) { span.thumb { (icon("play")) } } }
 }
 
 fn notes(words: &Words) -> Markup {
@@ -135,15 +137,9 @@ fn previews(words: &Words) -> Markup {
             button.btn.plain type="button" data-move="-1" { (icon("previous")) (text("earlier")) }
             button.btn.plain type="button" data-move="1" { (text("later")) (icon("next")) }
             button.btn.plain.take-out type="button" { (text("move-out")) }
+            label.tick.ends { input type="checkbox"; (text("with-ends")) }
         }
     }
-}
-
-fn minutes(lecture: &str) -> u8 {
-    let of_question =
-        |id| Some(Lesson::with_questions().find(|(lesson, _)| lesson.id.name() == id)?.1.minutes);
-    let of_slide = |id| prepared_slides::ids().contains(&id).then_some(SLIDE_MINUTES);
-    lecture.split(' ').filter_map(|id| of_question(id).or(of_slide(id))).sum()
 }
 
 /// The buttons that open a ready lecture, or the lecturer's own. A phone shows the texts in `data-short`.
@@ -155,23 +151,15 @@ fn lecture_bar(words: &Words) -> Markup {
         }
     };
     html! {
-        section.lecture.live data-replace=(text("replace")) data-count=(text("count")) data-minutes=(text("minutes")) {
+        section.lecture.live data-replace=(text("replace")) data-count=(text("count")) data-minutes=(text("minutes")) data-estimate=(text("estimate")) {
             b data-short=(text("short-lecture")) { span { (text("lecture")) } }
-            @for lecture in LECTURES {
-                @let args = args([("minutes", plain(minutes(lecture)))]);
-                (button(lecture, &words.fill("lecturers.minutes", &args), &words.fill("lecturers.short-minutes", &args)))
+            @for lecture in lectures::READY {
+                @let args = args([("minutes", plain(lecture.minutes))]);
+                (button(lecture.cards, &words.fill("lecturers.minutes", &args), &words.fill("lecturers.short-minutes", &args)))
             }
             (button(&prepared_slides::ids().join(" "), text("all-slides"), text("all")))
             small { (text("build")) }
             button #my-lecture .btn.main type="button" aria-haspopup="dialog" hidden { b { (text("mine")) } " " span {} }
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn a_lecture_takes_45_minutes_or_90() {
-        assert_eq!(super::LECTURES.map(super::minutes), [45, 90]);
     }
 }

@@ -25,7 +25,7 @@ const ACCENTS: [&str; 8] =
     ["accent1", "accent2", "accent3", "accent4", "accent5", "accent6", "hlink", "folHlink"];
 
 pub struct Slide {
-    /// A picture of 16:9.
+    /// A picture of 16:9. It is empty if the slide has only text.
     pub png: Vec<u8>,
     /// The speaker's notes, without the credit.
     pub text: String,
@@ -73,13 +73,19 @@ pub fn presentation(slides: Vec<Slide>) -> Vec<u8> {
     for (number, Slide { png, text, mut heading }) in (1..).zip(slides) {
         heading.link.take_if(|link| link.len() > LINK_MAX);
         let image = format!("ppt/media/image{number}.png");
-        let mut links = vec![part("slideLayout", 1), ("image", image.clone()), part("notesSlide", number)];
-        links.extend(heading.link.clone().map(|url| (HYPERLINK, url)));
-        package.add(part("slide", number), "p:sld", &shapes::slide(&heading), &links);
+        let mut links = vec![part("slideLayout", 1), part("notesSlide", number)];
+        let content = if png.is_empty() {
+            shapes::text_slide(&heading)
+        } else {
+            links.insert(1, ("image", image.clone()));
+            links.extend(heading.link.clone().map(|url| (HYPERLINK, url)));
+            package.files.push((image, png));
+            shapes::slide(&heading)
+        };
+        package.add(part("slide", number), "p:sld", &content, &links);
         let text = format!("{text}\n\n{}", heading.credit);
         let links = [part("notesMaster", 1), part("slide", number)];
         package.add(part("notesSlide", number), "p:notes", &shapes::notes(&text, &heading.language), &links);
-        package.files.push((image, png));
     }
     package.finish()
 }

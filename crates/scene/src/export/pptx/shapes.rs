@@ -29,13 +29,31 @@ pub(super) const TEXT_STYLES: &str = r#"<p:txStyles>
 /// Left, top, width and height.
 type Area = [f64; 4];
 
-pub(super) fn slide(heading: &Heading) -> String {
+/// A slide's title and caption, as XML.
+struct Texts {
+    background: &'static str,
+    title: String,
+    caption: String,
+    caption_top: f64,
+    caption_height: f64,
+}
+
+fn texts(heading: &Heading) -> Texts {
     // `theme` has the colours of the dark theme as its second pair.
     let (background, ink) = if heading.is_dark { ("tx2", "bg2") } else { ("bg1", "tx1") };
     let title = [Reason { parts: vec![(heading.title.clone(), true)], is_skipped: false }];
     let (title, title_height) = paragraphs(&title, TITLE_SIZES, ink, &heading.language);
     let (caption, caption_height) = paragraphs(&heading.caption, CAPTION_SIZES, ink, &heading.language);
-    let caption_top = TITLE_TOP + title_height;
+    Texts { background, title, caption, caption_top: TITLE_TOP + title_height, caption_height }
+}
+
+pub(super) fn text_slide(heading: &Heading) -> String {
+    let Texts { background, title, caption, caption_top, .. } = texts(heading);
+    page(background, &words(&title, caption_top, &caption, HEIGHT - MARGIN))
+}
+
+pub(super) fn slide(heading: &Heading) -> String {
+    let Texts { background, title, caption, caption_top, caption_height } = texts(heading);
     let picture_top = heading.height.max(caption_top + caption_height);
     let bottom = if heading.link.is_some() { HEIGHT - LINK_HEIGHT } else { HEIGHT };
     let mut shapes = words(&title, caption_top, &caption, picture_top)

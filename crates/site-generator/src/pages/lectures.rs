@@ -1,0 +1,56 @@
+//! The ready lectures, and the minutes that their slides take. The minutes are an estimate, and nobody has timed them.
+
+/// A ready lecture.
+pub(super) struct Lecture {
+    /// The length of the lesson that it is meant for.
+    pub minutes: u16,
+    /// The ids of its cards. A question comes before the slides that explain its answer, and a wrong rule is followed
+    /// by the right one.
+    pub cards: &'static str,
+}
+
+pub(super) const READY: [Lecture; 2] = [
+    Lecture {
+        minutes: 45,
+        cards: "two-buttons leader-and-followers same-log roles split-vote replication takeover longer-log two-logs \
+                even-split",
+    },
+    Lecture {
+        minutes: 90,
+        cards: "two-buttons leader-and-followers same-log roles split-vote forgotten-vote majority-quorum replication \
+                takeover longer-log two-logs heartbeats even-split boss figure-8 figure-8-e retry linearizable-read",
+    },
+];
+
+/// Half a minute for each screen, rounded up. `www/lecture.js` counts the lecturer's own slides alike.
+pub(super) fn minutes_of_slide(presses: u16) -> u16 {
+    (presses + 1).div_ceil(2)
+}
+
+pub(super) fn minutes_of_question(has_fix: bool) -> u16 {
+    if has_fix { 5 } else { 4 }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::class_questions::ClassQuestion;
+    use super::super::{gallery, prepared_slides};
+    use super::*;
+
+    /// The opening and the summary of the longer lecture, as `www/lecture.js` counts them.
+    const MINUTES_OF_ENDS: u16 = 5;
+
+    #[test]
+    fn each_lecture_fits_its_name() {
+        let questions = ClassQuestion::all().unwrap();
+        let minutes = |id: &str| match questions.iter().find(|it| it.lesson.id.name() == id) {
+            Some(question) => minutes_of_question(question.fix.is_some()),
+            None if id == gallery::TWO_BUTTONS => minutes_of_slide(gallery::TWO_BUTTONS_PRESSES),
+            None => minutes_of_slide(prepared_slides::presses(id).expect(id)),
+        };
+        for lecture in READY {
+            let total = lecture.cards.split(' ').map(minutes).sum::<u16>() + MINUTES_OF_ENDS;
+            assert!(total <= lecture.minutes, "“{} minutes” takes {total}", lecture.minutes);
+        }
+    }
+}
