@@ -10,6 +10,7 @@ use super::{clicker, deck};
 use crate::browser::mount;
 use crate::lazy;
 use crate::store::Store;
+use crate::widgets::focus::keep_focus;
 use crate::widgets::wrong_rules::WrongRules;
 use crate::widgets::{BigButton, frame_memo};
 use model::frame::Frame;
@@ -47,6 +48,7 @@ pub fn install_listeners(store: Store) {
             clicker::go(store, true);
         }
     });
+    keep_focus_on_buttons(store);
     // The answer run already contains its moves, so resume automatically whenever the game pauses for
     // one.
     let is_waiting =
@@ -58,6 +60,25 @@ pub fn install_listeners(store: Store) {
         if waits() {
             // The clicker may have moved on by then.
             set_timeout(move || _ = waits().then(|| store.dispatch(Action::Play)), DECISION_PAUSE);
+        }
+    });
+}
+
+/// Each step has its own button, so the one that had the focus disappears.
+fn keep_focus_on_buttons(store: Store) {
+    let is_on_button = StoredValue::new(false);
+    window_event_listener(leptos::ev::focusin, move |event| {
+        let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+        // The dock gives a lost focus to the stage.
+        if let Some(target) = target.filter(|it| it.matches(".stage") != Ok(true)) {
+            is_on_button.set_value(target.matches("#try, #answer") == Ok(true));
+        }
+    });
+    Effect::new(move |_| {
+        store.slide_step.track();
+        store.situation.track();
+        if is_on_button.get_value() {
+            keep_focus(&["#try", "#answer", "#step-forward", "#button-play"]);
         }
     });
 }
@@ -87,7 +108,7 @@ pub fn CorrectAnswer(store: Store) -> impl IntoView {
     let right = StoredValue::new(right);
     let revealed = move || right.get_value().filter(|_| has_ended.get());
     view! {
-        {move || revealed().map(|(number, text)| view! { <p class="right"><b>{number}</b> {text}</p> })}
+        {move || revealed().map(|(_, text)| view! { <p class="right">{text}</p> })}
         {match fix {
             Some(_) => view! { <BigButton id="answer".to_string() icon="" name=store.text("slide.fix") press=next_step_callback(store)/> }.into_any(),
             None => view! { <NextQuestion store/> }.into_any(),

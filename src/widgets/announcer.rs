@@ -36,6 +36,9 @@ pub fn Announcer(store: Store) -> impl IntoView {
     let event_count = move || store.frame.read_untracked().event_count;
     let first_event_count = event_count();
     Effect::new(move |before: Option<Vec<Sentence>>| {
+        if store.situation.get().hides_run {
+            return Vec::new();
+        }
         let now: Vec<Sentence> = store.spoken.read().values().flatten().cloned().collect();
         // The first sentences are read with the page.
         let Some(mut before) = before else { return now };

@@ -1,7 +1,7 @@
 //! The questions of a lecture (`?deck=…`), whose answers the class must see to their ends.
 
 use lessons::Lesson;
-use player::{Action, Input};
+use player::{Action, Input, rule_note};
 use scene::heading::{Context, Replay, heading, is_replay_over};
 use tests::words;
 
@@ -57,4 +57,58 @@ fn one_press_finishes_an_answer_however_late_the_worker_replies() {
         }
         assert!(is_replay_over(&screen.frame));
     }
+}
+
+#[test]
+fn a_question_hides_its_answer_from_a_screen_reader_until_a_step_has_opened() {
+    let mut screen = Screen::at("leader-and-followers?ask=1");
+    for press in [1, ANSWER] {
+        screen.input(Input::Action(Action::ShowPress(press)));
+        loop {
+            assert!(!screen.frame.has_ended() || screen.player.situation().hides_run, "press {press}");
+            if !screen.reply() {
+                break;
+            }
+        }
+        assert!(!screen.player.situation().hides_run, "press {press}");
+    }
+}
+
+#[test]
+fn the_note_waits_only_after_an_opening_and_if_the_question_states_the_change() {
+    let has_note = |url: &str, press| {
+        let mut screen = Screen::at(url);
+        screen.press(Action::ShowPress(press));
+        rule_note::note(&screen.frame, screen.player.situation(), None, &words("en")).is_some()
+    };
+    let after_opening = "leader-and-followers?ask=1&deck=opening,leader-and-followers";
+    assert_eq!([has_note(after_opening, 0), has_note(after_opening, 1)], [false, true]);
+    assert!(has_note("leader-and-followers?ask=1&deck=leader-and-followers", 0));
+    assert!(has_note("leader-and-followers?ask=Why&deck=opening,leader-and-followers", 0));
+    assert!(has_note("boss?ask=1&deck=opening,boss", 0));
+}
+
+#[test]
+fn the_note_names_the_sentence_that_has_caused_the_harm() {
+    let mut screen = Screen::at("github-2018?ask=1&deck=github-2018");
+    screen.press(Action::ShowPress(ANSWER));
+    screen.press(Action::FinishAnswer);
+    let note = rule_note::note(&screen.frame, screen.player.situation(), None, &words("en")).expect("a note");
+    assert!(!note.text.contains("Winning") && note.text.contains("that reply"), "{}", note.text);
+}
+
+#[test]
+fn a_what_if_tells_its_result_until_the_next_press() {
+    let mut screen = Screen::at("sandbox?embed=1&view=raft&purchase=1&seed=1&presses=3");
+    let told =
+        |screen: &Screen| heading(&screen.frame, &screen.player.heading_context(None, ""), &words("en"));
+    screen.press(Action::Crash);
+    while screen.frame.episode.as_ref().is_some_and(|episode| episode.takeaway.is_none()) {
+        screen.tick();
+    }
+    assert!(told(&screen).sentence.contains("New leader"), "{:?}", told(&screen));
+    assert!(told(&screen).explanation.contains("The next press"));
+
+    screen.press(Action::ShowPress(1));
+    assert!(!told(&screen).explanation.contains("The next press"));
 }

@@ -117,6 +117,8 @@ pub struct Player {
     experiment: Option<ExperimentPage>,
     /// Whether the user has acted on the run since that page was shown.
     has_acted_in_experiment: bool,
+    /// Whether the presenter has acted since a slide showed its last press.
+    is_what_if: bool,
     /// The run that a new set-up has replaced. Undo brings it back.
     replaced: Option<Box<Bookmark>>,
     /// The newest frame. It is empty until the first run is open.
@@ -144,6 +146,7 @@ impl Player {
             view: visit.settings.view,
             experiment: visit.settings.experiment.map(ExperimentPage::first),
             has_acted_in_experiment: false,
+            is_what_if: false,
             frame: Frame::default(),
             clock: Clock::new(visit.settings.speed),
             worker: WorkerState::default(),

@@ -3,6 +3,7 @@
 
 use model::time::Time;
 use model::wire::ToWorker;
+use scene::slide::{DeckSlide, OwnPage};
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
@@ -95,6 +96,25 @@ impl Player {
     pub fn is_in_lecture(&self) -> bool {
         let settings = &self.visit.settings;
         !settings.deck.is_empty() && !settings.deck_counts && self.press().is_some()
+    }
+
+    /// The answer is open behind the question, and a prepared run opens at its end before it is rewound.
+    pub(crate) fn hides_run(&self) -> bool {
+        let Some(step) = self.question_step() else { return false };
+        let is_opening = |task: &Task| matches!(task, Task::Do(Action::Play) | Task::PlayUnlessWaiting);
+        let is_changing =
+            self.source != self.source_of(step) || step.is_replay() && self.tasks.iter().any(is_opening);
+        step == QuestionStep::Question || is_changing
+    }
+
+    pub(crate) fn postpones_note(&self) -> bool {
+        let Visit { settings, data, .. } = &self.visit;
+        let is_lessons_own =
+            settings.ask.as_ref().is_some_and(|ask| ask.text.is_none()) && settings.rules.is_empty();
+        self.question_step() == Some(QuestionStep::Question)
+            && settings.deck.contains(&DeckSlide::Page(OwnPage::Opening))
+            && is_lessons_own
+            && data.question.as_ref().is_some_and(|question| question.states_change)
     }
 
     /// Whether a lecture's next press must show the end of the answer, which the class would otherwise never see.

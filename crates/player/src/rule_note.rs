@@ -8,6 +8,9 @@ use crate::{QuestionStep, Situation};
 
 /// `None` under the default rules. `topic` is that of a prepared slide.
 pub fn note(frame: &Frame, situation: Situation, topic: Option<&str>, words: &Words) -> Option<RuleNote> {
+    if situation.postpones_note {
+        return None;
+    }
     if names_rule(frame, situation) { slide_note(frame, topic, words) } else { unnamed_note(frame, words) }
 }
 

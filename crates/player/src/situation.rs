@@ -19,6 +19,12 @@ pub struct Situation {
     pub shows_episode: bool,
     pub experiment: Option<ExperimentPage>,
     pub question_step: Option<QuestionStep>,
+    /// The run may stand at its answer, which nobody must hear yet.
+    pub hides_run: bool,
+    /// The question on the screen says itself which rule is changed, and the class may not know any rule yet.
+    pub postpones_note: bool,
+    /// The presenter has acted on a slide, and its next press discards that.
+    pub is_what_if: bool,
     pub is_playing: bool,
 }
 
@@ -35,6 +41,9 @@ impl Situation {
             shows_episode: matches!(page, Page::Home | Page::Sandbox | Page::Lesson(_)),
             experiment: None,
             question_step: None,
+            hides_run: false,
+            postpones_note: false,
+            is_what_if: false,
             is_playing: true,
         }
     }
@@ -57,6 +66,9 @@ impl Player {
             shows_episode: self.shows_episode(),
             experiment: self.experiment,
             question_step: self.question_step(),
+            hides_run: self.hides_run(),
+            postpones_note: self.postpones_note(),
+            is_what_if: self.is_what_if,
             is_playing: self.is_playing(),
         }
     }
@@ -78,6 +90,7 @@ impl Player {
             shows_raft: situation.shows_raft,
             explains_logs: situation.shows_raft && situation.is_full(Page::Home),
             shows_episode: situation.shows_episode,
+            is_what_if: situation.is_what_if,
             is_paused: !situation.is_playing,
             opened_at: self.opening_text_until(),
             title: title.to_string(),

@@ -71,6 +71,7 @@ impl Player {
         let Some(presses) = &self.visit.settings.presses else { return };
         let press = press.min(presses.count);
         self.mode = Mode::Slide { press };
+        self.is_what_if = false;
         let request = press_request(&self.opening, presses, press);
         self.pause();
         self.then_move(request);

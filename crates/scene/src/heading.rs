@@ -32,6 +32,8 @@ pub struct Context {
     pub explains_logs: bool,
     /// The lines of the episode stand below the heading.
     pub shows_episode: bool,
+    /// The presenter has acted on a slide.
+    pub is_what_if: bool,
     /// The user steps by hand, or has paused.
     pub is_paused: bool,
     /// The page keeps its opening text until the first step from this time on.
@@ -48,7 +50,8 @@ pub enum Replay {
 }
 
 pub fn heading(frame: &Frame, context: &Context, words: &Words) -> Wording {
-    let usual = of_game(frame, context, words)
+    let usual = of_what_if(frame, context, words)
+        .or_else(|| of_game(frame, context, words))
         .or_else(|| of_challenge(frame, context, words))
         .or_else(|| of_step(frame, context, words))
         .unwrap_or_else(|| opening(frame, context, words));
@@ -86,6 +89,16 @@ pub fn is_routine(frame: &Frame) -> bool {
 /// Whether a question slide has played its prepared run to the end.
 pub fn is_replay_over(frame: &Frame) -> bool {
     frame.at >= frame.end && frame.has_ended()
+}
+
+/// The lines of the action's episode, and then its result.
+fn of_what_if(frame: &Frame, context: &Context, words: &Words) -> Option<Wording> {
+    let episode = EpisodeView::of(frame, words).filter(|_| context.is_what_if)?;
+    let sentence = match (&episode.question, episode.takeaway.is_empty()) {
+        (Some(question), false) => format!("{question} {}", episode.takeaway),
+        _ => episode.lines.last()?.text(),
+    };
+    Some(Wording { sentence, explanation: words.text("slide.what-if").to_string() })
 }
 
 fn of_game(frame: &Frame, context: &Context, words: &Words) -> Option<Wording> {

@@ -69,7 +69,7 @@ pub fn RingAndLogs(store: Store) -> impl IntoView {
     view! {
         <Show when=move || !store.shows_episode() fallback=move || view! { <Episode store/> }>
             <div class="raft-heading">
-                {store.abilities().act.then(|| view! { <h1 class="unseen">{store.text("raft.name")}</h1> })}
+                {store.abilities().act.then(|| view! { <h1 class="unseen">{name(store)}</h1> })}
                 <Headline store progress=|_| ().into_any()>
                     <RuleLine store is_shown=is_explained/>
                 </Headline>
@@ -84,6 +84,11 @@ pub fn RingAndLogs(store: Store) -> impl IntoView {
         <MessageQueue store place=list/>
         <Progress store/>
     }
+}
+
+fn name(store: Store) -> String {
+    let of_slide = store.presses().and_then(|presses| presses.name(&store.words()).map(str::to_string));
+    of_slide.unwrap_or_else(|| store.text("raft.name"))
 }
 
 /// Recomputes the layout only when the servers, the clients, the panels or the available space change.
@@ -142,7 +147,7 @@ pub fn QuestionPicture(store: Store) -> impl IntoView {
 /// One dot for each press of a slide.
 #[component]
 fn Progress(store: Store) -> impl IntoView {
-    let dot = move |nth: u16| view! { <i class:done=move || { nth < store.press.get() }></i> };
+    let dot = move |nth: u16| view! { <i class:done=move || { nth < store.press.get() } hidden=move || store.situation.get().is_what_if></i> };
     store.presses().map(|presses| {
         view! { <p class="presses" aria-hidden="true">{(0..presses.count).map(dot).collect_view()}</p> }
     })

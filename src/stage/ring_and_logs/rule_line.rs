@@ -14,7 +14,14 @@ pub fn RuleLine(store: Store, is_shown: Memo<bool>) -> impl IntoView {
     let contents = Memo::new(move |_| {
         is_shown.get().then_some(())?;
         let of_step = || rule_line(&store.frame.read(), &store.words());
-        store.slide_caption().map(|caption| caption.line).or_else(of_step)
+        let mut contents = store.slide_caption().map(|caption| caption.line).or_else(of_step)?;
+        if store.situation.get().is_what_if {
+            contents.reasons.truncate(1);
+            contents
+                .reasons
+                .push(Reason { parts: vec![(store.text("slide.what-if"), false)], is_skipped: false });
+        }
+        Some(contents)
     });
     speak(store, Speaker::Step, move || {
         let step = store.frame.read_untracked().event_count;

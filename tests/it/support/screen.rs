@@ -70,6 +70,7 @@ pub fn visit_with_warnings(url: &str) -> (Visit, Vec<String>) {
         right: (1, "Because.".into()),
         answer: World::of(Driver::play(lesson.id, question.walkthrough, LessonId::SEED)).share(),
         fix: None,
+        states_change: lesson.id == LessonId::LeaderAndFollowers,
     });
     let wrong_word = (name == "one-of-five").then(|| (name.to_string(), ONE_OF_FIVE.clone()));
     let data = PageData { page, first: Vec::new(), question, wrong_word, animations: Vec::new() };

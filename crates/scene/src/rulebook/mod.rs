@@ -104,15 +104,15 @@ impl RulebookState {
         }
     }
 
-    /// The first sentence that `rule` changes, with the wording that it has in this book.
-    fn sentence_with(&self, rule: Rule, words: &Words) -> Option<String> {
+    /// The sentences that `rule` changes, with the wording that they have in this book.
+    fn sentences_with(&self, rule: Rule, words: &Words) -> Vec<String> {
         let changed = RulebookState { rules: rule.into(), ..RulebookState::default() };
         let is_changed = |segment: &Segment| match segment {
             Segment::Slot { slot, .. } => changed.chosen(&SLOTS[*slot]) != SLOTS[*slot].choices[0],
             Segment::Text(_) => false,
         };
-        let sentence = self.single_sentences(words).find(|segments| segments.iter().any(is_changed))?;
-        Some(self.plain_text(sentence, words))
+        let sentences = self.single_sentences(words).filter(|segments| segments.iter().any(is_changed));
+        sentences.map(|sentence| self.plain_text(sentence, words)).collect()
     }
 
     /// The current choice of a slot.
@@ -287,12 +287,31 @@ fn book_of(wrong: &[Rule], servers: usize) -> RulebookState {
 /// The rulebook sentences that state these wrong rules. A rule without a sentence contributes its
 /// description, and user code its function names.
 pub fn wrong_sentences(wrong: &[Rule], servers: usize, function_names: &str, words: &Words) -> String {
+    harmful_sentences(wrong, servers, function_names, false, words)
+}
+
+/// The same for a run. A rule on majorities changes both elections and commits, and only the first gives a term
+/// two leaders.
+fn harmful_sentences(
+    wrong: &[Rule],
+    servers: usize,
+    function_names: &str,
+    has_two_winners: bool,
+    words: &Words,
+) -> String {
     let book = book_of(wrong, servers);
     let mut sentences: Vec<String> = Vec::new();
     for rule in wrong {
         let bug = || words.text(&format!("bug.{}.what", rule.value())).to_string();
         let sentence = name_of_code(*rule, function_names)
-            .or_else(|| book.sentence_with(*rule, words))
+            .or_else(|| {
+                let mut changed = book.sentences_with(*rule, words).into_iter();
+                if matches!(rule, Rule::Quorum(_)) && !has_two_winners {
+                    changed.next_back()
+                } else {
+                    changed.next()
+                }
+            })
             .unwrap_or_else(bug);
         // One sentence may contain two of the rules.
         if !sentences.contains(&sentence) {

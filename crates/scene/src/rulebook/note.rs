@@ -1,12 +1,13 @@
 //! The note that tells the viewer that a run does not use the default rules. A wrong rule gets a warning. A
 //! correct variant, such as Raft as in the paper, gets a neutral label.
 
-use model::frame::Frame;
+use model::frame::{Frame, Verdict};
 use model::lesson::LessonId;
+use model::promise::PromiseId;
 use model::rules::{CheckQuorum, PAPER, PreVote, Reads, Rule, Rules};
 use model::words::{Words, plain};
 
-use super::wrong_sentences;
+use super::harmful_sentences;
 use crate::queries::is_commit_manual;
 use crate::text::labels::args;
 
@@ -71,7 +72,12 @@ pub fn named_note(frame: &Frame, words: &Words) -> Option<RuleNote> {
         if PAPER.iter().all(|rule| changed.contains(rule)) {
             changed.retain(|rule| !PAPER.contains(rule));
         }
-        let rules = wrong_sentences(&changed, frame.servers.len(), &frame.function_names, words);
+        let has_two_winners = frame
+            .promises
+            .iter()
+            .any(|it| it.name == PromiseId::OneLeaderPerTerm && it.verdict == Verdict::Broken);
+        let rules =
+            harmful_sentences(&changed, frame.servers.len(), &frame.function_names, has_two_winners, words);
         words.fill("alert.wrong", &args([("rules", plain(rules))]))
     })
 }

@@ -44,6 +44,15 @@ const RIGHT_ANSWER_FIRST: [LessonId; 5] = [
     LessonId::GitHub2018,
 ];
 
+/// The questions whose own words say what the servers do differently.
+const STATING_CHANGE: [LessonId; 5] = [
+    LessonId::WriteAheadLog,
+    LessonId::LeaderAndFollowers,
+    LessonId::UpdateQueue,
+    LessonId::GitHub2018,
+    LessonId::MongoDbW1,
+];
+
 /// A question, and the run that answers it.
 pub(crate) struct ClassQuestion {
     pub lesson: &'static Lesson,
@@ -93,6 +102,7 @@ impl ClassQuestion {
             right: right.expect("one answer is right"),
             answer: self.answer.clone(),
             fix: self.fix.clone(),
+            states_change: STATING_CHANGE.contains(&self.lesson.id),
         }
     }
 }
