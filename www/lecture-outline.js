@@ -93,13 +93,12 @@ var lectureOutline = (() => {
     let shown = Math.min(keptPress() ?? (opensAtEnd ? Infinity : 0), all.length - 1);
     const show = () => place.replaceChildren(draw(all[shown], there => open(items[there], there, false)));
     show();
-    lead(direction => {
-      if (!all[shown + direction]) return false;
+    const turn = (/** @type {number} */ direction) => {
       shown += direction;
       keepPress(shown);
       show();
-      return true;
-    });
+    };
+    lead({ has: direction => Boolean(all[shown + direction]), show: turn });
   }
 
   /**

@@ -2,14 +2,19 @@
 // the opening and the summary, which `lecture-outline.js` draws.
 /* global early, earlyDeck, lectureTurn, loader, playground */
 /* exported lecturePages */
+
+/**
+ * The presses within a slide. The direction is 1 for forward and -1 for back.
+ * @typedef {{ has: (direction: number) => boolean, show: (direction: number) => void }} OwnPresses
+ */
 const lecturePages = (() => {
   const { element } = early;
 
   /** The buttons that the clicker has yet to press, by their shortcuts. */
   const unpressed = new Map([['c', 'button-crash-leader'], ['r', 'button-retry']]);
 
-  /** @type {(direction: number) => boolean} Shows the slide's next or previous press. Returns false if there is none. */
-  let press = () => false;
+  /** @type {OwnPresses} */
+  let presses = { has: () => false, show: () => {} };
 
   /** @param {string} focus the id of the button that gets the focus */
   async function start(focus) {
@@ -22,7 +27,16 @@ const lecturePages = (() => {
 
   /** @param {number} direction */
   function go(direction) {
-    if (!press(direction) && !lectureTurn.turn(direction)) earlyDeck.turn(direction);
+    if (presses.has(direction)) presses.show(direction);
+    else if (!lectureTurn.turn(direction)) earlyDeck.turn(direction);
+    markEnds();
+  }
+
+  function markEnds() {
+    for (const [id, direction] of Object.entries({ 'step-back': -1, 'step-forward': 1 })) {
+      const isAtEnd = !presses.has(direction) && !lectureTurn.items[lectureTurn.position() + direction];
+      document.querySelector(`.scripted-bar #${id}`)?.setAttribute('aria-disabled', String(isAtEnd));
+    }
   }
 
   /** @param {Record<string, string>} words */
@@ -35,14 +49,16 @@ const lecturePages = (() => {
       element('span', { id: 'lecture-position', tabIndex: -1, textContent: lectureTurn.label() }),
       button('step-forward', '›', 'button.step'));
     document.body.append(bar);
+    markEnds();
   }
 
   /**
    * Gives the clicker to a page without the app.
-   * @param {typeof press} own
+   * @param {OwnPresses} own
    */
   function lead(own) {
-    press = own;
+    presses = own;
+    markEnds();
     const answer = (/** @type {EarlyInput} */ { direction }) => {
       if (direction) go(direction);
       return true;
@@ -53,12 +69,12 @@ const lecturePages = (() => {
 
   /** `early.js` keeps the clicker's keys until the app is there, and then sends them again. */
   function leadButtons() {
-    press = direction => {
-      const [id] = direction > 0 ? unpressed.values() : [];
+    const pressNext = () => {
+      const [id] = unpressed.values();
       document.getElementById(id)?.click();
       forget(id);
-      return Boolean(id);
     };
+    presses = { has: direction => direction > 0 && unpressed.size > 0, show: pressNext };
 
     let isByKeyboard = false;
     addEventListener('pointerdown', () => { isByKeyboard = false; }, true);

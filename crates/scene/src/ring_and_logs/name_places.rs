@@ -26,7 +26,8 @@ use crate::graphics::ring::Ring;
 use crate::graphics::shape::{Shape, group, translate, units};
 
 /// The distances of a name from a lone arrow, towards the centre of the ring. It takes the first that is free.
-const LONE_DISTANCES: [f64; 7] = [16.0, -16.0, 28.0, 40.0, 52.0, 64.0, 76.0];
+/// Further away, it would seem to name another message.
+const LONE_DISTANCES: [f64; 6] = [16.0, -16.0, 28.0, -28.0, 40.0, -40.0];
 /// The same for one of a customer's two arrows, away from the other.
 const PAIR_DISTANCES: [f64; 5] = [16.0, 22.0, 27.0, 32.0, 40.0];
 /// At each distance, a name tries these fractions of its arrow.
