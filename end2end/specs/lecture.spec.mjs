@@ -77,7 +77,8 @@ for (const source of ['the site', 'its saved file']) {
     allowed.push(/^request: file:/);
     await page.goto('en/lecturers/');
     const ids = (await page.getByRole('button', { name: '45 minutes' }).getAttribute('data-lecture')).split(' ');
-    const slides = sample(ids, (_, index) => index < 2);
+    // whole-lecture.spec.mjs has the first card, whose presses are buttons.
+    const slides = sample(ids.slice(1), (_, index) => index < 2);
     const url = await lectureUrl(page, slides);
     await pressInDialog(page, 'Close');
     await page.goto(source === 'the site' ? url : pathToFileURL(await downloadLecture(page)).href);
