@@ -32,9 +32,9 @@ var lectureOutline = (() => {
     const count = Math.max(Math.ceil(rows.length / ROWS_MAX), 1);
     const { title, lead, footer } = words()[kind];
     return Array.from({ length: count }, (_, nth) => ({
-      title: count > 1 ? `${title} ${nth + 1}/${count}` : title,
+      title,
       lead,
-      footer,
+      footer: count > 1 ? `${nth + 1}/${count} · ${footer}` : footer,
       // They are spread evenly.
       rows: rows.splice(0, Math.ceil(rows.length / (count - nth))),
     }));

@@ -47,7 +47,7 @@ var shareDialog = (() => {
     setPresentLinks(new URLSearchParams(subject.offer.query).get('theme') ?? 'light');
     dialog().onclick = onClick;
     if (!dialog().open) dialog().showModal();
-    if (subject.focusesMain) part('.main:not([hidden])').focus();
+    if (subject.focusesMain) part('.main:not([hidden])').focus({ preventScroll: true });
     showDestinations();
   }
 
@@ -93,7 +93,7 @@ var shareDialog = (() => {
     }
     const hadFocus = dialog().querySelector('.stand-in :focus');
     dialog().querySelector('.stand-in')?.remove();
-    if (hadFocus || keepsFocus) part('.main').focus();
+    if (hadFocus || keepsFocus) part('.main').focus({ preventScroll: true });
     if (isPressed && dialog().open) part('.main').click();
     isPressed = false;
   }

@@ -66,12 +66,13 @@ pub fn install_listeners(store: Store) {
 
 /// Each step has its own button, so the one that had the focus disappears.
 fn keep_focus_on_buttons(store: Store) {
-    let is_on_button = StoredValue::new(false);
+    let is_button = |element: Element| element.matches("#try, #answer") == Ok(true);
+    let is_on_button = StoredValue::new(document().active_element().is_some_and(is_button));
     window_event_listener(leptos::ev::focusin, move |event| {
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         // The dock gives a lost focus to the stage.
         if let Some(target) = target.filter(|it| it.matches(".stage") != Ok(true)) {
-            is_on_button.set_value(target.matches("#try, #answer") == Ok(true));
+            is_on_button.set_value(is_button(target));
         }
     });
     Effect::new(move |_| {

@@ -1,7 +1,7 @@
 //! Chooses the one sentence that stands above or below the picture in lessons, in
 //! the Raft view and in frames.
 
-use model::frame::{Fact, Frame, Stride};
+use model::frame::{EventKind, Fact, Frame, Stride};
 use model::lesson::LessonId;
 use model::time::Time;
 use model::words::{Words, plain};
@@ -96,7 +96,16 @@ fn of_what_if(frame: &Frame, context: &Context, words: &Words) -> Option<Wording
     let episode = EpisodeView::of(frame, words).filter(|_| context.is_what_if)?;
     let sentence = match (&episode.question, episode.takeaway.is_empty()) {
         (Some(question), false) => format!("{question} {}", episode.takeaway),
-        _ => episode.lines.last()?.text(),
+        // An order that still waits keeps the question open, and its lines must not displace the election's result.
+        _ => {
+            let mut lines = frame.episode.iter().flat_map(|it| &it.lines);
+            let win = lines.rfind(|line| line.kind == EventKind::Leads && frame.leader().is_some());
+            let win = episode
+                .lines
+                .iter()
+                .find(|line| win.is_some_and(|win| win.event_number == line.event_number));
+            win.or(episode.lines.last())?.text()
+        }
     };
     Some(Wording { sentence, explanation: words.text("slide.what-if").to_string() })
 }

@@ -352,9 +352,9 @@ mod tests {
             Cell::Missing => "missing",
         };
         let states = |nth: usize| Vec::from_iter(strips[nth].log.iter().map(state));
-        assert_eq!(states(2), ["older", "unsynced"]);
-        assert_eq!(states(3), ["older", "missing"]);
-        assert_eq!(states(4), ["missing"; 2], "E has no purchase at all");
+        assert_eq!(states(2), ["older", "purchase", "unsynced"]);
+        assert_eq!(states(3), ["older", "purchase", "missing"]);
+        assert_eq!(states(4), ["missing"; 3], "E has no purchase at all");
     }
 
     #[test]
