@@ -34,7 +34,8 @@ var lectureOutline = (() => {
     return Array.from({ length: count }, (_, nth) => ({
       title,
       lead,
-      footer: count > 1 ? `${nth + 1}/${count} · ${footer}` : footer,
+      // Only the summary's last screen is the end.
+      footer: [count > 1 && `${nth + 1}/${count}`, (kind === 'opening' || nth === count - 1) && footer].filter(Boolean).join(' · '),
       // They are spread evenly.
       rows: rows.splice(0, Math.ceil(rows.length / (count - nth))),
     }));
