@@ -88,10 +88,10 @@ impl Plan {
     /// The way from a server or from Cheolsu to the lane.
     pub(super) fn to_lane(&self, endpoint: Endpoint) -> Vec<Point> {
         let Endpoint::Server(id) = endpoint else { return vec![self.hand] };
-        self.from_row(id.index().into()).to_vec()
+        self.row_to_lane(id.index().into()).to_vec()
     }
 
-    pub(super) fn from_row(&self, row: usize) -> [Point; 2] {
+    pub(super) fn row_to_lane(&self, row: usize) -> [Point; 2] {
         let y = self.y(row);
         [Point::new(self.servers - 42.0 * self.scale, y), Point::new(self.lane, y)]
     }

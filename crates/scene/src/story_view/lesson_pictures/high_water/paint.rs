@@ -144,8 +144,8 @@ impl HighWater {
 
         let mut shapes = Vec::new();
         for row in followers.clone() {
-            let [follower, on_lane] = plan.from_row(row);
-            let path = [plan.from_row(mark.leader_row), [on_lane, follower]].concat();
+            let [follower, on_lane] = plan.row_to_lane(row);
+            let path = [plan.row_to_lane(mark.leader_row), [on_lane, follower]].concat();
             shapes.push(Arrow { kind: ArrowKind::Solid, path }.shape());
         }
         let holders = match mark.news {
@@ -153,7 +153,8 @@ impl HighWater {
             News::Flying => Vec::new(),
             News::Heard => followers.collect(),
         };
-        shapes.extend(holders.into_iter().map(|row| heartbeat(mark.number, plan).at(plan.from_row(row)[1])));
+        shapes
+            .extend(holders.into_iter().map(|row| heartbeat(mark.number, plan).at(plan.row_to_lane(row)[1])));
 
         let name = label(words.text("part.heartbeat"), Point::default()).size(plan.note_font).bold();
         let at = Point::new(plan.lane.max(name.width() / 2.0 + 1.0), plan.heading_y());
