@@ -4,6 +4,7 @@
 
 pub mod changes;
 pub mod home_rule;
+pub mod invitation;
 pub mod note;
 pub mod saboteur;
 mod slots;
@@ -72,6 +73,11 @@ impl RulebookState {
             slot.choices.iter().find(is_set).into_iter().for_each(|choice| book.choose(slot, choice.name));
         }
         book
+    }
+
+    /// Whether the user has changed neither a rule nor a condition.
+    pub fn is_default(&self) -> bool {
+        *self == RulebookState::default()
     }
 
     /// The start of a run that this book describes.
