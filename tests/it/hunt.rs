@@ -167,6 +167,20 @@ fn the_search_finds_rare_bugs_without_prepared_counterexamples() {
     });
 }
 
+#[test]
+fn a_hunt_names_the_run_that_failed_first() {
+    let start = Start { seed: 1, rules: vec![rule("dedupe:off")], ..Start::default() };
+    let mut hunt = Hunt::of(&start);
+    while hunt.first_violation(PromiseKind::Safety).is_none() {
+        hunt.step();
+    }
+    let first = hunt.runs();
+
+    let status = std::iter::repeat_with(|| hunt.advance()).find(|status| status.is_over()).unwrap();
+    assert!(status.runs > first, "otherwise any count would do");
+    assert_eq!((status.first_failure, status.passed), (Some(first), first - 1));
+}
+
 /// The search that tests our own servers cannot compare with the correct rules. Only a safety violation
 /// shows that it has found a safety bug.
 #[test]

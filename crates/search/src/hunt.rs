@@ -126,13 +126,19 @@ impl Hunt {
                 counterexample
             }
         };
+        let first_failure = counterexample.as_ref().and_then(|found| {
+            // Shrinking can make a violation worse than any that a run of the search had.
+            let as_severe = self.first_violation(found.clause.promise().kind());
+            as_severe.or(self.first_violation(PromiseKind::Latency))
+        });
         let Counters { crashes, cuts, losses, .. } = self.counters;
         HuntStatus {
             runs: self.runs,
             crashes,
             cuts,
             losses,
-            passed: self.passed,
+            first_failure,
+            passed: first_failure.map_or(self.passed, |run| self.passed.min(run - 1)),
             abandoned: self.abandoned,
             swords: self.swords.clone(),
             counterexample,
