@@ -3,7 +3,7 @@
 
 use model::command::Command;
 use model::promise::{PromiseId, PromiseKind};
-use model::rules::{Rule, Rules};
+use model::rules::Rules;
 use model::time::Time;
 use model::wire::{Counterexample, HuntStatus, Start};
 use simulation::share::{self, SharedRun};
@@ -15,7 +15,7 @@ use crate::shrink::{Shrinker, Shrunk};
 use crate::thresholds::{
     RUNS_AFTER_FIRST, RUNS_BEFORE_OTHER_OPTIONS, RUNS_BEFORE_PREPARED, runs_before_reporting,
 };
-use crate::{Counters, FailingRun, Plan, RequestedOptions};
+use crate::{Counters, FailingRun, RequestedOptions};
 
 /// A prepared failing run, which the hunt's owner supplies.
 pub enum Suggestion {
@@ -158,7 +158,6 @@ impl Hunt {
             changed_options: run.plan.options.differences(&self.requested.options),
             is_minimal: is_smallest,
             is_prepared: self.is_prepared,
-            also_blamed: if is_smallest { other_failing_rules(run) } else { Vec::new() },
         })
     }
 
@@ -292,13 +291,4 @@ impl Hunt {
 /// Whether the violation costs customers nothing, except perhaps time.
 fn is_unnoticed(promise: PromiseId) -> bool {
     promise.rank() == PromiseId::CommittedStays.rank()
-}
-
-/// The other wrong rules under which the same commands break the same promise.
-fn other_failing_rules(run: &Shrunk) -> Vec<Rule> {
-    let also_fails = |rule: &Rule| {
-        let other = Plan { rules: Rules::from(*rule), ..run.plan.clone() };
-        other.rules != run.plan.rules && other.breaks(&[run.promise], run.at).is_some()
-    };
-    Rule::all_wrong().filter(also_fails).collect()
 }

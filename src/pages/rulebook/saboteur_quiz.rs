@@ -72,7 +72,7 @@ pub fn Saboteur(store: Store, game: RwSignal<Option<Game>>) -> impl IntoView {
         _ => None,
     });
     let clues = move |counterexample: Counterexample| {
-        let all = suspects(seed, round, &counterexample.also_blamed);
+        let all = suspects(seed, round, counterexample.clause.promise());
         let play = counterexample.clone();
         view! {
             <CounterexampleSteps store counterexample/>

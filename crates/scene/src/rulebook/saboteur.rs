@@ -1,27 +1,47 @@
 //! Picks the hidden wrong rules and the decoys of the game "Spot the saboteur".
 
-use model::rules::Rule;
+use model::promise::PromiseId::{self, *};
 use model::sort::SortFew;
 
-use super::{Change, Choice, SLOTS, Slot};
+use super::{Choice, SLOTS, Slot};
 
-/// The choices that the saboteur can make, as slot name, choice name and number of steps. Each soon
-/// causes a violation that a customer notices. The number is the usual length of its
-/// counterexample.
-const SABOTAGE: [(&str, &str, u32); 12] = [
-    ("reply", "off", 2),
-    ("copies", "one", 2),
-    ("copies", "all", 1),
-    ("record", "in-place", 2),
-    ("served", "many-writers", 1),
-    ("reads", "any-server", 4),
-    ("log", "off", 4),
-    ("told", "answer-on-enqueue", 2),
-    ("applies", "apply-on-append", 2),
-    ("reply", "at-propose", 1),
-    ("reply", "leader-memory", 2),
-    ("writers", "any-server", 2),
+/// A choice that the saboteur can make. Each soon causes a violation that a customer notices.
+struct Sabotage {
+    slot: &'static str,
+    choice: &'static str,
+    /// The usual length of its counterexample.
+    steps: u32,
+    /// The harms that it can cause. `LatestIsLatest` stands for a stale read, and `SameAccounts` for any disagreement
+    /// between servers.
+    harms: &'static [PromiseId],
+}
+
+/// The harms of a rule under which the servers' logs can diverge.
+const OF_DIVERGENCE: &[PromiseId] = &[DoneIsKept, AtMostOnce, SameAccounts, LatestIsLatest];
+const ANY: &[PromiseId] = &[DoneIsKept, AtMostOnce, MoneyAndGoods, SameAccounts, LatestIsLatest, ServesAgain];
+
+#[rustfmt::skip]
+const SABOTAGE: [Sabotage; 12] = [
+    Sabotage { slot: "reply", choice: "off", steps: 2, harms: &[AtMostOnce] },
+    Sabotage { slot: "copies", choice: "one", steps: 2, harms: OF_DIVERGENCE },
+    Sabotage { slot: "copies", choice: "all", steps: 1, harms: &[ServesAgain] },
+    Sabotage { slot: "record", choice: "in-place", steps: 2, harms: ANY },
+    Sabotage { slot: "served", choice: "many-writers", steps: 1, harms: &[MoneyAndGoods] },
+    Sabotage { slot: "reads", choice: "any-server", steps: 4, harms: &[LatestIsLatest] },
+    Sabotage { slot: "log", choice: "off", steps: 4, harms: ANY },
+    Sabotage { slot: "told", choice: "answer-on-enqueue", steps: 2, harms: &[DoneIsKept, LatestIsLatest] },
+    Sabotage { slot: "applies", choice: "apply-on-append", steps: 2, harms: OF_DIVERGENCE },
+    Sabotage { slot: "reply", choice: "at-propose", steps: 1, harms: &[AtMostOnce] },
+    Sabotage { slot: "reply", choice: "leader-memory", steps: 2, harms: &[AtMostOnce] },
+    Sabotage { slot: "writers", choice: "any-server", steps: 2, harms: ANY },
 ];
+
+impl Sabotage {
+    fn suspect(&self) -> Suspect {
+        let slot = SLOTS.iter().find(|slot| slot.name == self.slot).expect("a slot of the rulebook");
+        (slot, *slot.choices.iter().find(|choice| choice.name == self.choice).expect("one of its choices"))
+    }
+}
 
 /// The number of rounds in a saboteur game.
 pub const ROUNDS: usize = 10;
@@ -32,41 +52,26 @@ pub type Suspect = (&'static Slot, Choice);
 /// The saboteur's choice in a round. The seed determines the whole game, and rounds with shorter
 /// counterexamples come first.
 pub fn quiz_answer(seed: u32, round: usize) -> Suspect {
-    let mut culprits = shuffled(all_suspects(), seed);
+    let mut culprits = shuffled(Vec::from_iter(&SABOTAGE), seed);
     culprits.truncate(ROUNDS);
-    let steps = |(slot, choice): &Suspect| {
-        SABOTAGE
-            .iter()
-            .find(|(slot_name, name, _)| (*slot_name, *name) == (slot.name, choice.name))
-            .map(|(.., steps)| *steps)
-    };
-    culprits.sort_few_by_key(steps);
-    culprits[round % ROUNDS]
+    culprits.sort_few_by_key(|sabotage| sabotage.steps);
+    culprits[round % ROUNDS].suspect()
 }
 
-/// The culprit and three decoys, shuffled. Rules in `also_blamed` would explain the failure too, so they
-/// are never decoys.
-pub fn suspects(seed: u32, round: usize, also_blamed: &[Rule]) -> Vec<Suspect> {
+/// The culprit and three decoys, shuffled. A rule that can also break the promise would be a fair guess, so it is never
+/// a decoy.
+pub fn suspects(seed: u32, round: usize, broken: PromiseId) -> Vec<Suspect> {
     let culprit = quiz_answer(seed, round);
-    let is_innocent = |(_, choice): &Suspect| match choice.change {
-        Change::Rule(rule) => *choice != culprit.1 && !also_blamed.contains(&rule),
-        Change::Environment(..) => false,
-    };
-    let seed = seed.wrapping_mul(31).wrapping_add(round as u32);
-    let innocent = shuffled(all_suspects(), seed).into_iter().filter(is_innocent).take(3);
-    shuffled(innocent.chain([culprit]).collect(), seed.wrapping_add(7))
-}
+    let harm = if broken.needs_cluster() { SameAccounts } else { broken };
+    let is_innocent = |other: &&Sabotage| !other.harms.contains(&harm) && other.suspect().1 != culprit.1;
 
-fn all_suspects() -> Vec<Suspect> {
-    let find = |(slot_name, name, _): (&str, &str, u32)| {
-        let slot = SLOTS.iter().find(|slot| slot.name == slot_name)?;
-        Some((slot, *slot.choices.iter().find(|choice| choice.name == name)?))
-    };
-    SABOTAGE.into_iter().filter_map(find).collect()
+    let seed = seed.wrapping_mul(31).wrapping_add(round as u32);
+    let innocent = shuffled(Vec::from_iter(&SABOTAGE), seed).into_iter().filter(is_innocent).take(3);
+    shuffled(innocent.map(Sabotage::suspect).chain([culprit]).collect(), seed.wrapping_add(7))
 }
 
 /// A Fisher-Yates shuffle, driven by a linear congruential generator.
-fn shuffled(mut items: Vec<Suspect>, seed: u32) -> Vec<Suspect> {
+fn shuffled<T>(mut items: Vec<T>, seed: u32) -> Vec<T> {
     let mut rng = u64::from(seed).wrapping_mul(0x9e37_79b9_7f4a_7c15) | 1;
     for last in (1..items.len()).rev() {
         rng = rng.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
@@ -78,26 +83,32 @@ fn shuffled(mut items: Vec<Suspect>, seed: u32) -> Vec<Suspect> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use model::rules::Dedupe;
     use std::collections::BTreeSet;
 
+    fn name((slot, choice): Suspect) -> (&'static str, &'static str) {
+        (slot.name, choice.name)
+    }
+
     #[test]
-    fn a_game_has_ten_culprits_and_each_hides_among_innocent_words() {
+    fn a_game_has_ten_culprits_and_each_hides_among_three_other_words() {
         for seed in 0..50 {
-            let culprits: BTreeSet<(&str, &str)> = (0..ROUNDS)
-                .map(|round| {
-                    let culprit = quiz_answer(seed, round);
-                    let blamed = [Rule::Dedupe(Dedupe::Off)];
-                    let suspects = suspects(seed, round, &blamed);
-                    assert_eq!(suspects.len(), 4);
-                    assert_eq!(suspects.iter().filter(|(_, choice)| *choice == culprit.1).count(), 1);
-                    let off =
-                        suspects.iter().any(|(slot, choice)| (slot.name, choice.name) == ("reply", "off"));
-                    assert_eq!(off, (culprit.0.name, culprit.1.name) == ("reply", "off"));
-                    (culprit.0.name, culprit.1.name)
-                })
-                .collect();
+            let culprits: BTreeSet<_> = (0..ROUNDS).map(|round| name(quiz_answer(seed, round))).collect();
             assert_eq!(culprits.len(), ROUNDS);
+
+            for (round, &broken) in ANY.iter().enumerate() {
+                let names: BTreeSet<_> = suspects(seed, round, broken).into_iter().map(name).collect();
+                assert!(names.len() == 4 && names.contains(&name(quiz_answer(seed, round))), "{names:?}");
+            }
+        }
+    }
+
+    /// Lesson 4 explains overspending with that rule.
+    #[test]
+    fn an_overdraft_has_no_decoy_in_which_any_server_accepts_purchases() {
+        let writers = ("writers", "any-server");
+        for seed in 0..50 {
+            let is_offered = suspects(seed, 0, MoneyAndGoods).into_iter().any(|it| name(it) == writers);
+            assert_eq!(is_offered, name(quiz_answer(seed, 0)) == writers);
         }
     }
 }
