@@ -15,7 +15,6 @@ use crate::widgets::shapes::ShapeGroup;
 use crate::widgets::{Icon, clock_memo, frame_memo};
 use model::clause::Clause;
 use model::ids::ClientId;
-use model::time::Time;
 use player::Action;
 use player::host::url_params::Page;
 use scene::cluster::layout::Layout;
@@ -24,6 +23,7 @@ use scene::story_view::episode_notes::Note;
 use scene::text::announcement::Sentence;
 use scene::text::comparison;
 use scene::text::episode::LineView;
+use scene::text::harm::conflicting_values;
 use scene::text::promises::violation;
 use scene::text::turning_point::Side;
 
@@ -144,16 +144,16 @@ fn Lines(store: Store, is_changed: bool) -> impl IntoView {
     // The run under the changed rule is the story. The other one is there to be read.
     if is_changed {
         speak(store, Speaker::Episode, move || {
-            lines.read().iter().map(|(_, it)| Sentence::Line(it.event_number, it.text())).collect()
+            lines.read().iter().map(|it| Sentence::Line(it.event_number, it.text())).collect()
         });
     }
-    let line = move |(at, LineView { parts, .. }): (Time, LineView)| {
+    let line = move |LineView { at, parts, .. }| {
         let part = |(text, class): (String, Option<String>)| view! { <span class=class>{text}</span> };
         let go_back =
             move |_| [Action::Pause, Action::Seek(at)].into_iter().for_each(|it| store.dispatch(it));
         view! { <li><button type="button" on:click=go_back>{parts.into_iter().map(part).collect_view()}</button></li> }
     };
-    view! { <ol class="story-lines"><For each=move || lines.get() key=|(_, line)| line.clone() children=line/></ol> }
+    view! { <ol class="story-lines"><For each=move || lines.get() key=LineView::clone children=line/></ol> }
 }
 
 /// On a phone, whose ring is too small for it, the count of votes or copies stands here until the takeaway comes.
@@ -173,6 +173,19 @@ fn Takeaway(store: Store, is_changed: bool) -> impl IntoView {
             Some(kept.get()?.sentence)
         }
     });
+    let values = frame_memo(store, move |frame| {
+        if is_changed { conflicting_values(frame, broken.get()?, &store.words()) } else { None }
+    });
+    if is_changed {
+        speak(store, Speaker::ConflictingValues, move || Vec::from_iter(values.get().map(Sentence::plain)));
+    } else {
+        speak(store, Speaker::CorrectResult, move || {
+            let side =
+                comparison::side_name(&store.frame.read_untracked().rules, Side::Correct, &store.words());
+            Vec::from_iter(text.get().map(|text| Sentence::plain(format!("{side}: {text}"))))
+        });
+    }
+
     let own = if is_changed { store } else { store.comparison_store() };
     let count = frame_memo(own, move |frame| {
         let has_run = is_changed || store.is_compared.get();
@@ -190,7 +203,8 @@ fn Takeaway(store: Store, is_changed: bool) -> impl IntoView {
     move || {
         match text.get() {
         Some(text) => {
-            view! { <p class="takeaway"><Icon name=if is_changed { "close" } else { "check" }/><span>{text}</span>{verdict}</p> }.into_any()
+            let values = move || values.get().map(|text| view! { <small class="values">{text}</small> });
+            view! { <p class="takeaway"><Icon name=if is_changed { "close" } else { "check" }/><span>{text}{values}</span>{verdict}</p> }.into_any()
         }
         None => view! { <svg class="cluster count" viewBox="0 0 170 58" aria-hidden="true"><ShapeGroup class="" shapes=count/></svg> }.into_any(),
     }

@@ -35,6 +35,9 @@ pub enum Speaker {
     Decision,
     Episode,
     Step,
+    Cause,
+    ConflictingValues,
+    CorrectResult,
     Headline,
     Clock,
 }

@@ -10,6 +10,7 @@ use model::rules::Rule;
 use model::time::Time;
 use model::wire::{FromWorker, Start, ToWorker};
 use scene::chain::{caption, heading, label, receipt};
+use scene::text::turning_point::Side;
 use search::{Shrunk, parallel_for_each};
 
 use tests::{World, rule, sample_size, words};
@@ -39,13 +40,10 @@ fn each_chain_begins_with_a_decision_of_its_rule_and_goes_on_as_the_run_did() {
         let chain = chain(&run).unwrap_or_else(|| panic!("{rule} has no chain"));
         let (first, words) = (&chain.stops[0], &languages[0]);
         assert!(!first.correct.rules.has(rule) && first.correct.at == first.wrong.at, "{rule}");
-        assert_ne!(
-            caption(&chain, 0, &first.wrong, words),
-            caption(&chain, 0, &first.correct, words),
-            "{rule}"
-        );
+        let sentence = |side| caption(&chain, 0, side, words).decision;
+        assert_ne!(sentence(Side::Changed), sentence(Side::Correct), "{rule}");
         let others = |frame: &Frame| {
-            let others = frame.servers.iter().filter(|server| server.id != chain.server);
+            let others = frame.servers.iter().filter(|server| server.id != chain.point.server);
             others.map(|it| (it.role, it.term, it.last_index, it.commit_index)).collect::<Vec<_>>()
         };
         assert_eq!(others(&first.wrong), others(&first.correct), "{rule}: only one server has decided");
@@ -59,7 +57,7 @@ fn each_chain_begins_with_a_decision_of_its_rule_and_goes_on_as_the_run_did() {
                 assert_eq!(world.lines.last(), Some(&step.line), "{rule}, stop {nth}");
             }
             for words in &languages {
-                let told = caption(&chain, nth, &stop.wrong, words);
+                let told = caption(&chain, nth, Side::Changed, words);
                 assert!(
                     !format!("{:?}", told.reasons.iter().map(|it| &it.parts).collect::<Vec<_>>())
                         .contains('{'),
@@ -94,12 +92,20 @@ fn a_wrong_vote_leads_to_a_leader_that_overwrites_the_confirmed_purchase() {
 #[test]
 fn sides_that_do_the_same_are_told_apart_by_the_check_and_by_who_still_waits() {
     let (chain, words) = (chain_of("queue:answer-on-enqueue"), words("en"));
-    let first = &chain.stops[0];
-    let decision = |frame| caption(&chain, 0, frame, &words).decision;
-    assert_eq!(decision(&first.correct), "It may reply “bought” only after the commit.");
-    assert!(decision(&first.wrong).ends_with("skips this check:"));
+    let correct = caption(&chain, 0, Side::Correct, &words).plain_lines();
+    assert_eq!(correct, ["Rule for A:", "It may reply “bought” only after the commit."]);
+    assert_eq!(caption(&chain, 0, Side::Changed, &words).decision, "A skips this check:");
     let receipt = receipt(&chain, &chain.stops.last().unwrap().correct, &words).unwrap();
     assert_eq!(receipt.told, [("1 × Legendary Sword (#1): no reply yet".to_string(), false)]);
+}
+
+/// The server restarts at the instant of its crash.
+#[test]
+fn a_stop_at_a_crash_shows_the_server_down_on_both_sides() {
+    let chain = chain_of("votes:forgotten-by-crash");
+    let is_crash = |frame: &Frame| frame.step.as_ref().is_some_and(|step| step.line.kind == EventKind::Crash);
+    let stop = chain.stops.iter().find(|stop| is_crash(&stop.wrong)).unwrap();
+    assert!(stop.wrong.is_down(chain.point.server) && stop.correct.is_down(chain.point.server));
 }
 
 #[test]

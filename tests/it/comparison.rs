@@ -2,15 +2,13 @@
 
 use driver::counterexample;
 use driver::counterexample::decisions_until;
-use model::frame::Frame;
+use model::frame::{Frame, Role};
 use model::wire::{Start, ToWorker};
-use model::words::plain;
 use player::Action;
 use scene::playback::counterexample::{is_violation_shown, with_customer};
 use scene::rulebook::home_rule::WRONG_CHOICES;
 use scene::text::comparison;
-use scene::text::labels::args;
-use scene::text::turning_point::{Side, decision};
+use scene::text::turning_point::{Decision, Side, decision};
 use tests::{World, words};
 
 use crate::support::screen::Screen;
@@ -41,7 +39,7 @@ fn one_of_five() -> Vec<[Frame; 2]> {
 fn each_world_tells_its_own_run() {
     let (frames, words) = (one_of_five(), words("en"));
     let lines = |own: &Frame, other: &Frame| -> Vec<String> {
-        comparison::lines(own, other, &words).iter().map(|(_, line)| line.text()).collect()
+        comparison::lines(own, other, &words).iter().map(|line| line.text()).collect()
     };
     let [correct, changed] = frames.last().unwrap();
     assert_eq!(lines(correct, changed)[1..], ["B commits with 3 of 5 copies.", "B tells Cheolsu: “Bought!”"]);
@@ -50,6 +48,10 @@ fn each_world_tells_its_own_run() {
     assert_eq!(lines(changed, correct), lost);
     let broken = comparison::broken(changed, None).unwrap();
     assert_eq!(comparison::kept(correct, changed, broken, &words).unwrap().sentence, "He gets his sword.");
+
+    let mut later = changed.clone();
+    later.servers[1].role = Role::Down;
+    assert_eq!(lines(&later, correct)[2], "B won without Cheolsu’s sword, and no longer leads.");
 
     // The sale is lost before Raft's rule has served him, and until then that side claims nothing.
     let [correct, changed] =
@@ -62,20 +64,17 @@ fn each_world_tells_its_own_run() {
 fn each_side_of_a_comparison_has_made_the_decision_that_it_shows() {
     let words = words("en");
     let mut shown = 0;
-    for Comparison { rule, found, last } in COMPARISONS.iter() {
+    for Comparison { rule, found, last, .. } in COMPARISONS.iter() {
         for (side, rules) in [(Side::Correct, Vec::new()), (Side::Changed, found.start.rules.clone())] {
-            let Some(text) = decision(last, side, &words).and_then(|it| it.line).map(|it| it.text()) else {
+            let Some(point) = &last.turning_point else { continue };
+            // The words that introduce a check claim no decision.
+            let Some(Decision { line, is_introduction: false, .. }) = decision(point, last, side, &words)
+            else {
                 continue;
             };
-            // The words that introduce a check claim no decision.
-            let server = args([("server", plain(last.turning_point.as_ref().expect("a decision").server))]);
-            if ["comparison.skips", "comparison.rule-for"].iter().any(|key| words.fill(key, &server) == text)
-            {
-                continue;
-            }
             shown += 1;
-            let until = last.turning_point.as_ref().expect("a decision").at;
-            let made = decisions_until(&Start { rules, ..found.start.clone() }, until);
+            let text = line.text();
+            let made = decisions_until(&Start { rules, ..found.start.clone() }, point.at);
             assert!(
                 made.iter().any(|it| words.fill(&it.decision, &it.args) == text),
                 "{rule}, {side:?}: {text}"
@@ -88,7 +87,9 @@ fn each_side_of_a_comparison_has_made_the_decision_that_it_shows() {
 #[test]
 fn playback_holds_at_the_decision_until_a_rewind_or_an_action_takes_it_away() {
     let words = words("en");
-    let pinned = |screen: &Screen, side| Some(decision(&screen.frame, side, &words)?.line?.text());
+    let pinned = |Screen { frame, .. }: &Screen, side| {
+        Some(decision(frame.turning_point.as_ref()?, frame, side, &words)?.line.text())
+    };
     let mut screen = opened(tests::rule("votes:many"));
     assert!(screen.player.is_playing() && screen.frame.turning_point.is_none());
     assert!((0..600).any(|_| screen.tick() && pinned(&screen, Side::Changed).is_some()));

@@ -4,14 +4,14 @@ use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
 use crate::clause::Clause;
-use crate::frame::{Frame, MessageKind};
-use crate::ids::{Endpoint, ServerId};
+use crate::frame::{Frame, MessageKind, TurningPoint};
+use crate::ids::Endpoint;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Chain {
     pub clause: Clause,
-    /// The server that made the wrong decision, and the input to which it reacted.
-    pub server: ServerId,
+    /// The wrong decision, and the input to which its server reacted.
+    pub point: TurningPoint,
     pub input: Input,
     /// The wrong decision, the steps that lead on from it, and the outcome. At least two.
     pub stops: Vec<Stop>,

@@ -2,10 +2,11 @@
 
 use std::sync::LazyLock;
 
+use model::chain::Chain;
 use model::frame::Frame;
 use model::lesson::LessonId;
 use model::rules::Rule;
-use model::wire::{Counterexample, Start};
+use model::wire::{Counterexample, FromWorker, Start, ToWorker};
 use player::Action;
 use scene::playback::counterexample::is_violation_shown;
 use scene::rulebook::{Change, SLOTS};
@@ -17,6 +18,8 @@ pub struct Comparison {
     pub found: Counterexample,
     /// The frame at which playback pauses.
     pub last: Frame,
+    /// The stops of "Why?". A mere delay may have none.
+    pub chain: Option<Chain>,
 }
 
 /// Several tests share these searches.
@@ -49,5 +52,10 @@ fn play(rule: Rule) -> Comparison {
         assert!(screen.now_ms < 600_000.0, "{rule} does not end");
         screen.tick();
     }
-    Comparison { rule, found, last: screen.frame }
+
+    let violation = Some((found.clause.promise(), found.at));
+    let FromWorker::Chain(chain) = screen.driver.receive(ToWorker::Chain { violation }) else {
+        panic!("{rule} gets another answer")
+    };
+    Comparison { rule, found, last: screen.frame, chain }
 }

@@ -1,12 +1,16 @@
-//! The last screen of each wrong word's comparison, and the verdict on each typical wrong answer.
+//! The last screen of each wrong word's comparison with the ends of its "Why?", and the verdict on each typical wrong answer.
 
+use model::chain::Chain;
 use model::frame::Frame;
 use model::words::Words;
+use scene::chain::{caption, heading, receipt};
 use scene::rulebook::changes::Changes;
 use scene::text::comparison;
 use scene::text::concepts::Concept;
+use scene::text::explanation::Reason;
+use scene::text::harm::{cause_or_risk, conflicting_values};
 use scene::text::promises::violation;
-use scene::text::turning_point::{Side, decision, risk_alone};
+use scene::text::turning_point::{Side, decision};
 use search::evidence::has_linearizable_history;
 
 use super::{Row, Transcript, in_both_languages};
@@ -26,6 +30,11 @@ fn the_comparisons_are_up_to_date() {
             transcript.text += &format!("{title}\n");
             transcript.text += &in_both_languages(|words| rows(comparison, side, words)).concat();
         }
+        let Some(chain) = &comparison.chain else { continue };
+        for (nth, title) in [(0, "first"), (chain.stops.len() - 1, "last")] {
+            transcript.text += &format!("Why? The {title} stop\n");
+            transcript.text += &in_both_languages(|words| rows_of_stop(chain, nth, words)).concat();
+        }
     }
     transcript.compare("comparisons");
 }
@@ -40,19 +49,49 @@ fn rows(Comparison { found, last: changed, .. }: &Comparison, side: Side, words:
             (comparison::lines(correct, changed, words), kept.map(|it| it.sentence), verdict)
         }
         Side::Changed => {
-            (comparison::lines(changed, correct, words), Some(violation(clause, words).headline), None)
+            let values = conflicting_values(changed, clause, words);
+            (comparison::lines(changed, correct, words), Some(violation(clause, words).headline), values)
         }
     };
 
     let mut rows = Vec::new();
-    let risk = if side == Side::Changed { risk_alone(changed, words) } else { None };
-    if let Some(decided) = decision(changed, side, words).or(risk) {
-        rows.extend(decided.line.map(|line| ("decision", line.text())));
-        rows.extend(decided.check.map(|it| (if it.is_skipped { "skipped" } else { "check" }, it.text())));
+    if let Some(decided) =
+        changed.turning_point.as_ref().and_then(|point| decision(point, changed, side, words))
+    {
+        rows.push(("decision", decided.line.text()));
+        rows.extend(decided.check.iter().map(row_of_check));
     }
-    rows.extend(lines.iter().map(|(_, line)| ("kept", line.text())));
+    rows.extend(lines.iter().map(|line| ("kept", line.text())));
+    if side == Side::Changed {
+        rows.extend(cause_or_risk(&changed.rules, clause, words).map(|text| ("cause", text)));
+    }
     rows.push(("answer", answer.unwrap_or_default()));
     rows.extend(verdict.map(|text| ("", text)));
+    rows
+}
+
+fn row_of_check(check: &Reason) -> Row {
+    (if check.is_skipped { "skipped" } else { "check" }, check.text())
+}
+
+fn rows_of_stop(chain: &Chain, nth: usize, words: &Words) -> Vec<Row> {
+    let heading = heading(chain, nth, words);
+    let mut rows = vec![("heading", heading.sentence), ("", heading.explanation)];
+    let stop = &chain.stops[nth];
+    for (name, side, frame) in
+        [("Raft", Side::Correct, &stop.correct), ("changed", Side::Changed, &stop.wrong)]
+    {
+        let caption = caption(chain, nth, side, words);
+        let receipt = if nth == 0 { None } else { receipt(chain, frame, words) };
+        let Some(receipt) = receipt else {
+            rows.push((name, caption.decision));
+            rows.extend(caption.reasons.iter().map(row_of_check));
+            continue;
+        };
+        rows.push((name, if receipt.stands_alone { receipt.name } else { caption.decision }));
+        rows.extend(receipt.told.into_iter().map(|(text, _)| ("was told", text)));
+        rows.push(("has", receipt.has.join("; ")));
+    }
     rows
 }
 

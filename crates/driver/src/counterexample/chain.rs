@@ -17,7 +17,7 @@ use model::command::{Command, Timed};
 use model::frame::TurningPoint;
 use model::frame::{EventKind, Explanation, Frame, Ground, Line, Step, Stride};
 use model::ids::{Endpoint, ServerId};
-use model::promise::PromiseKind;
+use model::promise::{PromiseId, PromiseKind};
 use model::sort::SortFew;
 use model::sorted::SortedMap;
 use model::time::Time;
@@ -47,42 +47,31 @@ const TELLING: [&[EventKind]; 3] = {
 
 /// `None` if no decision of the run differs from the correct rules.
 pub fn chain(run: &Shrunk) -> Option<Chain> {
-    let Fork { mut wrong, mut correct, stop, events: [event, expected] } = wrong_decision(run)?;
+    let fork = wrong_decision(run)?;
+    let point = fork.turning_point(run.promise)?;
+    let Fork { mut wrong, correct, stop, events: [event, _] } = fork;
     let end = wrong.end;
-    let (server, mut stops) = (server(&event).or(server(&expected))?, vec![stop]);
-    for event_number in telling_steps(wrong.clone(), run, server) {
+
+    let mut stops = vec![stop];
+    for event_number in telling_steps(wrong.clone(), run, point.server) {
         wrong.play_through(event_number);
-        let correct = correct.state_at(wrong.run.sim.now());
-        stops.push(Stop { wrong: wrong.run.frame(Stride::Line, Focus::default()), correct });
+        stops.push(Stop {
+            wrong: wrong.run.frame(Stride::Line, Focus::default()),
+            correct: correct.beside(&wrong),
+        });
     }
     stops.push(Stop { wrong: wrong.state_at(end), correct: correct.state_at(end) });
-    Some(Chain { clause: run.clause()?, server, input: input(&event), stops })
+    Some(Chain { clause: run.clause()?, point, input: input(&event), stops })
 }
 
 /// The first stop of the chain, beside the run that follows the default rules from its start.
 pub(crate) fn turning_point(run: &Shrunk) -> Option<TurningPoint> {
-    let Fork { stop, events: [event, expected], .. } = wrong_decision(run)?;
-    let correct = stop.correct.explanation().cloned();
-    let is_alike = |made: &Explanation| {
-        correct.as_ref().is_some_and(|it| {
-            it.server == made.server
-                && it.decision == made.decision
-                && it.args.get("term") == made.args.get("term")
-        })
-    };
-    let mut of_correct_run =
-        decisions_until(&Start { rules: Vec::new(), ..run.plan.start(Time::ZERO) }, event.at);
-    of_correct_run.retain(is_alike);
-    of_correct_run.dedup();
-
-    Some(TurningPoint {
-        at: event.at,
-        event_number: event.number,
-        server: server(&event).or(server(&expected))?,
-        wrong: stop.wrong.explanation().cloned(),
-        correct,
-        of_correct_run,
-    })
+    let point = wrong_decision(run)?.turning_point(run.promise)?;
+    let made = decisions_until(&Start { rules: Vec::new(), ..run.plan.start(Time::ZERO) }, point.at);
+    let of_correct_run = made
+        .into_iter()
+        .rfind(|made| point.correct.as_ref().is_some_and(|correct| correct.is_same_decision(made)));
+    Some(TurningPoint { of_correct_run, ..point })
 }
 
 /// Every decision of a run, including those that another one of the same event hides from the Raft view.
@@ -120,7 +109,14 @@ impl Replay<'_> {
         while self.run.sim.event_count() < event_number && self.run.next(self.commands, self.end).is_some() {}
     }
 
-    fn state_at(&mut self, at: Time) -> Frame {
+    /// The state at the other run's instant. Commands can share an instant, so it stops before those that the other run
+    /// has yet to execute.
+    fn beside(&self, other: &Replay) -> Frame {
+        let done = other.run.commands_done.max(self.run.commands_done);
+        Replay { commands: &self.commands[..done], ..self.clone() }.state_at(other.run.sim.now())
+    }
+
+    fn state_at(mut self, at: Time) -> Frame {
         while self.run.next(self.commands, at).is_some() {}
         self.run.sim.advance_to(at);
         Frame { step: None, ..self.run.frame(Stride::Raft, Focus::default()) }
@@ -232,6 +228,20 @@ impl<'a> Fork<'a> {
             return fork;
         }
         self
+    }
+
+    fn turning_point(&self, promise: PromiseId) -> Option<TurningPoint> {
+        let [event, expected] = &self.events;
+        let correct = self.stop.correct.explanation();
+        Some(TurningPoint {
+            at: event.at,
+            event_number: event.number,
+            server: server(event).or(server(expected))?,
+            promise,
+            wrong: self.stop.wrong.explanation().cloned(),
+            correct: correct.cloned(),
+            of_correct_run: correct.cloned(),
+        })
     }
 
     fn has_same_input(&self) -> bool {

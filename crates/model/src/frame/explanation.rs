@@ -22,6 +22,15 @@ pub struct Explanation {
     pub section: Option<Section>,
 }
 
+impl Explanation {
+    /// Whether a server has decided the same about the same thing, for whatever reasons.
+    pub fn is_same_decision(&self, other: &Explanation) -> bool {
+        const SUBJECTS: [&str; 5] = ["term", "peer", "entry", "last", "number"];
+        (self.server, &self.decision) == (other.server, &other.decision)
+            && SUBJECTS.iter().all(|name| self.args.get(*name) == other.args.get(*name))
+    }
+}
+
 /// One reason for a decision.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Ground {

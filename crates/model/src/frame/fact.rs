@@ -66,8 +66,6 @@ pub enum Fact {
 
     Crashes { servers: Vec<ServerId>, has_led: bool },
     Restarts { server: ServerId, log: RecoveredLog },
-    /// A server that has voted, but has no entries yet, restarts. Under a wrong rule, it does not remember that vote.
-    RestartsAfterVote { server: ServerId, remembers: bool },
     /// The smaller of two groups.
     CutOff { servers: Vec<ServerId> },
     /// Followers get entries that are committed already.

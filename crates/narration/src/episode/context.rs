@@ -25,6 +25,8 @@ impl Episodes {
             Fact::Commits { .. } if !self.is_free_play() => self.as_commit(sim, fact),
             Fact::Tells { client, number, .. } if self.tells_outcome(client, number) => None,
             Fact::Event(_) if self.is_free_play() => reads::stale_read(sim, event).or(Some(fact)),
+            Fact::Event(_) if self.is_counterexample() => reads::contradicted_read(sim, event).or(Some(fact)),
+            Fact::Wins { of: 1, .. } if self.is_counterexample() => None,
             Fact::PreVote { .. }
                 if self.lines_since_question().any(|line| {
                     is_election(&line.fact) || matches!(line.fact, Fact::TimeOutTogether { .. })

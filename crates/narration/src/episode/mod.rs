@@ -12,7 +12,6 @@
 //! 4. `accounts.rs`: a change of an account that no line explains gets a line instead of the fact. Of the stages 5 to 7,
 //!    only `own_story.rs` and the limit apply to it.
 //! 5. `context.rs` drops what adds nothing to the earlier lines, and `own_story.rs` what is only a lesson's background.
-//!    `counterexample.rs` rewords or drops what would mislead in a comparison.
 //! 6. `is_listed` asks `ranking.rs` in free play. Otherwise it decides on some copies, timers and refused votes itself,
 //!    and asks `kinds.rs` about the rest.
 //! 7. `lines.rs` counts or drops a repetition, folds equal lines, and limits a long list.
@@ -28,7 +27,6 @@
 
 mod accounts;
 mod context;
-mod counterexample;
 mod extensions;
 mod kinds;
 mod lines;
@@ -76,8 +74,6 @@ pub struct Episodes {
     by_timer: bool,
     /// The servers whose timers the user has made fire, until the next election starts.
     timed_out: Vec<ServerId>,
-    /// The servers that have granted a vote.
-    voters: Vec<ServerId>,
     /// The value that was read since the press.
     read: Option<ReadResult>,
     /// Whether so many customers have ordered at once that single orders are not told.
@@ -139,6 +135,10 @@ impl Episodes {
         self.subject.is_none()
     }
 
+    fn is_counterexample(&self) -> bool {
+        self.subject.is_some_and(|subject| subject.lesson.is_none())
+    }
+
     /// Whether the current episode has a line for this event.
     pub fn tells(&self, event_number: u64) -> bool {
         self.episode.lines.iter().any(|line| line.event_number == event_number)
@@ -166,10 +166,7 @@ impl Episodes {
         };
         match (line, press, fact) {
             (Some(line), Some(origin), Some(fact)) => {
-                let mut fact = self.as_press(sim, event, fact, line.kind);
-                if self.is_counterexample() {
-                    fact = self.in_counterexample(sim, event, fact.clone()).unwrap_or(fact);
-                }
+                let fact = self.as_press(sim, event, fact, line.kind);
                 self.add(sim, EpisodeLine { origin, ..self.line_of(sim, event, fact, line) });
             }
             (Some(line), None, fact) => self.tell(sim, ledger, event, fact, line),
@@ -198,9 +195,6 @@ impl Episodes {
                 }
                 &Detail::Noted { server, note: Note::CountsVote { from, is_pre_vote: false, .. } } => {
                     self.episode.votes.push((server, from))
-                }
-                &Detail::Noted { server, note: Note::Votes { .. } } if !self.voters.contains(&server) => {
-                    self.voters.push(server)
                 }
                 &Detail::Learned { client, number, answer, from: Some(_), .. }
                     if answer != Answer::Accepted =>
@@ -264,10 +258,7 @@ impl Episodes {
         let reason = difference.as_ref().and_then(|it| self.reason_for(it, sim, event, fact.as_ref()));
         let fact = fact.and_then(|fact| self.in_context(sim, event, fact));
         let reason = reason.and_then(|reason| self.in_own_story(sim, reason));
-        let mut fact = fact.and_then(|fact| self.in_own_story(sim, fact));
-        if self.is_counterexample() {
-            fact = fact.and_then(|fact| self.in_counterexample(sim, event, fact));
-        }
+        let fact = fact.and_then(|fact| self.in_own_story(sim, fact));
         if let Some(reason) = reason {
             let orders = difference.and_then(|it| self.orders_of_reason(&it, event, &reason));
             let line = self.line_of(sim, event, reason, line);

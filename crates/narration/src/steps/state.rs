@@ -110,7 +110,6 @@ pub(crate) fn is_true(sim: &Sim, fact: &Fact) -> bool {
         | Fact::SaleLost { .. }
         | Fact::Crashes { .. }
         | Fact::Restarts { .. }
-        | Fact::RestartsAfterVote { .. }
         | Fact::CutOff { .. }
         | Fact::CatchesUp { .. }
         | Fact::Deletes { .. }

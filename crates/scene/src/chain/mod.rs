@@ -1,5 +1,5 @@
-//! The words and pictures of a counterexample's stops. They come from the frames of the run, so no rule has
-//! texts of its own.
+//! The words and pictures of a counterexample's stops. They come from the frames of the run, except for the
+//! sentence that tells the way to the harm.
 
 mod receipt;
 
@@ -15,15 +15,17 @@ use crate::ring_and_logs::{self, Focus, Viewport};
 use crate::selection::message::rpc_name;
 use crate::text::Wording;
 use crate::text::explanation::{RuleLine, pins, rule_line};
+use crate::text::harm::certain_cause;
 use crate::text::headline::{headline, of_line};
 use crate::text::labels::{self, args};
 use crate::text::promises::violation;
+use crate::text::turning_point::{Decision, Side, decision};
 pub use receipt::{Receipt, receipt};
 
 /// The short name of a stop, for its button.
 pub fn label(chain: &Chain, nth: usize, words: &Words) -> String {
     match &chain.stops[nth].wrong.step {
-        _ if nth == 0 => words.fill("chain.decision", &args([("server", plain(chain.server))])),
+        _ if nth == 0 => words.fill("chain.decision", &args([("server", plain(chain.point.server))])),
         None => violation(chain.clause, words).headline,
         Some(step) => match &step.explanation {
             Some(explanation) => words.fill(&explanation.decision, &explanation.args),
@@ -37,12 +39,13 @@ pub fn label(chain: &Chain, nth: usize, words: &Words) -> String {
 /// The heading of a stop, and the line below it.
 pub fn heading(chain: &Chain, nth: usize, words: &Words) -> Wording {
     let Stop { wrong: frame, correct } = &chain.stops[nth];
-    let server = ("server", plain(chain.server));
+    let server = ("server", plain(chain.point.server));
     let (title, lead) = if nth == 0 {
         (words.fill("chain.heading", &args([server])), Some(input(chain, words)))
     } else if nth + 1 == chain.stops.len() {
         let text = violation(chain.clause, words);
-        return Wording { sentence: text.headline, explanation: text.detail };
+        let cause = certain_cause(&frame.rules, chain.clause, words);
+        return Wording { sentence: text.headline, explanation: cause.map_or(text.detail, str::to_string) };
     } else {
         let ms = frame.at.since(chain.stops[0].wrong.at).ms();
         let seconds = ("seconds", plain(format!("{}.{}", ms / 1_000, ms % 1_000 / 100)));
@@ -58,7 +61,7 @@ pub fn heading(chain: &Chain, nth: usize, words: &Words) -> Wording {
 }
 
 fn input(chain: &Chain, words: &Words) -> String {
-    let mut values = args([("server", plain(chain.server))]);
+    let mut values = args([("server", plain(chain.point.server))]);
     if let Input::Message { kind, from } = chain.input {
         let (kind, from) = (rpc_name(kind, true, words), labels::place(from, words));
         values.extend(args([("kind", plain(kind)), ("from", plain(from))]));
@@ -88,12 +91,16 @@ fn letters(servers: &[ServerId], separator: &str) -> String {
 }
 
 /// The sentence below one side's picture, with its reasons.
-pub fn caption(chain: &Chain, nth: usize, frame: &Frame, words: &Words) -> RuleLine {
+pub fn caption(chain: &Chain, nth: usize, side: Side, words: &Words) -> RuleLine {
+    let stop = &chain.stops[nth];
+    let frame = if side == Side::Changed { &stop.wrong } else { &stop.correct };
     if nth == 0
-        && let Some(line) = differing_check(chain, frame, words)
+        && let Some(Decision { line, check, .. }) = decision(&chain.point, &stop.wrong, side, words)
     {
-        return line;
+        let source = rule_line(frame, words).and_then(|line| line.source);
+        return RuleLine { decision: line.text(), source, reasons: Vec::from_iter(check) };
     }
+
     let wording = match rule_line(frame, words) {
         // The Story view's words for a reply may praise the shop, although the reply is the trouble here.
         Some(_)
@@ -103,33 +110,14 @@ pub fn caption(chain: &Chain, nth: usize, frame: &Frame, words: &Words) -> RuleL
         }
         Some(line) => return line,
         None if nth == 0 => {
-            Wording::alone(words.fill("chain.nothing", &args([("server", plain(chain.server))])))
+            Wording::alone(words.fill("chain.nothing", &args([("server", plain(chain.point.server))])))
         }
-        None if nth + 1 == chain.stops.len() && frame.rules == chain.stops[0].wrong.rules => {
+        None if nth + 1 == chain.stops.len() && side == Side::Changed => {
             Wording::alone(violation(chain.clause, words).headline)
         }
         None => headline(frame, words).unwrap_or_default(),
     };
     RuleLine::plain(wording.sentence, wording.explanation)
-}
-
-/// If both sides' decisions read alike, the check that one of them skips is what tells them apart.
-fn differing_check(chain: &Chain, frame: &Frame, words: &Words) -> Option<RuleLine> {
-    let first = &chain.stops[0];
-    let wrong = rule_line(&first.wrong, words)?;
-    let correct = rule_line(&first.correct, words)?;
-    if wrong.decision != correct.decision {
-        return None;
-    }
-    let skipped = wrong.reasons.into_iter().find(|reason| reason.is_skipped)?;
-    if frame.rules != first.wrong.rules {
-        return Some(RuleLine {
-            source: correct.source,
-            ..RuleLine::plain(skipped.text(), correct.decision)
-        });
-    }
-    let decision = words.fill("comparison.skips", &args([("server", plain(chain.server))]));
-    Some(RuleLine { decision, source: wrong.source, reasons: vec![skipped] })
 }
 
 /// One side of a stop as an inline `<svg>` element of this size in pixels.
@@ -149,7 +137,7 @@ pub fn picture(
     }
     // Both sides were the same until the decision, so another server's vote may itself come from the wrong rule.
     if nth == 0 {
-        let decider = Endpoint::Server(chain.server);
+        let decider = Endpoint::Server(chain.point.server);
         frame.packets.retain(|packet| packet.kind != MessageKind::VoteAnswer || packet.from == decider);
     }
     ring_and_logs::picture(&frame, viewport, Focus { is_explained: true, ..Focus::default() }, words)
@@ -166,11 +154,12 @@ fn concerns_pre_vote(stop: &Stop) -> bool {
     })
 }
 
-/// Both sides show the same panel: the ring if the counterexample is only about elections, and otherwise the
-/// logs.
+/// Both sides show the same panel: the ring if the counterexample is only about elections or has one server,
+/// and otherwise the logs.
 fn panels(chain: &Chain, nth: usize) -> Panels {
     let Stop { wrong, correct } = &chain.stops[nth];
     let ring = chain.clause.promise() == PromiseId::OneLeaderPerTerm
+        || wrong.servers.len() == 1
         || wrong.servers.iter().chain(&correct.servers).all(|server| server.last_index == 0);
     let caches = pins(wrong).chain(pins(correct)).any(|pin| matches!(pin, Pin::CacheRow { .. }));
     Panels { ring, logs: !ring, caches, figure: None }

@@ -6,7 +6,7 @@ use model::ids::{Endpoint, ServerId};
 use model::rules::TermRule;
 use model::time::Span;
 
-use super::layout::Layout;
+use super::layout::{Form, Layout};
 use super::speech::{Speech, disputed_balance};
 use crate::graphics::geometry::Point;
 use crate::graphics::tile::Tile;
@@ -114,7 +114,9 @@ impl ServerShape {
         let at = layout.at(Endpoint::Server(server.id))?;
         let is_comparison = layout.form.is_comparison();
         let is_lesson = !is_outside_lesson(frame);
-        let balance = if is_running(server) { disputed_balance(frame, server, is_comparison) } else { None };
+        // On a phone, a comparison's verdict has the balances, because they would overprint in its ring.
+        let has_tag = is_running(server) && layout.form != Form::SmallSide;
+        let balance = if has_tag { disputed_balance(frame, server, is_comparison) } else { None };
 
         Some(ServerShape {
             face: Face::Eyes(gaze(server, layout)),

@@ -27,8 +27,11 @@ pub enum Speech {
 /// Of several customers, it is the first on whom diverged servers disagree. `None` in a comparison if the customer's own
 /// account shows the violation.
 pub(super) fn disputed_balance(frame: &Frame, server: &frame::Server, is_comparison: bool) -> Option<i64> {
-    let is_divergence =
-        |promise: &Promise| promise.name == PromiseId::SameOrder && promise.verdict == Verdict::Broken;
+    let is_divergence = |promise: &Promise| {
+        let is_about_copies = promise.name == PromiseId::SameOrder
+            || (is_comparison && promise.name == PromiseId::SameAccounts);
+        is_about_copies && promise.verdict == Verdict::Broken
+    };
     let have_diverged = frame.promises.iter().any(is_divergence);
     let is_shown_elsewhere = frame.clients.iter().any(|client| client.account.has_violation);
     if is_comparison && is_shown_elsewhere || frame.clients.len() > 1 && !(have_diverged && is_comparison) {

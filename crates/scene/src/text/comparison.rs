@@ -2,12 +2,11 @@
 //! a takeaway.
 
 use model::clause::Clause;
-use model::frame::{Answer, Client, EpisodeLine, EventKind, Fact, Frame, Verdict};
-use model::ids::ClientId;
+use model::frame::{Answer, Client, EpisodeLine, Fact, Frame, Role, Verdict};
+use model::ids::{ClientId, ServerId};
 use model::promise::PromiseId;
 use model::rules::Rules;
 use model::shop::Item;
-use model::time::Time;
 use model::wire::Counterexample;
 use model::words::{Args, Words, word};
 
@@ -28,58 +27,67 @@ pub fn customer(changed: &Frame) -> Vec<ClientId> {
     Vec::from_iter(harmed.or_else(active).or(changed.clients.first()).map(|client| client.id))
 }
 
-/// The lines of one run, oldest first, each with its time. The turning point replaces those before it, but a free
-/// row tells the fault that has led there.
-pub fn lines(own: &Frame, other: &Frame, words: &Words) -> Vec<(Time, LineView)> {
+/// The lines of one run, oldest first. Those before the turning point, and those that both runs have, give way first.
+pub fn lines(own: &Frame, other: &Frame, words: &Words) -> Vec<LineView> {
     let since = own.turning_point.as_ref().or(other.turning_point.as_ref()).map(|point| point.at);
-    let all = |frame: &Frame| -> Vec<(Time, LineView)> {
-        let times = frame.episode.iter().flat_map(|episode| &episode.lines).map(|line| line.at);
-        times
-            .zip(EpisodeView::of(frame, words).unwrap_or_default().lines)
-            .filter(|(at, _)| Some(*at) >= since)
-            .collect()
+    let is_special = |line: &EpisodeLine, frame: &Frame| {
+        Some(line.at) >= since && !told(frame).iter().any(|theirs| is_same(line, theirs))
     };
-    let mut lines = all(own);
-    let theirs = all(other);
-    let has =
-        |lines: &[(Time, LineView)], line: &LineView| lines.iter().any(|(_, it)| it.text() == line.text());
-    // Where only the other run has moved on, this one says what it is doing instead.
-    let is_silent = lines.iter().all(|(_, line)| has(&theirs, line));
-    if is_silent && theirs.iter().any(|(_, line)| !has(&lines, line)) {
-        let since = theirs.last().map_or(own.at, |(at, _)| *at);
-        let doing = state(own, words);
-        lines.extend(doing.filter(|it| !has(&lines, it)).map(|it| (since, it)));
+    let views = EpisodeView::of(own, words).unwrap_or_default().lines;
+    let mut lines = Vec::new();
+    for (line, view) in told(own).iter().zip(views) {
+        let view = own_words(line, own).map_or(view, |key| LineView::reworded(line, key, words));
+        lines.push((view, is_special(line, other)));
     }
+
+    // Where only the other run has moved on, this one says what it is doing instead.
+    let is_silent = lines.iter().all(|(_, is_special)| !is_special);
+    if is_silent
+        && let Some(news) = told(other).iter().rfind(|line| is_special(line, own))
+        && let Some(doing) = state(own, words)
+    {
+        lines.push((LineView { at: news.at, ..doing }, true));
+    }
+
     while lines.len() > LINES_MAX {
         // The newest line stays, because the picture shows it.
-        let shared = lines[..lines.len() - 1].iter().position(|(_, line)| has(&theirs, line));
-        lines.remove(shared.unwrap_or(0));
+        let ordinary = lines[..lines.len() - 1].iter().position(|(_, is_special)| !is_special);
+        lines.remove(ordinary.unwrap_or(0));
     }
-
-    let mut causes = earlier_causes(own, since, words);
-    causes.truncate(LINES_MAX - lines.len());
-    causes.sort_by_key(|(_, line)| line.event_number);
-    causes.extend(lines);
-    causes
+    lines.into_iter().map(|(view, _)| view).collect()
 }
 
-/// The lines before the turning point that have led there, the most telling first: the last crash, restart or cut, the
-/// election that followed a fault, and the last repeated request. A counterexample is shrunk, so it needs each fault.
-fn earlier_causes(frame: &Frame, since: Option<Time>, words: &Words) -> Vec<(Time, LineView)> {
-    use EventKind::*;
-    let views = EpisodeView::of(frame, words).unwrap_or_default().lines;
-    let all = frame.episode.iter().flat_map(|episode| &episode.lines).zip(views);
-    let earlier: Vec<(&EpisodeLine, LineView)> = all.filter(|(line, _)| Some(line.at) < since).collect();
+fn told(frame: &Frame) -> &[EpisodeLine] {
+    frame.episode.as_ref().map_or(&[], |episode| &episode.lines)
+}
 
-    let is_fault = |line: &EpisodeLine| {
-        matches!(line.kind, Crash | Restart | Recovers | Partition | Cut | PauseServer | Damage | ClockRate)
+/// Whether lines of two runs tell the same, apart from its time and its position in the log.
+fn is_same(one: &EpisodeLine, other: &EpisodeLine) -> bool {
+    let is_same_fact = match (&one.fact, &other.fact) {
+        (Fact::Event(one), Fact::Event(other)) => (one.kind, &one.args) == (other.kind, &other.args),
+        (
+            Fact::Commits { leader, have, is_saved, .. },
+            Fact::Commits { leader: other_leader, have: other_have, is_saved: is_other_saved, .. },
+        ) => (leader, have, is_saved) == (other_leader, other_have, is_other_saved),
+        (one, other) => one == other,
     };
-    let fault = earlier.iter().rfind(|(line, _)| is_fault(line));
-    let election =
-        earlier.iter().skip_while(|(line, _)| !is_fault(line)).filter(|(line, _)| line.kind == Leads).last();
-    let repetition =
-        earlier.iter().rfind(|(line, _)| matches!(line.kind, Retry | TriesAgain | Duplicate | Release));
-    [fault, election, repetition].into_iter().flatten().map(|(line, view)| (line.at, view.clone())).collect()
+    is_same_fact && one.orders == other.orders
+}
+
+/// The text key of a line whose usual words would mislead here. Side by side, a difference in words reads as the
+/// difference between the rules, and good news as a sign that the wrong rule works.
+fn own_words(line: &EpisodeLine, frame: &Frame) -> Option<&'static str> {
+    let is_wrong = !frame.rules.are_correct();
+    let leads = |id: ServerId| frame.server(id).is_some_and(|server| server.role == Role::Leader);
+    match line.fact {
+        Fact::Commits { is_safe: true, named: None, .. } => Some("fact.commits"),
+        Fact::Commits { is_safe: true, .. } => Some("fact.commits-named"),
+        Fact::FindsInCache { .. } if is_wrong => Some("fact.answers-retry"),
+        Fact::Tells { is_cached: true, .. } if is_wrong => Some("fact.tells"),
+        Fact::Wins { leader, .. } if !leads(leader) => Some("comparison.won"),
+        Fact::SaleLost { winner: Some(winner), .. } if !leads(winner) => Some("comparison.won-without-sale"),
+        _ => None,
+    }
 }
 
 /// A line about the present that lasts long enough to be read, unlike the headline of a step.
@@ -149,8 +157,7 @@ pub fn kept(correct: &Frame, changed: &Frame, clause: Clause, words: &Words) -> 
 
 fn has_sold_since_decision(correct: &Frame, changed: &Frame) -> bool {
     let since = changed.turning_point.as_ref().map(|point| point.at);
-    let mut lines = correct.episode.iter().flat_map(|episode| &episode.lines);
-    lines.any(|line| {
+    told(correct).iter().any(|line| {
         let is_sale =
             matches!(line.fact, Fact::Commits { .. } | Fact::Tells { .. } | Fact::AccountChanges { .. });
         is_sale && Some(line.at) >= since

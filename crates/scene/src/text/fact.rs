@@ -68,7 +68,6 @@ pub(super) fn text_name(fact: &Fact) -> &'static str {
         Fact::SaleLost { newer_leader: Some(_), .. } => "leader-lacks-sale",
         Fact::Crashes { ref servers, has_led: true } if servers.len() == 1 => "leader-crashes",
         Fact::Wins { counts_duplicates: true, .. } => "wins-by-own-count",
-        Fact::RestartsAfterVote { remembers: false, .. } => "forgets-vote",
         Fact::Restarts { log: RecoveredLog::Cut, .. } => "restarts-cut",
         Fact::Restarts { log: RecoveredLog::Empty, .. } => "restarts-empty",
         Fact::FollowersApply { saves_reply: false, .. } => "followers-save-nothing",
@@ -211,7 +210,6 @@ pub(super) fn values(fact: &Fact, letter: fn(ServerId) -> String, words: &Words)
         | Fact::Heartbeats { leader }
         | Fact::Alone { leader } => args([at(leader)]),
         Fact::Restarts { server, .. }
-        | Fact::RestartsAfterVote { server, .. }
         | Fact::ArrivesLate { server }
         | Fact::PreVote { server }
         | Fact::CannotCampaign { server, .. }

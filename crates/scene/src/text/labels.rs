@@ -3,7 +3,6 @@
 
 use model::frame::{Answer, Entry, EntryKind, Frame, Packet, Progress, Request, Role, SavedAnswer, Server};
 use model::ids::{Endpoint, ServerId};
-use model::rules::Rule;
 use model::time::Time;
 use model::words::{Args, Words, plain, word};
 
@@ -209,10 +208,4 @@ pub(crate) fn reply_name(answer: Answer, kind: Option<EntryKind>) -> &'static st
         (Answer::Unknown, _) => "unknown",
         _ => "refused",
     }
-}
-
-/// The harm that a wrong rule can cause, in one sentence. `None` for user code.
-pub fn rule_effect(rule: Rule, words: &Words) -> Option<&str> {
-    let of_word = words.get(&format!("effect.{}.{}", rule.pattern(), rule.value()));
-    of_word.or_else(|| words.get(&format!("bug.{}.what", rule.value())))
 }

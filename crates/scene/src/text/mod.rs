@@ -8,6 +8,7 @@ pub mod description;
 pub mod episode;
 pub mod explanation;
 pub(crate) mod fact;
+pub mod harm;
 pub mod headline;
 pub mod labels;
 pub(crate) mod log_marks;

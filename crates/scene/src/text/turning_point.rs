@@ -1,15 +1,13 @@
-//! Says what each side of a comparison has decided at the wrong decision, in the words of the Raft view.
-//!
-//! That decision, the *turning point*, is the first stop of the chain. The chain forks at the blamed event, whereas the
-//! left side is correct from the start. So the left side shows a decision only if its own run has made it.
+//! Says what each side has decided at the wrong decision, the *turning point*, in the words of the Raft view. A comparison
+//! and the first stop of "Why?" both show this.
 
-use model::frame::{Explanation, Frame};
-use model::rules::Rules;
+use model::frame::{Frame, TurningPoint};
+use model::promise::PromiseKind;
 use model::words::{Words, plain};
 
 use super::episode::LineView;
 use super::explanation::{Reason, reason};
-use super::labels::{args, rule_effect};
+use super::labels::args;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Side {
@@ -20,57 +18,48 @@ pub enum Side {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Decision {
     /// The decision or, if this side has decided nothing that tells it apart, the words that introduce the check.
-    pub line: Option<LineView>,
-    /// The check that the changed rule skips. Without one, the changed rule's risk, and the correct side's main reason.
+    pub line: LineView,
+    /// Whether the line only introduces the check.
+    pub is_introduction: bool,
+    /// The check that the changed rule skips. Without one, the main reason for the decision.
     pub check: Option<Reason>,
 }
 
-/// `changed` is the frame of the run under the changed rules. `None` before the turning point, and if this side has
-/// nothing to say.
-pub fn decision(changed: &Frame, side: Side, words: &Words) -> Option<Decision> {
-    let point = changed.turning_point.as_ref()?;
-    let text = |explanation: &Explanation| words.fill(&explanation.decision, &explanation.args);
-    let expected = point.correct.as_ref().map(text);
-    let made = match side {
-        Side::Correct => point.of_correct_run.iter().rfind(|made| Some(text(made)) == expected),
-        Side::Changed => point.wrong.as_ref(),
-    };
-
+/// `changed` is a frame of the run under the changed rules. `None` if this side has nothing to say.
+pub fn decision(point: &TurningPoint, changed: &Frame, side: Side, words: &Words) -> Option<Decision> {
     let skipped = point.wrong.as_ref().and_then(|wrong| {
         let ground = wrong.grounds.iter().find(|ground| ground.is_skipped)?;
         Some(Reason { is_skipped: side == Side::Changed, ..reason(ground, &wrong.args, words) })
     });
-
+    let made = match side {
+        Side::Correct => &point.of_correct_run,
+        Side::Changed => &point.wrong,
+    };
+    let is_alike = match (&point.wrong, &point.correct) {
+        (Some(wrong), Some(correct)) => wrong.is_same_decision(correct),
+        _ => false,
+    };
     // The only server's picture has no log of which a decision could speak.
-    let reads_alike = point.wrong.as_ref().map(text) == expected;
-    let told = if reads_alike || changed.servers.len() == 1 { None } else { made };
-    let line = match (told, &skipped, side) {
-        (Some(told), ..) => Some(LineView::of_decision(&told.decision, &told.args, changed, words)),
-        (None, Some(_), side) => {
-            let key = if side == Side::Changed { "comparison.skips" } else { "comparison.rule-for" };
-            Some(LineView::of_decision(key, &args([("server", plain(point.server))]), changed, words))
-        }
-        (None, None, _) => None,
+    let is_telling = !is_alike && changed.servers.len() > 1;
+
+    let (Some(made), true) = (made, is_telling) else {
+        let key = if side == Side::Changed { "comparison.skips" } else { "comparison.rule-for" };
+        let line = LineView::of_decision(key, &args([("server", plain(point.server))]), changed, words);
+        return skipped.is_some().then_some(Decision { line, is_introduction: true, check: skipped });
     };
 
-    let main_reason = || Some(reason(told?.grounds.first()?, &told?.args, words));
-    let check = match side {
-        Side::Correct => skipped.or_else(main_reason),
-        Side::Changed => skipped.or_else(|| risk(&changed.rules, words)).or_else(main_reason),
+    let main_reason = if side == Side::Correct || changed.rules.written.is_some() {
+        made.grounds.first()
+    } else if point.promise.kind() == PromiseKind::Safety {
+        // Without a skipped check, the decision rests on an earlier mistake, which its reasons do not mention.
+        None
+    } else {
+        // The last reason says what the server is still waiting for.
+        made.grounds.last()
     };
-    (line.is_some() || check.is_some()).then_some(Decision { line, check })
-}
-
-/// The changed side's words once a promise is broken, if no single decision is to blame, as for a delay.
-pub fn risk_alone(changed: &Frame, words: &Words) -> Option<Decision> {
-    Some(Decision { line: None, check: Some(risk(&changed.rules, words)?) })
-}
-
-/// The risk of the only wrong rule, as a sentence. `None` for user code, which has none.
-fn risk(rules: &Rules, words: &Words) -> Option<Reason> {
-    let mut mistakes = rules.non_default();
-    mistakes.retain(|rule| !rule.is_variant());
-    let [rule] = mistakes[..] else { return None };
-    let effect = rule_effect(rule, words)?;
-    Some(Reason::plain(words.fill("comparison.risk", &args([("effect", plain(effect))]))))
+    Some(Decision {
+        line: LineView::of_decision(&made.decision, &made.args, changed, words),
+        is_introduction: false,
+        check: skipped.or(main_reason.map(|ground| reason(ground, &made.args, words))),
+    })
 }

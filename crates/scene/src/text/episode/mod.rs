@@ -12,7 +12,7 @@ use model::words::{Args, Words, plain};
 
 use super::description::Detail;
 use super::explanation::{Reason, Source, reason, reasons_of_fact, source};
-use super::fact::{with_letters, wording};
+use super::fact::{values, with_letters, wording};
 use super::labels::args;
 use crate::graphics::shape::term_class;
 pub use trimming::Prominence;
@@ -61,6 +61,12 @@ impl LineView {
             at: frame.at,
             parts: parts(&wording(fact, marked, words).sentence, &chips(frame)),
         }
+    }
+
+    /// A line of an episode in other words than its usual ones.
+    pub(super) fn reworded(line: &EpisodeLine, key: &str, words: &Words) -> LineView {
+        let text = words.fill(key, &values(&line.fact, marked, words));
+        LineView { event_number: line.event_number, at: line.at, parts: parts(&text, &line.chips) }
     }
 
     /// The badges are plain, because each run of a comparison has its own roles.
