@@ -92,8 +92,8 @@ fn a_wrong_vote_leads_to_a_leader_that_overwrites_the_confirmed_purchase() {
 #[test]
 fn sides_that_do_the_same_are_told_apart_by_the_check_and_by_who_still_waits() {
     let (chain, words) = (chain_of("queue:answer-on-enqueue"), words("en"));
-    let correct = caption(&chain, 0, Side::Correct, &words).plain_lines();
-    assert_eq!(correct, ["Rule for A:", "It may reply “bought” only after the commit."]);
+    let correct = caption(&chain, 0, Side::Correct, &words).decision;
+    assert_eq!(correct, "Rule for A: It may reply “bought” only after the commit.");
     assert_eq!(caption(&chain, 0, Side::Changed, &words).decision, "A skips this check:");
     let receipt = receipt(&chain, &chain.stops.last().unwrap().correct, &words).unwrap();
     assert_eq!(receipt.told, [("1 × Legendary Sword (#1): no reply yet".to_string(), false)]);

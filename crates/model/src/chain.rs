@@ -11,7 +11,7 @@ use crate::ids::Endpoint;
 pub struct Chain {
     pub clause: Clause,
     /// The wrong decision, and the input to which its server reacted.
-    pub point: TurningPoint,
+    pub point: Box<TurningPoint>,
     pub input: Input,
     /// The wrong decision, the steps that lead on from it, and the outcome. At least two.
     pub stops: Vec<Stop>,

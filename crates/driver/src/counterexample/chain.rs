@@ -61,16 +61,17 @@ pub fn chain(run: &Shrunk) -> Option<Chain> {
         });
     }
     stops.push(Stop { wrong: wrong.state_at(end), correct: correct.state_at(end) });
-    Some(Chain { clause: run.clause()?, point, input: input(&event), stops })
+    Some(Chain { clause: run.clause()?, point: Box::new(point), input: input(&event), stops })
 }
 
 /// The first stop of the chain, beside the run that follows the default rules from its start.
 pub(crate) fn turning_point(run: &Shrunk) -> Option<TurningPoint> {
     let point = wrong_decision(run)?.turning_point(run.promise)?;
     let made = decisions_until(&Start { rules: Vec::new(), ..run.plan.start(Time::ZERO) }, point.at);
-    let of_correct_run = made
-        .into_iter()
-        .rfind(|made| point.correct.as_ref().is_some_and(|correct| correct.is_same_decision(made)));
+    let of_correct_run = point.correct.as_ref().and_then(|correct| {
+        let term = correct.args.get("term");
+        made.into_iter().rfind(|made| made.is_same_decision(correct) && made.args.get("term") == term)
+    });
     Some(TurningPoint { of_correct_run, ..point })
 }
 

@@ -23,9 +23,9 @@ pub struct Explanation {
 }
 
 impl Explanation {
-    /// Whether a server has decided the same about the same thing, for whatever reasons.
+    /// Whether a server has decided the same about the same thing, for whatever reasons and in whatever term.
     pub fn is_same_decision(&self, other: &Explanation) -> bool {
-        const SUBJECTS: [&str; 5] = ["term", "peer", "entry", "last", "number"];
+        const SUBJECTS: [&str; 4] = ["peer", "entry", "last", "number"];
         (self.server, &self.decision) == (other.server, &other.decision)
             && SUBJECTS.iter().all(|name| self.args.get(*name) == other.args.get(*name))
     }

@@ -95,10 +95,9 @@ pub fn caption(chain: &Chain, nth: usize, side: Side, words: &Words) -> RuleLine
     let stop = &chain.stops[nth];
     let frame = if side == Side::Changed { &stop.wrong } else { &stop.correct };
     if nth == 0
-        && let Some(Decision { line, check, .. }) = decision(&chain.point, &stop.wrong, side, words)
+        && let Some(decided) = decision(&chain.point, &stop.wrong, side, words)
     {
-        let source = rule_line(frame, words).and_then(|line| line.source);
-        return RuleLine { decision: line.text(), source, reasons: Vec::from_iter(check) };
+        return caption_of_decision(decided, frame, words);
     }
 
     let wording = match rule_line(frame, words) {
@@ -118,6 +117,24 @@ pub fn caption(chain: &Chain, nth: usize, side: Side, words: &Words) -> RuleLine
         None => headline(frame, words).unwrap_or_default(),
     };
     RuleLine::plain(wording.sentence, wording.explanation)
+}
+
+fn caption_of_decision(
+    Decision { line, is_introduction, check }: Decision,
+    frame: &Frame,
+    words: &Words,
+) -> RuleLine {
+    match check {
+        // A phone hides the correct side's reasons, which would leave only the introduction.
+        Some(check) if is_introduction && !check.is_skipped => {
+            RuleLine::plain(format!("{} {}", line.text(), check.text()), String::new())
+        }
+        _ => {
+            let source =
+                if is_introduction { None } else { rule_line(frame, words).and_then(|it| it.source) };
+            RuleLine { decision: line.text(), source, reasons: Vec::from_iter(check) }
+        }
+    }
 }
 
 /// One side of a stop as an inline `<svg>` element of this size in pixels.
