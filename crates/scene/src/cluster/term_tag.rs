@@ -37,8 +37,10 @@ pub(crate) fn distance(server: &ServerShape) -> f64 {
 }
 
 /// Keeps the server's tag only if it covers nothing. Otherwise a leader shows its term in place of its eyes.
-pub(crate) fn fitted(server: ServerShape, frame: &Frame, layout: &Layout) -> ServerShape {
-    if server.shown_term.is_none() || has_room(&server, frame, layout) {
+pub(crate) fn fitted(server: ServerShape, frame: &Frame, layout: &Layout, has_messages: bool) -> ServerShape {
+    // In the upper half of the ring, the messages fly where the tag would be.
+    let is_in_their_way = has_messages && server.inward.y > 0.0;
+    if server.shown_term.is_none() || !is_in_their_way && has_room(&server, frame, layout) {
         return server;
     }
     let has_caption = server.role == Role::Leader && server.scale >= SCALE_FOR_CAPTION;

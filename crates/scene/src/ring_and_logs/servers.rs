@@ -30,7 +30,7 @@ pub(super) fn shapes(canvas: &Canvas) -> Vec<ServerShape> {
             shapes.push(ServerShape { is_isolated: is_isolated(frame, server.id), ..in_row(canvas, server) });
         } else if canvas.focus.is_story {
             let shape = ServerShape::with_eyes(frame, server, &layout.stage);
-            shapes.extend(shape.map(|shape| term_tag::fitted(shape, frame, &layout.stage)));
+            shapes.extend(shape.map(|shape| term_tag::fitted(shape, frame, &layout.stage, true)));
         } else {
             shapes.extend(with_term(canvas, server));
         }

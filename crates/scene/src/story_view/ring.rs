@@ -32,8 +32,10 @@ pub(super) fn draw(frame: &Frame, layout: &Layout) -> Scene {
     let common =
         Scene { strips, shelves, prices, links: links(frame, layout), ..Scene::empty(frame, layout) };
 
-    let with_term = |server| term_tag::fitted(server, frame, layout);
-    if let Some(evidence) = Evidence::of(frame, layout) {
+    let evidence = Evidence::of(frame, layout);
+    let has_messages = evidence.is_none();
+    let with_term = |server| term_tag::fitted(server, frame, layout, has_messages);
+    if let Some(evidence) = evidence {
         let bands = evidence.bands(&servers);
         return Scene {
             floors: if bands.is_empty() { floors(frame, layout) } else { Vec::new() },

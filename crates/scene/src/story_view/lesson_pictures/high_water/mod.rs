@@ -148,13 +148,14 @@ impl HighWater {
     fn message(&self, packet: &Packet, frame: &Frame) -> Option<PacketShape> {
         let is_read =
             packet.number.is_none() && [packet.from, packet.to].contains(&Endpoint::Client(CHEOLSU));
-        let is_to_absent =
-            self.rows.iter().any(|row| packet.to == Endpoint::Server(row.server) && row.absence.is_some());
+        // The lane has room for one thing: the words beside an absent server, the mark, or the read.
+        if self.rows.iter().any(|row| row.absence.is_some()) {
+            return None;
+        }
         let is_mark_flying = self.mark.is_some_and(|mark| mark.news == News::Flying);
-        // The read would cover a number on the same lane.
-        let symbol = if is_read && !is_mark_flying {
+        let symbol = if is_read && self.mark.is_none() {
             message::symbol(packet, None, Look::Items)
-        } else if is_mark_flying && packet.kind == MessageKind::Heartbeat && !packet.cut && !is_to_absent {
+        } else if is_mark_flying && packet.kind == MessageKind::Heartbeat && !packet.cut {
             let number = last_purchase(frame.leader()?, packet.rpc.leader_commit?, &self.grid);
             vec![paint::heartbeat(number, self.grid.plan)]
         } else {

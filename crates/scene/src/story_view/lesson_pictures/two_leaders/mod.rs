@@ -132,14 +132,27 @@ impl TwoLeaders {
 
 /// An order looks like the entry that it will become.
 fn of_cheolsu(packet: &Packet, shared: Shared) -> Option<PacketShape> {
+    let plan = Plan::of(shared.is_wide());
+    let straight = packet_path(packet, shared.layout, Look::Items)?;
+    let path = match (packet.from, packet.to) {
+        (_, Endpoint::Server(to)) if to != A => plan.way_past_a(*straight.first()?, to).to_vec(),
+        (Endpoint::Server(from), _) if from != A => {
+            plan.way_past_a(*straight.last()?, from).into_iter().rev().collect()
+        }
+        _ => straight,
+    };
+
     let requests = &shared.frame.clients.first()?.requests;
     let order =
         requests.iter().find(|it| packet.kind == MessageKind::Request && packet.number == Some(it.number));
-    let Some(order) = order else { return packet_shape(packet, shared.layout, Look::Items) };
-
-    let tile = Tile { item: Some(order.item), is_several: order.count > 1, ..Tile::default() };
-    let symbol = std::iter::once(tile.square(Plan::of(shared.is_wide()).tile)).chain(message::cross(packet));
-    Some(PacketShape::new(packet, packet_path(packet, shared.layout, Look::Items)?, symbol.collect()))
+    let symbol = match order {
+        Some(order) => {
+            let tile = Tile { item: Some(order.item), is_several: order.count > 1, ..Tile::default() };
+            std::iter::once(tile.square(plan.tile)).chain(message::cross(packet)).collect()
+        }
+        None => message::symbol(packet, None, Look::Items),
+    };
+    Some(PacketShape::new(packet, path, symbol))
 }
 
 /// The old leader also keeps the order that it has dropped.

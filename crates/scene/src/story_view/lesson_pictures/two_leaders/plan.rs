@@ -88,6 +88,13 @@ impl Plan {
         [start, server.plus(server.direction_to(start), WAY_END * self.scale)]
     }
 
+    /// The way from Cheolsu's hand to a server other than A. It passes below A's tag and the words there.
+    pub(super) fn way_past_a(&self, hand: Point, other: ServerId) -> [Point; 3] {
+        let bend = Point::new(self.port.x - WAY_END * self.scale, self.port.y + WAY_END * self.scale);
+        let server = self.servers[usize::from(other.index())];
+        [hand, bend, server.plus(server.direction_to(bend), WAY_END * self.scale)]
+    }
+
     /// The middle of one of a server's tiles, which stand above each other on its outer side. A has them on the
     /// left.
     pub(super) fn tile_at(&self, server: usize, nth: usize, count: usize, is_cut_off: bool) -> Point {
