@@ -38,8 +38,8 @@ pub(crate) fn distance(server: &ServerShape) -> f64 {
 
 /// Keeps the server's tag only if it covers nothing. Otherwise a leader shows its term in place of its eyes.
 pub(crate) fn fitted(server: ServerShape, frame: &Frame, layout: &Layout, has_messages: bool) -> ServerShape {
-    // In the upper half of the ring, the messages fly where the tag would be.
-    let is_in_their_way = has_messages && server.inward.y > 0.0;
+    // Messages fly where the tag would be: all around a leader, and below any server in the ring's upper half.
+    let is_in_their_way = has_messages && (server.role == Role::Leader || server.inward.y > 0.0);
     if server.shown_term.is_none() || !is_in_their_way && has_room(&server, frame, layout) {
         return server;
     }
