@@ -79,7 +79,7 @@ var lectureOutline = (() => {
     const header = element('header', element('h1', title));
     if (lead.length) header.append(element('p', ...lead.map(sentence => element('span', sentence, ' '))));
     const outline = element('section', header, element('ol', ...rows.map(row)), element('footer', open ? footer : ''));
-    outline.className = 'outline';
+    outline.className = 'lecture-outline';
     outline.dataset.rows = String(rows.length > ROWS_MAX / 2 ? Math.ceil(rows.length / 2) : rows.length);
     return outline;
   }

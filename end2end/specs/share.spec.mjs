@@ -39,8 +39,9 @@ test('the main button keeps its place in sight at every destination, and axe fin
     await page.setViewportSize({ width, height });
     await page.locator(opener).first().click();
     const places = new Set();
-    for (let nth = 0; nth < 4; nth++) {
-      await page.locator('.picks button').nth(nth).click();
+    await page.locator('.picks').waitFor();
+    for (const destination of await page.locator('.picks button').all()) {
+      await destination.click();
       await page.locator('.share details').evaluateAll(all => all.forEach(fold => { fold.open = true; }));
       await expect(page.locator('.go .main')).toBeInViewport({ ratio: 1 });
       places.add(Math.round((await page.locator('.go .main').boundingBox()).y));

@@ -26,7 +26,7 @@ test('a ready lecture opens with its outline, and the clicker presses the two bu
   await choose45(page);
   await expect(page.locator('#play-lecture')).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(page.locator('.outline li')).toHaveCount(10);
+  await expect(page.locator('.lecture-outline li')).toHaveCount(10);
   await page.keyboard.press('PageDown');
   await ready(page);
   for (const question of ['Who takes over?', 'Will Cheolsu pay twice?']) {
@@ -46,7 +46,7 @@ test('a ready lecture opens with its outline, and the clicker presses the two bu
 test('the summary spreads its rows evenly over screens, and keeps a lecturer\'s words as text', async ({ page }) => {
   const own = Array.from({ length: 25 }, (_, nth) => `1.v4AB.raft..ring..T${nth}.<b>P${nth}</b>`);
   await page.goto(`ko/lecturers/?${new URLSearchParams({ outline: 'summary', deck: [...own, 'summary'].join() })}`);
-  const rows = page.locator('.outline li');
+  const rows = page.locator('.lecture-outline li');
   for (const [count, first] of [[9, 0], [8, 9], [8, 17]]) {
     await expect(rows.first()).toHaveText(`<b>P${first}</b>`);
     await expect(rows).toHaveCount(count);
