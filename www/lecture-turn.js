@@ -8,7 +8,7 @@ const lectureTurn = (() => {
   const isOwnPage = (/** @type {string} */ item) => BUILD.ownPages.includes(item);
   const items = (query.get('deck') ?? '').split(',').filter(item => isQuestion(item) || isOwnPage(item) || /^\d+\./.test(item));
 
-  /** How long the next slide's page may take. It is less than `early.js` waits for the turn. */
+  /** How long the server may take to answer. It is less than `early.js` waits for the turn. */
   const PATIENCE_MS = 4_500;
 
   /** @param {string} item */
@@ -54,9 +54,8 @@ const lectureTurn = (() => {
 
   /** @param {string} url */
   function canLoad(url) {
-    // A sandboxed frame has no origin. The browser keeps the page, so it is downloaded only once.
-    const loading = fetch(url, { mode: 'no-cors', signal: AbortSignal.timeout(PATIENCE_MS) });
-    return loading.then(response => response.blob()).then(() => true, () => false);
+    // Any answer will do, because a slow connection may need longer for the page itself. A sandboxed frame has no origin.
+    return fetch(url, { method: 'HEAD', mode: 'no-cors', signal: AbortSignal.timeout(PATIENCE_MS) }).then(() => true, () => false);
   }
 
   /** @param {string} item */

@@ -96,9 +96,10 @@ test('a reload keeps the press of a slide, and the step of a question', async ({
 
 test('without the network, a lecture stays on its slide, and turns once the network is back', async ({ page, allowed }) => {
   allowed.push(/^console: Failed to load resource/, /^console: .*NetworkError/);
+  // A route that is added to an open page can miss its next request.
+  await page.route(/autoplay=1/, route => route.abort());
   await page.goto(await choose45(page));
   await expect(position(page)).toHaveText('1 / 12');
-  await page.route(/autoplay=1/, route => route.abort());
   await page.keyboard.press('PageDown');
   await expect(page.getByRole('alert')).toContainText('No connection');
   await page.unrouteAll();
