@@ -518,7 +518,7 @@ fn answers_its_question(episode: &EpisodeView) -> bool {
         .iter()
         .filter(|(pattern, _)| matches(pattern, question).is_some())
         .flat_map(|(_, answers)| *answers);
-    own.chain(&["Too few", "No leader:", "Nobody can win", "_ paid", "A confirmed sale"])
+    own.chain(&["Too few", "No leader", "Nobody can win", "_ paid", "A confirmed sale"])
         .any(|pattern| matches(pattern, &episode.takeaway).is_some())
 }
 

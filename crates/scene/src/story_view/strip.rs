@@ -354,7 +354,7 @@ mod tests {
         let states = |nth: usize| Vec::from_iter(strips[nth].log.iter().map(state));
         assert_eq!(states(2), ["older", "purchase", "unsynced"]);
         assert_eq!(states(3), ["older", "purchase", "missing"]);
-        assert_eq!(states(4), ["missing"; 3], "E has no purchase at all");
+        assert_eq!(states(4), ["older", "missing", "missing"], "E has only the two oldest purchases");
     }
 
     #[test]

@@ -47,14 +47,12 @@ impl Trimming {
             line.rank >= Rank::DuplicateRecognized
                 || [asking_press, newest_press, deciding].contains(&Some(line))
         };
-        let has_room = episode.lines.iter().filter(is_essential).count() < KEPT_LINES;
-        let detour = if has_room { detour(episode) } else { None };
+        let mut room = KEPT_LINES.saturating_sub(episode.lines.iter().filter(is_essential).count());
+        let commit = commit_of_newer_order(episode).filter(|_| room > 0);
+        room -= usize::from(commit.is_some());
+        let detour = if room > 0 { detour(episode) } else { None };
 
-        let mut foremost = vec![detour, newest_press, asking_press];
-        // The commit explains the second charge that the answer mentions.
-        if matches!(episode.takeaway, Some(Takeaway::PaidOnce { newer: Some(_), .. })) {
-            foremost.insert(1, episode.lines.iter().rfind(|line| matches!(line.fact, Fact::Commits { .. })));
-        }
+        let mut foremost = vec![detour, commit, newest_press, asking_press];
         foremost.extend(watched.iter().map(|kind| episode.lines.iter().rfind(|line| line.kind == *kind)));
         let is_other = |line: &&EpisodeLine| !foremost.contains(&Some(line)) && Some(*line) != deciding;
         let mut others: Vec<_> = episode.lines.iter().filter(is_other).collect();
@@ -103,6 +101,12 @@ impl Trimming {
             Prominence::Kept
         }
     }
+}
+
+/// It explains the second charge that the answer mentions.
+fn commit_of_newer_order(episode: &Episode) -> Option<&EpisodeLine> {
+    let is_mentioned = matches!(episode.takeaway, Some(Takeaway::PaidOnce { newer: Some(_), .. }));
+    episode.lines.iter().rfind(|line| is_mentioned && matches!(line.fact, Fact::Commits { .. }))
 }
 
 /// The first obstacle between the question and the line that decides it.
