@@ -5,7 +5,7 @@ use model::words::{Words, plain};
 
 use super::{Absence, HighWater, Row};
 use crate::story_view::lesson_pictures::parts::text;
-use crate::text::description::{Detail, describe_server};
+use crate::text::description::{Detail, describe_network, describe_server};
 use crate::text::labels::args;
 
 impl HighWater {
@@ -14,7 +14,8 @@ impl HighWater {
         frame: &Frame,
         words: &Words,
     ) -> Vec<String> {
-        let mut all = Vec::from_iter(self.title_text(words).map(|title| format!("{title}:")));
+        let mut all = describe_network(frame, words);
+        all.extend(self.title_text(words).map(|title| format!("{title}:")));
         for (nth, (row, server)) in self.rows.iter().zip(&frame.servers).enumerate() {
             let mut sentences = vec![describe_server(frame, server, Detail::Roles, words)];
             sentences.extend(entries(row, words));

@@ -86,12 +86,11 @@ impl HighWater {
         };
 
         let number = |x| Label::new(cell.number, x, 0.0).size(self.grid.plan.font).bold().shape();
-        let icon = 0.62 * place.shorter_side();
+        let icon = f64::min(0.62 * place.height, 0.5 * place.width);
         let content = match tile.item {
-            Some(item) if place.width > 1.3 * place.height => {
-                vec![number(-0.28 * place.width), draw_item(item, Point::new(0.14 * place.width, -1.0), icon)]
+            Some(item) => {
+                vec![number(-0.28 * place.width), draw_item(item, Point::new(0.17 * place.width, -1.0), icon)]
             }
-            Some(item) => vec![draw_item(item, Point::default(), icon)],
             None => vec![number(0.0)],
         };
         let mut shapes = vec![tile.with_content(place.width, place.height, content).at(place.center())];
