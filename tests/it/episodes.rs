@@ -719,13 +719,17 @@ fn named_orders(text: &str) -> Vec<u64> {
     orders
 }
 
-/// Lesson 8 does not draw Yeonghui, and the shields of the lesson on members only keep the shop busy.
+/// Lesson 8 draws neither Yeonghui, nor shields, nor a balance. The shields of the lesson on members only keep the shop busy.
 fn customers_in_story(before: &Frame, frame: &Frame) -> usize {
     let swords =
         |frame: &Frame| frame.clients[0].account.items.get(&Item::LegendarySword).copied().unwrap_or(0);
     match frame.game.as_ref().map(|game| game.lesson) {
+        Some(LessonId::HighWaterMark | LessonId::NewMachines)
+            if !before.clients.is_empty() && swords(before) == swords(frame) =>
+        {
+            0
+        }
         Some(LessonId::HighWaterMark) => 1,
-        Some(LessonId::NewMachines) if !before.clients.is_empty() && swords(before) == swords(frame) => 0,
         _ => 2,
     }
 }
