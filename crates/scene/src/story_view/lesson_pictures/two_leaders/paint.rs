@@ -4,7 +4,7 @@ use model::words::{Words, grouped, plain};
 
 use super::{A, Balance, Exchange, Stage, TwoLeaders};
 use crate::graphics::arrow::{Arrow, ArrowKind};
-use crate::graphics::geometry::{Point, Rect};
+use crate::graphics::geometry::Point;
 use crate::graphics::label::LINE;
 use crate::graphics::shape::{Shape, circle, group, line, path_shape, rectangle, term_class};
 use crate::graphics::tile::Tile;
@@ -125,13 +125,9 @@ impl TwoLeaders {
         let Stage::Deposed { .. } = exchange.stage else { return tile.at(plan.message) };
         let [at_a, at_other] = plan.way_from_a(exchange.others[0]);
         let middle = at_a.middle(at_other);
-        tile.at(Rect {
-            left: middle.x - size.x + NAME_PADDING,
-            top: middle.y + size.y / 2.0,
-            width: size.x,
-            height: size.y,
-        }
-        .center())
+        // Further left, it would seem to be said by the server on that side.
+        let x = (middle.x - size.x / 2.0 + NAME_PADDING).max(plan.port.x);
+        tile.at(Point::new(x, middle.y + size.y + NAME_PADDING / 2.0))
     }
 
     pub(in crate::story_view::lesson_pictures) fn describe(&self, words: &Words) -> Vec<String> {
