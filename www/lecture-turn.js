@@ -99,11 +99,14 @@ const lectureTurn = (() => {
    * @param {number} press
    */
   function keepPress(press) {
-    if (items.length) history.replaceState({ press }, '');
+    if (items.length) history.replaceState({ press, search: playground.search }, '');
   }
 
-  /** @returns {number | undefined} */
-  const keptPress = () => items.length && Number.isInteger(history.state?.press) ? history.state.press : undefined;
+  /**
+   * A saved lecture turns by changing its fragment, so a late press of the previous slide can land in this one's state.
+   * @returns {number | undefined}
+   */
+  const keptPress = () => history.state?.search === playground.search ? history.state.press : undefined;
 
   return { items, position, turn, open, keepPress, keptPress, label: () => `${position() + 1} / ${items.length}` };
 })();
