@@ -1,4 +1,4 @@
-// What a lecture needs in the room: the key that blanks the screen, and a way on when the app has failed.
+// Blanks the screen during a lecture, shows its notices, and lets the clicker turn the slide after the app has failed.
 /* global early, lectureTurn, loader, playground */
 /* exported lectureRoom */
 const lectureRoom = (() => {

@@ -1,4 +1,4 @@
-//! What a slide needs besides the stage: the clicker, the way to the next slide, and a question.
+//! The controls of a slide: the clicker, the navigation between slides, and the buttons of a question.
 
 pub mod clicker;
 pub mod deck;

@@ -1,4 +1,4 @@
-//! Who gets a key, as "Keys" in `docs/contract.md` promises it.
+//! Checks the owner of each key against "Keys" in `docs/contract.md`.
 
 use player::Action;
 use player::keys::Owner::{Clicker, Deck, Element, Lecture, Nobody, Shortcuts};

@@ -39,7 +39,7 @@ pub fn can_show(frame: &Frame) -> bool {
     frame.servers.len() == SERVERS && frame.recorded.is_none()
 }
 
-/// Who stands in which box, and where the arrows lead.
+/// Describes the boxes, each server's role and the arrows for a screen reader.
 pub(crate) fn describe(frame: &Frame, words: &Words) -> Vec<String> {
     let mut sentences = vec![words.text("roles.described").to_string()];
     sentences.extend(describe_servers(frame, Detail::Roles, words));
