@@ -1,5 +1,6 @@
 // Never a white page: whatever is missing or breaks, the text can be read.
 import { Playground } from '../support/page.mjs';
+import { exposePort } from '../support/port.mjs';
 import { test, expect } from '../support/test.mjs';
 
 async function expectReadable(page) {
@@ -159,13 +160,7 @@ test('a missing program gives a card with the error', { tag: '@core' }, async ({
 for (const side of ['page', 'simulation']) {
   test(`a panic of the ${side} gives a card with the error`, async ({ page, allowed }) => {
     allowed.push(/^console: panicked at/, /^uncaught: RuntimeError: unreachable/);
-    await page.addInitScript(() => {
-      const { postMessage } = MessagePort.prototype;
-      MessagePort.prototype.postMessage = function (...message) {
-        window.port = this;
-        return postMessage.apply(this, message);
-      };
-    });
+    await exposePort(page);
     await Playground.open(page, 'en/heartbeat/');
     await page.evaluate(side => {
       if (side === 'simulation') port.postMessage('nonsense');

@@ -1,5 +1,6 @@
 // A whole lecture: its opening and its summary, what it needs in the room, and where else it can go.
 import { readFile } from 'node:fs/promises';
+import { exposePort } from '../support/port.mjs';
 import { deckWith, downloadLecture, pressInDialog } from '../support/slides.mjs';
 import { test, expect } from '../support/test.mjs';
 
@@ -109,13 +110,7 @@ test('without the network, a lecture stays on its slide, and turns once the netw
 
 test('after a panic, the next press opens the next slide', async ({ page, allowed }) => {
   allowed.push(/^console: panicked at/, /^uncaught: RuntimeError: unreachable/);
-  await page.addInitScript(() => {
-    const { postMessage } = MessagePort.prototype;
-    MessagePort.prototype.postMessage = function (...message) {
-      window.port = this;
-      return postMessage.apply(this, message);
-    };
-  });
+  await exposePort(page);
   await openAt(page, 'Follower, candidate, leader');
   await page.evaluate(() => port.postMessage('nonsense'));
   await expect(page.getByText('This slide has stopped')).toBeVisible();
