@@ -8,6 +8,7 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlImageElement, XmlSerializer};
 
 use model::escape::Escaped;
+use scene::export::palette_png;
 use scene::export::poster::Poster;
 use scene::graphics::qr;
 
@@ -165,7 +166,31 @@ fn strip_page_attributes(element: &Element) {
 }
 
 /// Renders an SVG document as a PNG.
-pub async fn png(svg: &str, (width, height): (f64, f64)) -> Result<Blob, JsValue> {
+pub async fn png(svg: &str, size: (f64, f64)) -> Result<Blob, JsValue> {
+    let (canvas, _) = paint(svg, size).await?;
+    let made = js_sys::Promise::new(&mut |resolve, reject| {
+        let done = Closure::once_into_js(move |blob: JsValue| {
+            let _ = if blob.is_null() { reject.call0(&blob) } else { resolve.call1(&JsValue::NULL, &blob) };
+        });
+        canvas.to_blob(done.unchecked_ref()).expect("the callback is a function");
+    });
+    JsFuture::from(made).await?.dyn_into()
+}
+
+/// Renders an opaque SVG document as a PNG with a palette, for files with many pictures.
+pub async fn small_png(svg: &str, size: (f64, f64)) -> Result<Vec<u8>, JsValue> {
+    let (canvas, context) = paint(svg, size).await?;
+    let pixels = context.get_image_data(0.0, 0.0, canvas.width().into(), canvas.height().into())?;
+    // Free the pixels now. A lecture would otherwise hold many canvases until the next garbage collection.
+    canvas.set_width(0);
+    let png = palette_png::encode(&pixels.data(), pixels.width(), pixels.height());
+    Ok(png.map_err(|_| "the picture cannot be encoded")?)
+}
+
+async fn paint(
+    svg: &str,
+    (width, height): (f64, f64),
+) -> Result<(HtmlCanvasElement, CanvasRenderingContext2d), JsValue> {
     let image = HtmlImageElement::new()?;
     image.set_src(&format!("data:image/svg+xml;charset=utf-8,{}", js_sys::encode_uri_component(svg)));
     JsFuture::from(image.decode()).await?;
@@ -181,14 +206,5 @@ pub async fn png(svg: &str, (width, height): (f64, f64)) -> Result<Blob, JsValue
         width * PNG_SCALE,
         height * PNG_SCALE,
     )?;
-    let made = js_sys::Promise::new(&mut |resolve, reject| {
-        let done = Closure::once_into_js(move |blob: JsValue| {
-            let _ = if blob.is_null() { reject.call0(&blob) } else { resolve.call1(&JsValue::NULL, &blob) };
-        });
-        canvas.to_blob(done.unchecked_ref()).expect("the callback is a function");
-    });
-    let png = JsFuture::from(made).await;
-    // Free the pixels now. A lecture would otherwise hold many canvases until the next garbage collection.
-    canvas.set_width(0);
-    png?.dyn_into()
+    Ok((canvas, context))
 }

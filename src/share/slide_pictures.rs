@@ -233,8 +233,7 @@ pub async fn save_powerpoint(
 }
 
 async fn png(picture: &Picture) -> Result<Vec<u8>, JsValue> {
-    let png = image_export::png(&picture.svg, (1_280.0, 720.0)).await?;
-    Ok(Uint8Array::new(&JsFuture::from(png.array_buffer()).await?).to_vec())
+    image_export::small_png(&picture.svg, (1_280.0, 720.0)).await
 }
 
 fn download(name: &str, content: &[u8]) -> Result<(), JsValue> {

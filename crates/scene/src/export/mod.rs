@@ -1,5 +1,6 @@
 //! Standalone SVG pictures for still pages, downloads and `replay`, and PowerPoint and zip files.
 
+pub mod palette_png;
 pub mod poster;
 pub mod pptx;
 pub mod svg;
