@@ -39,7 +39,7 @@ test('on a phone, "Next" takes a press over the whole height of its bar', async 
   await expect(page.locator('.experiment .position')).toHaveText(/^2/);
 });
 
-test('a reload offers the previous run with its step, unless the stored run is damaged', async ({ page }) => {
+test('a reload offers the previous run with its step, and after a new deployment without it', async ({ page }) => {
   await Playground.open(page, 'en/sandbox/', { ...FREE_PLAY, try: 7 });
   await button(page, 'Next').click();
   await button(page, 'Crash leader').click();
@@ -50,10 +50,12 @@ test('a reload offers the previous run with its step, unless the stored run is d
   await expect(button(page, 'Bring C back')).toBeVisible();
   await expect(page.locator('.experiment')).toContainText('2/3');
 
+  // The checksum at the front covers the build, so a later build sees another one.
   await page.addInitScript(text => sessionStorage.setItem('playground.sandbox', text), `1${await keptRun(page)}`);
   await page.reload();
-  await expect(page.locator('.experiment')).toBeVisible();
-  await expect(button(page, 'Back to the previous run')).toBeHidden();
+  await button(page, 'Back to the previous run').click();
+  await expect(button(page, 'Bring C back')).toBeVisible();
+  await expect(page.locator('.experiment')).toContainText('1/3');
 });
 
 test('"Set-up" turns on snapshots', async ({ page }) => {

@@ -25,7 +25,7 @@ use model::frame::Frame;
 use model::ids::ClientId;
 use model::time::Time;
 use player::host::url_params::Page;
-use player::{Action, Effect, Input, Mode, Notice, NoticeKind, Player};
+use player::{Effect, Input, Mode, Notice, NoticeKind, Player};
 pub use read_only::ReadOnly;
 use scene::selection::Selection;
 
@@ -88,7 +88,7 @@ impl Runtime {
             Effect::Hunt(Some(start)) => store.hunt_client.get_value().begin(start, HuntBudget::default()),
             Effect::Hunt(None) => store.hunt_client.get_value().reset(),
             Effect::Save(session) => session_state::write(&store.settings.read_value(), &session),
-            Effect::KeepRun(bookmark) => kept_run::write(&bookmark),
+            Effect::KeepRun { bookmark, share } => kept_run::write(&bookmark, &share),
             Effect::OfferKeptRun => offer_kept_run(store),
             Effect::Ready => crate::pages::mount_page(store),
             Effect::Opened => forget_run(store),
@@ -114,8 +114,8 @@ impl Runtime {
 
 /// A notice about the URL's own run matters more.
 fn offer_kept_run(store: Store) {
-    if let Some(bookmark) = kept_run::read() {
-        let kind = NoticeKind::KeptRun(Action::Restore(bookmark));
+    if let Some(action) = kept_run::read() {
+        let kind = NoticeKind::KeptRun(action);
         store.notice.write().get_or_insert(Notice { text: store.text("setup.restarted"), kind });
     }
 }

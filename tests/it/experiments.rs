@@ -1,9 +1,9 @@
 //! The sandbox's "Things to try".
 
 use model::frame::MessageKind::Append;
-use model::frame::{Extension, Frame};
+use model::frame::{Extension, Frame, Role};
 use player::host::url_params::FREE_PLAY;
-use player::{Action, Visit};
+use player::{Action, Source, Visit};
 use scene::sandbox::experiments::{Experiment, NUMBERS};
 use tests::words;
 
@@ -112,13 +112,28 @@ fn only_a_touched_run_is_kept_for_the_next_visit() {
     before.push(Action::Crash).unwrap();
 
     let mut screen = Screen::free_play(2);
-    screen.press(Action::Restore(before.kept_run.unwrap()));
+    screen.press(Action::Restore(before.kept_run.unwrap().0));
     assert_eq!(screen.frame.servers, before.frame.servers);
     assert_eq!(screen.player.experiment(), before.player.experiment());
 
     let mut embedded = Screen::visited("?embed=1&paper=1", 1);
     embedded.push(Action::Crash).unwrap();
     assert_eq!(embedded.kept_run, None);
+}
+
+#[test]
+fn another_build_opens_the_kept_run_from_its_share_string() {
+    for mut before in [chosen(), Screen::free_play(1), Screen::free_play(2)] {
+        before.push(Action::Crash).unwrap();
+        let (_, share) = before.kept_run.unwrap();
+
+        let mut screen = Screen::free_play(2);
+        screen.push(Action::Open(Source::EarlierSession(share))).unwrap();
+        assert_eq!(screen.frame.servers, before.frame.servers);
+        assert!(screen.frame.servers.iter().any(|server| server.role == Role::Down));
+        screen.push(Action::BringBack).unwrap();
+        assert!(screen.frame.servers.iter().all(|server| server.role != Role::Down));
+    }
 }
 
 #[test]

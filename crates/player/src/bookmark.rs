@@ -101,9 +101,9 @@ impl Player {
     }
 
     /// A run that the user has only watched must not replace the one that they have worked on.
-    pub(crate) fn keep_if_touched(&mut self, run: SavedRun) {
+    pub(crate) fn keep_if_touched(&mut self, run: SavedRun, share: String) {
         if self.is_touched(&run) {
-            self.emit(Effect::KeepRun(Box::new(self.bookmark(run))));
+            self.emit(Effect::KeepRun { bookmark: Box::new(self.bookmark(run)), share });
         }
     }
 

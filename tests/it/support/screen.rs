@@ -96,7 +96,8 @@ pub struct Screen {
     frames: u64,
     pub notice: Option<Notice>,
     pub session: Option<Session>,
-    pub kept_run: Option<Box<Bookmark>>,
+    /// The bookmark and the share string of the sandbox's run.
+    pub kept_run: Option<(Box<Bookmark>, String)>,
     pub answers: Vec<Answer>,
     pub is_hunting: bool,
     /// Each action so far, with the frame and the situation in which it was made.
@@ -156,7 +157,7 @@ impl Screen {
                 }
                 Effect::Notice(notice) => self.notice = notice,
                 Effect::Save(session) => self.session = Some(session),
-                Effect::KeepRun(bookmark) => self.kept_run = Some(bookmark),
+                Effect::KeepRun { bookmark, share } => self.kept_run = Some((bookmark, share)),
                 Effect::Answer(answer) => self.answers.push(answer),
                 Effect::Hunt(start) => self.is_hunting = start.is_some(),
                 _ => {}
