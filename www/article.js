@@ -41,6 +41,12 @@ addEventListener('DOMContentLoaded', async () => {
     for (const figure of figures) figure.onclick = () => load(article);
   }
 
+  /** @param {Element} caption @param {string} verdict */
+  function setVerdict(caption, verdict) {
+    caption.querySelector('i')?.remove();
+    caption.prepend(Object.assign(document.createElement('i'), { textContent: `${verdict} ` }));
+  }
+
   /**
    * @param {HTMLElement} figure
    * @param {Promise<Films | null>} films
@@ -141,15 +147,20 @@ addEventListener('DOMContentLoaded', async () => {
     function choose(choice, nth) {
       const { verdict } = choice.dataset;
       if (verdict) {
-        const answer = captions[0][shared.length];
-        answer.querySelector('i')?.remove();
-        answer.prepend(Object.assign(document.createElement('i'), { textContent: `${verdict} ` }));
+        setVerdict(captions[0][shared.length], verdict);
       } else {
         run = nth;
         choice.classList.add('tried');
       }
       now = fork();
       playOn();
+    }
+
+    // A verdict can add a row to its caption, so an invisible copy reserves the room.
+    for (const choice of figure.querySelectorAll('[data-verdict]')) {
+      const spacer = Object.assign(document.createElement('div'), { className: 'spacer', innerHTML: captions[0][shared.length].innerHTML });
+      setVerdict(spacer, choice.getAttribute('data-verdict') ?? '');
+      figure.querySelector('.captions')?.append(spacer);
     }
 
     forward.onclick = () => {
