@@ -14,16 +14,17 @@ use wasm_bindgen_futures::{JsFuture, future_to_promise};
 
 use crate::browser::start_script;
 use crate::host;
-use crate::pages::{editor, rulebook};
+use crate::pages::{editor, lesson, rulebook};
 use crate::selection::experiments::Experiments;
 use crate::selection::panel::Panel;
 use crate::selection::past_actions::PastActions;
 use crate::share::{self, slide_pictures};
 use crate::stage::chain::ChainView;
 use crate::stage::ring_and_logs::{QuestionPicture, RingAndLogs};
-use crate::stage::{self, counterexample};
+use crate::stage::{self, counterexample, endings_pair};
 use crate::store::Store;
 use crate::{controls, panels};
+use model::frame::Frame;
 use model::rules::Rule;
 use model::wire::{ExportedRun, Start};
 use player::host::url_params::Settings;
@@ -32,11 +33,15 @@ use player::{Notice, NoticeKind};
 /// Views that every page can show.
 #[derive(Clone)]
 pub enum SharedView {
-    Timeline { is_upright: Signal<bool> },
+    Timeline {
+        is_upright: Signal<bool>,
+    },
     Share(ExportedRun),
     Print(Option<ExportedRun>),
     OverflowMenu,
     Outcome,
+    /// The last pictures of a lesson's failure and of its fix.
+    Endings(Box<[Frame; 2]>),
 }
 
 /// Views that only a few pages use.
@@ -61,6 +66,14 @@ pub enum Raft {
     Question,
 }
 
+/// Views that are far below the first screen.
+#[derive(Clone, Copy)]
+pub enum BelowStage {
+    /// "Look inside".
+    Panels,
+    Endings,
+}
+
 /// Renders a view as soon as its wasm file has loaded.
 pub fn shared_view(store: Store, part: SharedView) -> impl IntoView {
     when_loaded(store, move || build(store, part.clone()))
@@ -78,9 +91,8 @@ pub fn ring_and_logs(store: Store, part: Raft) -> impl IntoView {
     when_loaded(store, move || build_raft_view(store, part))
 }
 
-/// Renders the "Look inside" panels, which are far below the stage.
-pub fn inside(store: Store) -> impl IntoView {
-    when_loaded(store, move || panels(store))
+pub fn below_stage(store: Store, part: BelowStage) -> impl IntoView {
+    when_loaded(store, move || build_below_stage(store, part))
 }
 
 /// Shows a view once its file has loaded. After a failure, it tells the visitor and keeps retrying for as
@@ -139,6 +151,7 @@ fn build(store: Store, part: SharedView) -> Result<AnyView, SplitLoaderError> {
         SharedView::Print(shared) => share::footer_content(store, shared).into_any(),
         SharedView::OverflowMenu => view! { <stage::MoreOpened store/> }.into_any(),
         SharedView::Outcome => view! { <counterexample::Outcome store/> }.into_any(),
+        SharedView::Endings(frames) => frames.map(|frame| endings_pair::figure(store, &frame)).into_any(),
     })
 }
 
@@ -180,8 +193,11 @@ pub fn connect_to_host(store: Store) -> Result<(), SplitLoaderError> {
 }
 
 #[wasm_split(inside, fallible, wasm_split_path = leptos::wasm_split)]
-fn panels(store: Store) -> Result<AnyView, SplitLoaderError> {
-    Ok(view! { <panels::Panels store/> }.into_any())
+fn build_below_stage(store: Store, part: BelowStage) -> Result<AnyView, SplitLoaderError> {
+    Ok(match part {
+        BelowStage::Panels => view! { <panels::Panels store/> }.into_any(),
+        BelowStage::Endings => view! { <lesson::FoundEndings store/> }.into_any(),
+    })
 }
 
 /// Loads the code that exports slides, and runs a task with it.

@@ -3,6 +3,7 @@
 use leptos::prelude::*;
 
 use crate::browser::page_config::matches_media;
+use crate::lazy::{SharedView, shared_view};
 use crate::store::Store;
 use crate::widgets::frame_memo;
 use crate::widgets::shapes::ShapeGroup;
@@ -30,9 +31,8 @@ pub fn EndingsPair(store: Store) -> impl IntoView {
     let (dialog, is_open) = (NodeRef::<leptos::html::Dialog>::new(), RwSignal::new(false));
     let open = move |_| is_open.set(dialog.get().is_some_and(|it| it.show_modal().is_ok()));
     let figures = move || {
-        pair.get()
-            .filter(|_| is_open.get())
-            .map(|(before, after)| [figure(store, &before), figure(store, &after)])
+        let (before, after) = pair.get().filter(|_| is_open.get())?;
+        Some(shared_view(store, SharedView::Endings(Box::new([before, after]))))
     };
     view! {
         <Show when=move || pair.with(Option::is_some)>
@@ -45,7 +45,7 @@ pub fn EndingsPair(store: Store) -> impl IntoView {
     }
 }
 
-fn figure(store: Store, frame: &Frame) -> AnyView {
+pub fn figure(store: Store, frame: &Frame) -> AnyView {
     let words = store.words();
     let layout = Layout::of(frame, if matches_media(super::WIDE) { Form::Wide } else { Form::Narrow });
     let shapes = paint::picture(&scene::story_view::draw(frame, &layout), &words);

@@ -212,6 +212,8 @@ fn optimize(wasm: &Path, opt_level: &str) -> Result<()> {
     // `wasm-opt` is itself a wasm module. For a small input, V8's optimizing compiler costs more than it saves.
     node.args((wasm.metadata()?.len() < 50_000).then_some("--liftoff-only"));
     node.arg(wasm_opt).arg(wasm).arg(opt_level);
+    // Inlining a large function into its only caller saves a few bytes, but the result compresses worse.
+    node.args(["--one-caller-inline-max-function-size", "20"]);
     // Puts the copies of each generic function side by side, where gzip sees how alike they are.
     node.arg("--reorder-functions-by-name").arg("--output").arg(wasm);
     let failure = "wasm-opt failed; `cargo xtask setup` installs it";
