@@ -96,6 +96,7 @@ test('a missing ending gives a hint, and a challenge leads back to its lesson', 
   const hints = page.getByRole('button', { name: 'Hint for a missing ending' });
   await hints.last().click();
   await expect(page.locator('.notice')).toContainText('“Turn the rule on”');
+  await expect(page.locator('.notice')).toBeInViewport();
   await page.locator('#take-challenge').click();
   await page.getByRole('button', { name: '← 3 · Write-ahead log (WAL)' }).click();
   await expect(hints).toHaveCount(4);

@@ -172,6 +172,7 @@ test('a local copy of a published site makes code for that site, or for use offl
   expect(await page.evaluate(copyCode, ['election'])).toContain('href="https://example.org/raft/en/sandbox/?embed=1&');
   await page.locator('#election > a').click();
   await page.getByText('Options').click();
+  await expect(page.getByLabel('For use offline')).toBeInViewport();
   await expect(page.getByRole('button', { name: 'Download the files' })).toBeHidden();
   await page.getByLabel('For use offline').check();
   await pressInDialog(page, 'Close');

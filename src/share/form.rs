@@ -7,6 +7,7 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
+use web_sys::{ScrollIntoViewOptions, ScrollLogicalPosition};
 
 use crate::browser::site;
 use crate::widgets::Icon;
@@ -158,8 +159,17 @@ impl Form {
         let names =
             themes.iter().map(|it| (it.name().into(), self.text(&format!("view.{}", it.name())))).collect();
         let choose = Callback::new(move |nth: usize| self.choices.write().theme = Some(themes[nth]));
+        // The dialog's buttons would cover the options.
+        let fold = NodeRef::<leptos::html::Details>::new();
+        let reveal = move |_| {
+            if let Some(fold) = fold.get() {
+                let options = ScrollIntoViewOptions::new();
+                options.set_block(ScrollLogicalPosition::Nearest);
+                fold.scroll_into_view_with_scroll_into_view_options(&options);
+            }
+        };
         view! {
-            <details class="fold">
+            <details class="fold" node_ref=fold on:toggle=reveal>
                 <summary>{self.text("share.options")}</summary>
                 {self.select("view.theme", names, untrack(|| self.theme()), choose)}
                 {others}

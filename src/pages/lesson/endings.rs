@@ -42,6 +42,8 @@ fn EndingDot(store: Store, ending: Ending) -> impl IntoView {
             store.fill(&format!("hint.{}", <&str>::from(hint)), &args([("name", plain(name))]))
         });
         store.notify(text);
+        // The notice stands on the stage, far above the dots.
+        window().scroll_to_with_x_and_y(0.0, 0.0);
     };
     move || {
         match is_found.get() {
