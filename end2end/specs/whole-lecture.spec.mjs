@@ -44,6 +44,18 @@ test('a ready lecture opens with its outline, and the clicker presses the two bu
   }
 });
 
+test('the press after a "what if" leaves no outline around its server', async ({ page }) => {
+  await openAt(page, 'Log replication');
+  for (const key of ['PageDown', 'ArrowRight']) {
+    await page.locator('#server-B').click();
+    await page.getByRole('button', { name: 'Crash', exact: true }).click();
+    await expect(page.locator('#server-B')).toHaveClass(/down/);
+    await page.keyboard.press(key);
+    await expect(page.locator('#server-B')).not.toHaveClass(/down/);
+    await expect(page.locator('.server:focus-visible')).toHaveCount(0);
+  }
+});
+
 test('the summary spreads its rows evenly over screens, and keeps a lecturer\'s words as text', async ({ page }) => {
   const own = Array.from({ length: 25 }, (_, nth) => `1.v4AB.raft..ring..T${nth}.<b>P${nth}</b>`);
   await page.goto(`ko/lecturers/?${new URLSearchParams({ outline: 'summary', deck: [...own, 'summary'].join() })}`);

@@ -7,6 +7,7 @@ use wasm_bindgen::prelude::*;
 
 use super::clicker;
 use crate::store::Store;
+use crate::widgets::focus::focus_without_scroll;
 use crate::widgets::keys;
 use player::keys::{Focus, Owner, is_forward};
 
@@ -20,7 +21,12 @@ pub fn listen(store: Store) {
             is_by_keyboard.set_value(true);
         }
         let focus = Focus { is_after_pointer: !is_by_keyboard.get_value(), ..keys::focus(&event) };
-        if keys::owner(store, &event, focus) != Owner::Lecture {
+        let owner = keys::owner(store, &event, focus);
+        // After any key, a browser outlines the focus, here the server of a "what if".
+        if matches!(owner, Owner::Lecture | Owner::Clicker) && focus.is_after_pointer {
+            leave_server();
+        }
+        if owner != Owner::Lecture {
             return;
         }
 
@@ -35,6 +41,12 @@ pub fn listen(store: Store) {
     let listener = Closure::<dyn Fn(KeyboardEvent)>::new(before_key).into_js_value();
     let added = window().add_event_listener_with_callback_and_bool("keydown", listener.unchecked_ref(), true);
     added.expect("windows have listeners");
+}
+
+fn leave_server() {
+    if let Ok(Some(stage)) = document().query_selector(".stage:has(.server:focus)") {
+        focus_without_scroll(&stage);
+    }
 }
 
 /// A digit goes to a server.
