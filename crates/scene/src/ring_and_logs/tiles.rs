@@ -177,7 +177,12 @@ fn command(canvas: &Canvas, server: &Server, entry: &Entry, room: CommandRoom) -
         return None;
     }
 
-    match Label::fitting([word(canvas, server, entry)?], room.center, room.width) {
+    let mut wordings = vec![word(canvas, server, entry)?];
+    // A slide gains columns as it goes on. A word that turned into a face would look like another entry.
+    if entry.kind == EntryKind::Open && !canvas.layout.playback.is_live() {
+        wordings.push(canvas.text("open-short"));
+    }
+    match Label::fitting(wordings, room.center, room.width) {
         Some(label) => Some(Part::Text(label.class("content"))),
         None => icon_for_word(canvas, entry, room),
     }
