@@ -53,11 +53,7 @@ pub fn code(form: Form) -> Parts {
                 "share.in-public"
             }),
             Some(&format!("share.note-{}", target.name())),
-            target.is_deck().then_some(if form.kind.has_presses() {
-                "share.by-clicker"
-            } else {
-                "share.by-buttons"
-            }),
+            target.is_deck().then(|| operation_key(form)),
             (!target.is_document() && !site::has_public_address()).then_some("share.local-link"),
         ];
         keys.into_iter().flatten().map(fill).collect::<Vec<_>>().join(" ")
@@ -213,4 +209,15 @@ fn copy_field(
         <button type="button" class="btn main large" on:click=copy><Icon name="copy"/><span prop:textContent=name></span></button>
     }
     .into_any()
+}
+
+/// The text that says how the presenter operates the pasted slides.
+fn operation_key(form: Form) -> &'static str {
+    if form.offer.read().has_part_with_buttons() {
+        "share.by-mouse"
+    } else if form.kind.has_presses() {
+        "share.by-clicker"
+    } else {
+        "share.by-buttons"
+    }
 }

@@ -152,6 +152,11 @@ impl Default for Choices {
 }
 
 impl Offer {
+    /// Whether a lecture has a slide that a deck's clicker would pass over.
+    pub fn has_part_with_buttons(&self) -> bool {
+        self.parts.iter().any(|part| part.kind == Kind::Page)
+    }
+
     pub fn of_slide(kind: Kind, title: String, slide: &Slide) -> Offer {
         let url = EmbedCode::of_slide(String::new(), String::new(), slide).url(EmbedTarget::Address);
         let (page, query) = (Some("sandbox/".to_string()), url.trim_start_matches('?').to_string());
