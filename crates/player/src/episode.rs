@@ -125,7 +125,7 @@ pub fn extension(episode: &EpisodeView, situation: Situation, words: &Words) -> 
     format!("{} {}", episode.extension, words.text("episode.extension.compare"))
 }
 
-/// Which lines a small window shows, as the value of `data-lines`. `is_settled` if the result is what matters now.
+/// The lines that a small window shows, as the value of `data-lines`. `is_settled` if the result is what matters now.
 pub fn lines_to_keep(situation: Situation, is_settled: bool) -> &'static str {
     if situation.shows_timeline {
         "all"

@@ -68,7 +68,7 @@ pub(crate) enum End {
     LogEnds { at: i64, is_covered: bool },
 }
 
-/// What the rest of the story knows when an outage ends.
+/// The state of the cluster at the end of an outage.
 #[derive(Clone, Copy)]
 pub(crate) struct Circumstances {
     /// The number of servers that form a majority.
@@ -81,7 +81,7 @@ pub(crate) struct Circumstances {
     pub shows_all_wins: bool,
 }
 
-/// What the files show about the time from the previous event to this one.
+/// The evidence in the files for the time from the previous event to this one.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Proof {
     /// There has been no leader since the outage began.

@@ -116,7 +116,7 @@ const MONGODB: Messages = Messages {
     changed_leader: &["member is in new state primary"],
 };
 
-/// What the lines of one prefix in one file say about their filter.
+/// The signs of a filter in the lines of one prefix in one file.
 struct Evidence {
     /// The filters that no line contradicts.
     filters: Vec<Filter>,
@@ -179,7 +179,7 @@ fn examine<'a>(text: &str, prefixes: BTreeSet<&'a str>) -> BTreeMap<&'a str, Evi
     all
 }
 
-/// What is known about one server's log, which may consist of several files.
+/// The known properties of one server's log, which may consist of several files.
 struct ServerLog {
     filters: Vec<Filter>,
     is_consul: bool,
