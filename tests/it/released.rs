@@ -23,7 +23,7 @@ use tests::{World, words};
 
 use crate::support::parameters;
 
-const SHARES: [&str; 8] = [
+const SHARES: [&str; 9] = [
     include_str!("../released/shares.txt"),
     include_str!("../released/shares-v1.txt"),
     include_str!("../released/e08a8f5/shares.txt"),
@@ -32,6 +32,7 @@ const SHARES: [&str; 8] = [
     include_str!("../released/1.4.0/shares.txt"),
     include_str!("../released/1.5.0/shares.txt"),
     include_str!("../released/dd67e8d9/shares.txt"),
+    include_str!("../released/1.9.0/shares.txt"),
 ];
 
 #[test]
@@ -101,6 +102,7 @@ fn released_slides_keep_every_press() {
         include_str!("../released/a276a4f0/presses.txt"),
         include_str!("../released/1.3.0/presses.txt"),
         include_str!("../released/1.8.0/presses.txt"),
+        include_str!("../released/1.9.0/presses.txt"),
     ];
     let (mut changed, words) = (Vec::new(), words("en"));
     for row in lists.into_iter().flat_map(rows) {
