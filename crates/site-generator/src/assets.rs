@@ -173,7 +173,7 @@ fn joined(names: &[&str]) -> Result<String> {
 }
 
 /// Removes the indentation of a script and the comments that begin a line. That is a third of the download.
-fn without_comment_lines(script: &str) -> String {
+pub(crate) fn without_comment_lines(script: &str) -> String {
     let mut code = String::new();
     let mut rest = script.trim_start();
     while !rest.is_empty() {

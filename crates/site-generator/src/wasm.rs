@@ -15,6 +15,7 @@ use serde_json::Value;
 use wasm_bindgen_cli_support::Bindgen;
 use wasm_split_cli_support::SplitWasm;
 
+use crate::assets::without_comment_lines;
 use crate::{Files, ROOT, read, read_text, write};
 
 struct WasmModule {
@@ -117,19 +118,14 @@ impl WasmModule {
         };
         target.and_then(|bindgen| bindgen.input_path(input).generate(&out)).context(name)?;
         let script = format!("{name}.js");
-        let mut all = Files::from([(script.clone(), read(&out.join(&script))?)]);
-        if let Some(parts) = &parts {
-            let text = merge_scripts(&all[&script], &read(&out.join(LOADER_SCRIPT))?, parts)?;
-            all.insert(script, text.into_bytes());
-        } else {
+        let glue = match &parts {
+            Some(parts) => {
+                merge_scripts(&read(&out.join(&script))?, &read(&out.join(LOADER_SCRIPT))?, parts)?
+            }
             // Where there can be no workers, `launch.js` loads two of these scripts into one page.
-            all.insert(
-                script,
-                read_text(&out.join(format!("{name}.js")))?
-                    .replacen("let wasm_bindgen", "var wasm_bindgen", 1)
-                    .into_bytes(),
-            );
-        }
+            None => read_text(&out.join(&script))?.replacen("let wasm_bindgen", "var wasm_bindgen", 1),
+        };
+        let mut all = Files::from([(script, without_comment_lines(&glue).into_bytes())]);
         let mut files = vec![out.join(format!("{name}_bg.wasm"))];
         files.extend(parts.into_iter().flat_map(|parts| parts.split_modules));
         if is_release {
