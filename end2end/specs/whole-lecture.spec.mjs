@@ -48,7 +48,7 @@ test('the press after a "what if" leaves no outline around its server', async ({
   await openAt(page, 'Log replication');
   for (const key of ['PageDown', 'ArrowRight']) {
     await page.locator('#server-B').click();
-    await page.getByRole('button', { name: 'Crash', exact: true }).click();
+    await page.getByRole('menuitem', { name: 'Crash', exact: true }).click();
     await expect(page.locator('#server-B')).toHaveClass(/down/);
     await page.keyboard.press(key);
     await expect(page.locator('#server-B')).not.toHaveClass(/down/);
