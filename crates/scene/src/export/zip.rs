@@ -3,7 +3,7 @@
 
 use crc::{CRC_32_ISO_HDLC, Crc, NoTable};
 
-const CHECKSUM: Crc<u32, NoTable> = Crc::<u32, NoTable>::new(&CRC_32_ISO_HDLC);
+pub(super) const CHECKSUM: Crc<u32, NoTable> = Crc::<u32, NoTable>::new(&CRC_32_ISO_HDLC);
 
 /// The version of the format that a reader needs: 1.0.
 const VERSION: u16 = 10;
