@@ -169,6 +169,18 @@ fn a_server_keeps_its_letter_when_two_swap_their_addresses() {
 }
 
 #[test]
+fn a_merged_log_may_call_a_server_by_its_new_address() {
+    let role =
+        |time, role, host| format!(r#"{time} entering {role} state: node="Node at 10.0.0.{host}:1 [x]""#);
+    let restart = "05:10 initial configuration: index=1 servers=[]";
+    let moved =
+        [&role("00:02", "leader", 1), "05:00 shutting down server", restart, &role("05:10", "follower", 9)];
+    let merged = [role("06:00", "follower", 2), role("06:01", "candidate", 9), role("06:02", "leader", 9)];
+    let story = story(&[log(&moved, plain), log(&merged.each_ref().map(String::as_str), plain)]);
+    assert_eq!(story[0], "A = 10.0.0.1:1, B = 10.0.0.2:1", "{story:?}");
+}
+
+#[test]
 fn a_mongodb_vote_goes_to_the_host_that_had_this_position_then() {
     let members = |time, version, hosts: &[&str]| {
         let hosts: Vec<String> = hosts.iter().map(|host| format!(r#"{{"host":"{host}:1"}}"#)).collect();

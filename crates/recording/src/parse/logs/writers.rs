@@ -66,9 +66,10 @@ pub(super) fn assign<'a>(files: &[&str], lines: &mut [Line<'a>], log: Kind) -> W
             }
             None => lines.iter_mut().for_each(|line| line.writer = own_name(line).cloned()),
         }
-        for line in &lines {
+        // A line may call a known server by a later name, which is not its label.
+        for line in &mut lines {
             if let Some(name) = line.writer.clone().filter(|name| !writers.servers.contains_key(name)) {
-                writers.add(vec![Stretch { name, from: line.at, to: line.at }]);
+                line.writer = Some(writers.add(vec![Stretch { name, from: line.at, to: line.at }]));
             }
         }
     }
