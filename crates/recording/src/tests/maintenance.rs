@@ -146,10 +146,13 @@ fn a_line_in_two_files_counts_once() {
     assert_eq!(story(&[&files[..], &files[..2]].concat()), story(&files));
 }
 
+/// The line in which the HashiCorp server at `10.0.0.<host>` takes a role.
+fn role(time: &str, role: &str, host: u8) -> String {
+    format!(r#"{time} entering {role} state: node="Node at 10.0.0.{host}:1 [x]""#)
+}
+
 #[test]
 fn a_server_keeps_its_letter_when_two_swap_their_addresses() {
-    let role =
-        |time, role, host| format!(r#"{time} entering {role} state: node="Node at 10.0.0.{host}:1 [x]""#);
     let restart = "05:10 initial configuration: index=1 servers=[]";
     let first =
         [&role("00:02", "leader", 1), "05:00 shutting down server", restart, &role("05:10", "follower", 2)];
@@ -170,8 +173,6 @@ fn a_server_keeps_its_letter_when_two_swap_their_addresses() {
 
 #[test]
 fn a_merged_log_may_call_a_server_by_its_new_address() {
-    let role =
-        |time, role, host| format!(r#"{time} entering {role} state: node="Node at 10.0.0.{host}:1 [x]""#);
     let restart = "05:10 initial configuration: index=1 servers=[]";
     let moved =
         [&role("00:02", "leader", 1), "05:00 shutting down server", restart, &role("05:10", "follower", 9)];
