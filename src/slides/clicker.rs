@@ -4,7 +4,7 @@
 use leptos::prelude::*;
 use leptos::web_sys::KeyboardEvent;
 
-use super::{deck, lecture_keys};
+use super::{deck, pointer_focus};
 use crate::browser::page_config::is_framed;
 use crate::store::Store;
 use crate::widgets::keys;
@@ -23,7 +23,7 @@ pub fn listen(store: Store) {
         }
     });
     if store.player.read_value().is_in_lecture() {
-        lecture_keys::listen(store);
+        pointer_focus::listen(store);
     }
 }
 

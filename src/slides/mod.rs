@@ -3,6 +3,6 @@
 pub mod clicker;
 pub mod deck;
 pub mod lecture_bar;
-mod lecture_keys;
+mod pointer_focus;
 pub mod question;
 pub mod stepping;
