@@ -2,7 +2,7 @@
 
 use leptos::html::Div;
 use leptos::prelude::*;
-use leptos::web_sys::{Element, KeyboardEvent, ScrollIntoViewOptions, ScrollLogicalPosition};
+use leptos::web_sys::{Element, KeyboardEvent};
 
 use super::buttons::Actions;
 use super::closer_look::DiskAndEvents;
@@ -13,7 +13,9 @@ use super::split::Split;
 use crate::controls::dropdowns::ItemChoice;
 use crate::store::Store;
 use crate::store::selection::{PANEL_ID, close, end_choice};
-use crate::widgets::focus::{focus_server, focus_stage_if_lost, focus_without_scroll, is_focus_lost};
+use crate::widgets::focus::{
+    focus_server, focus_stage_if_lost, focus_without_scroll, is_focus_lost, scroll_into_view,
+};
 use crate::widgets::{Icon, clock_memo, frame_memo, on_press_outside};
 use model::words::plain;
 use player::host::url_params::{Page, StageView};
@@ -163,9 +165,7 @@ fn move_focus(store: Store, target: Selection, panel: NodeRef<Div>) {
         }
         // In a frame, this would scroll the host too.
         if !crate::browser::page_config::is_framed() {
-            let options = ScrollIntoViewOptions::new();
-            options.set_block(ScrollLogicalPosition::Nearest);
-            panel.scroll_into_view_with_scroll_into_view_options(&options);
+            scroll_into_view(&panel);
         }
     });
     on_cleanup(move || {

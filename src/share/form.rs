@@ -7,10 +7,10 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
-use web_sys::{ScrollIntoViewOptions, ScrollLogicalPosition};
 
 use crate::browser::site;
 use crate::widgets::Icon;
+use crate::widgets::focus::scroll_into_view;
 use model::words::Words;
 use player::host::offer::{Choices, Destination, Export, Kind, Offer};
 
@@ -163,9 +163,7 @@ impl Form {
         let fold = NodeRef::<leptos::html::Details>::new();
         let reveal = move |_| {
             if let Some(fold) = fold.get() {
-                let options = ScrollIntoViewOptions::new();
-                options.set_block(ScrollLogicalPosition::Nearest);
-                fold.scroll_into_view_with_scroll_into_view_options(&options);
+                scroll_into_view(&fold);
             }
         };
         view! {

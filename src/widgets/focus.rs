@@ -1,7 +1,9 @@
 //! Helpers that move the keyboard focus, used by shortcuts, menus and dialogs.
 
 use leptos::prelude::*;
-use leptos::web_sys::{Element, FocusOptions, HtmlElement, KeyboardEvent};
+use leptos::web_sys::{
+    Element, FocusOptions, HtmlElement, KeyboardEvent, ScrollIntoViewOptions, ScrollLogicalPosition,
+};
 use model::ids::ServerId;
 use wasm_bindgen::JsCast;
 
@@ -60,6 +62,13 @@ pub fn focus_without_scroll(element: &Element) {
     let options = FocusOptions::new();
     options.set_prevent_scroll(true);
     let _ = element.unchecked_ref::<HtmlElement>().focus_with_options(&options);
+}
+
+/// Scrolls no further than it takes to show an element.
+pub fn scroll_into_view(element: &Element) {
+    let options = ScrollIntoViewOptions::new();
+    options.set_block(ScrollLogicalPosition::Nearest);
+    element.scroll_into_view_with_scroll_into_view_options(&options);
 }
 
 pub fn focus(element: &Element) {
