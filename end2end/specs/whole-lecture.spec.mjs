@@ -1,7 +1,7 @@
 // A whole lecture: its opening and its summary, what it needs in the room, and where else it can go.
 import { readFile } from 'node:fs/promises';
 import { exposePort } from '../support/port.mjs';
-import { deckWith, downloadLecture, pressInDialog } from '../support/slides.mjs';
+import { deckWith, downloadLecture, pressInDialog, slideUrl } from '../support/slides.mjs';
 import { test, expect } from '../support/test.mjs';
 
 const ready = page => page.locator('html[data-ready]').waitFor();
@@ -44,16 +44,27 @@ test('a ready lecture opens with its outline, and the clicker presses the two bu
   }
 });
 
-test('the press after a "what if" leaves no outline around its server', async ({ page }) => {
+/** Crashes B with the mouse, and then presses a key of the clicker. */
+async function pressAfterCrash(page, key) {
+  await page.locator('#server-B').click();
+  await page.getByRole('menuitem', { name: 'Crash', exact: true }).click();
+  await expect(page.locator('#server-B')).toHaveClass(/down/);
+  await page.keyboard.press(key);
+  await expect(page.locator('#server-B')).not.toHaveClass(/down/);
+}
+
+test('the press after a "what if" leaves no outline around its server, also on a single slide', async ({ page }) => {
+  const outlined = page.locator('.server:focus-visible');
   await openAt(page, 'Log replication');
   for (const key of ['PageDown', 'ArrowRight']) {
-    await page.locator('#server-B').click();
-    await page.getByRole('menuitem', { name: 'Crash', exact: true }).click();
-    await expect(page.locator('#server-B')).toHaveClass(/down/);
-    await page.keyboard.press(key);
-    await expect(page.locator('#server-B')).not.toHaveClass(/down/);
-    await expect(page.locator('.server:focus-visible')).toHaveCount(0);
+    await pressAfterCrash(page, key);
+    await expect(outlined).toHaveCount(0);
   }
+
+  await page.goto(String(await slideUrl(page)));
+  await ready(page);
+  await pressAfterCrash(page, 'PageDown');
+  await expect(outlined).toHaveCount(0);
 });
 
 test('the summary spreads its rows evenly over screens, and keeps a lecturer\'s words as text', async ({ page }) => {
@@ -154,6 +165,7 @@ test('a lecture goes into a deck as code, onto one page per slide, and into Powe
   await page.getByLabel('Title and summary').check();
 
   await pressInDialog(page, 'Code');
+  await expect(page.getByRole('dialog')).toContainText('the mouse on the slide with two buttons');
   const deck = await context.newPage();
   await deck.goto(deckWith(await page.getByLabel('Code to copy').inputValue()));
   await expect(deck.locator('.slides section[data-background-iframe], .slides consensus-slide')).toHaveCount(3);

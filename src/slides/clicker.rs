@@ -22,9 +22,7 @@ pub fn listen(store: Store) {
             event.prevent_default();
         }
     });
-    if store.player.read_value().is_in_lecture() {
-        pointer_focus::listen(store);
-    }
+    pointer_focus::listen(store);
 }
 
 /// One press of the clicker. Returns false if it has nothing to do.

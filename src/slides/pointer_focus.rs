@@ -1,5 +1,6 @@
-//! Keeps Right and Left for a lecture's clicker while a server, a menu or a slider has the focus only because of a
-//! pointer or the page itself. Somebody who has reached it by keyboard keeps its arrows.
+//! Handles a clicker's keys while a server, a menu or a slider has the focus only because of a pointer or the page
+//! itself. A server then gets no outline, and a lecture keeps Right and Left. Somebody who has reached the element by
+//! keyboard keeps the outline and the arrows.
 
 use leptos::prelude::*;
 use leptos::web_sys::KeyboardEvent;
