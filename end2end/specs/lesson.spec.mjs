@@ -102,6 +102,13 @@ test('a missing ending gives a hint, and a challenge leads back to its lesson', 
   await expect(hints).toHaveCount(4);
 });
 
+test('the last lesson\'s card shows the notice that answers its button', async ({ page }) => {
+  await page.addInitScript(() => localStorage.setItem('playground.boss', 'nobody-lied'));
+  await Playground.open(page, 'en/boss/', {});
+  await page.getByRole('button', { name: 'Share your card' }).click();
+  await expect(page.locator('.notice.shown')).toBeInViewport();
+});
+
 test('a server opens its menu, unless the lesson has a move for it', { tag: '@core' }, async ({ page }) => {
   const playground = await Playground.open(page, 'en/heartbeat/', { motion: 'reduce', speed: 10 });
   await playground.servers().first().click();

@@ -57,3 +57,15 @@ pub fn Notice(store: Store) -> impl IntoView {
         </div>
     }
 }
+
+/// Shows a notice that answers a press. On some pages the notice is part of the first screen, and the button may stand
+/// far below it.
+pub fn answer_press(store: Store, text: String) {
+    store.notify(text);
+    request_animation_frame(|| {
+        let Ok(Some(notice)) = document().query_selector(".notice.shown") else { return };
+        if notice.get_bounding_client_rect().top() < 0.0 {
+            window().scroll_to_with_x_and_y(0.0, 0.0);
+        }
+    });
+}

@@ -6,6 +6,7 @@ use leptos::prelude::*;
 use super::game_texts::{game_text, switch_label};
 use crate::store::Store;
 use crate::widgets::frame_memo;
+use crate::widgets::notice::answer_press;
 use model::frame::{Ending, Hint};
 use model::words::plain;
 use scene::text::labels::args;
@@ -41,9 +42,7 @@ fn EndingDot(store: Store, ending: Ending) -> impl IntoView {
             };
             store.fill(&format!("hint.{}", <&str>::from(hint)), &args([("name", plain(name))]))
         });
-        store.notify(text);
-        // The notice stands on the stage, far above the dots.
-        window().scroll_to_with_x_and_y(0.0, 0.0);
+        answer_press(store, text);
     };
     move || {
         match is_found.get() {
