@@ -581,8 +581,29 @@ fn stopping_every_server_gets_an_answer_although_no_event_follows() {
         world.act(Command::Crash { server });
     }
     let frame = world.frame();
-    assert_eq!(scene::lesson_prompt::prompt(&frame, &words("en")).unwrap().sentence, "All servers are down.");
+    let prompt = scene::lesson_prompt::prompt(&frame, &words("en")).unwrap();
+    assert_eq!(prompt.sentence, "No server is left to run the shop.");
     assert_eq!(frame.game.unwrap().main_button, Some(MainButton::Again));
+}
+
+#[test]
+fn a_server_that_is_joining_or_paused_is_not_called_down_and_delays_no_answer() {
+    let server = ServerId::new(4);
+    let cases = [
+        (vec![Command::PauseServer { server }], "No leader: 0 of 5 is no majority."),
+        (vec![Command::Crash { server }, Command::AddServer], "Too few servers are running."),
+        (vec![RETRY, Command::Crash { server }, Command::AddServer], "No leader: 0 of 5 is no majority."),
+    ];
+    for (commands, expected) in cases {
+        let mut world = World::start(Start { at: Time::from_ms(6_000), ..Start::lost_receipt() });
+        for server in ServerId::all(4) {
+            world.act(Command::Crash { server });
+        }
+        for command in commands {
+            world.act(command);
+        }
+        assert_eq!(EpisodeView::of(&world.frame(), &words("en")).unwrap().takeaway, expected);
+    }
 }
 
 #[test]

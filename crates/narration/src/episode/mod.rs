@@ -317,9 +317,9 @@ impl Episodes {
     }
 
     /// A new takeaway waits for an instant after the newest line, so that the two are not read at once. Once no
-    /// server runs, that instant may never come.
+    /// server runs an election timer or leads, that instant may never come.
     fn update_takeaway(&mut self, sim: &Sim, ledger: &Ledger, event: &TraceEvent) {
-        let is_silent = sim.nodes().all(|(id, _)| sim.server(id).paused);
+        let is_silent = sim.nodes().all(|(id, node)| sim.server(id).paused || !node.may_campaign());
         if !self.is_stale || self.is_too_early(event) && !is_silent {
             return;
         }

@@ -1,6 +1,6 @@
 //! Words an episode's question, its answer and its hint. An answer must make sense without its question.
 
-use model::frame::{Answer, Episode, EventKind, Frame, Question, Reading, Stuck, Suggestion, Takeaway};
+use model::frame::{Answer, Episode, EventKind, Frame, Question, Reading, Role, Stuck, Suggestion, Takeaway};
 use model::ids::{ClientId, ServerId};
 use model::words::{Args, Words, grouped, plain, word};
 
@@ -72,8 +72,10 @@ fn text_name(takeaway: Takeaway, episode: &Episode, frame: &Frame) -> &'static s
     let has_lost_leader =
         frame.leader().is_none() && since_question.any(|line| line.kind == EventKind::Crash);
     let asks_for_leader = episode.question == Question::Takeover || has_lost_leader;
+    // `running` counts neither a server that is still joining nor a paused one.
+    let are_all_down = frame.servers.iter().all(|server| server.role == Role::Down);
     match takeaway {
-        Takeaway::Stuck(Stuck::FewRunning { running: 0, .. }) if asks_for_leader => "nobody-left",
+        Takeaway::Stuck(Stuck::FewRunning { .. }) if asks_for_leader && are_all_down => "nobody-left",
         Takeaway::Stuck(Stuck::FewRunning { running, of }) if asks_for_leader && 2 * running <= of => {
             "nobody"
         }
