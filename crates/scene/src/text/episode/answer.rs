@@ -72,7 +72,7 @@ fn text_name(takeaway: Takeaway, episode: &Episode, frame: &Frame) -> &'static s
     let has_lost_leader =
         frame.leader().is_none() && since_question.any(|line| line.kind == EventKind::Crash);
     let asks_for_leader = episode.question == Question::Takeover || has_lost_leader;
-    // `running` counts neither a server that is still joining nor a paused one.
+    // `FewRunning` counts no joining or paused server, so a count of zero does not mean that all are down.
     let are_all_down = frame.servers.iter().all(|server| server.role == Role::Down);
     match takeaway {
         Takeaway::Stuck(Stuck::FewRunning { .. }) if asks_for_leader && are_all_down => "nobody-left",
