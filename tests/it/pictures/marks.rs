@@ -4,7 +4,7 @@ use model::frame::ProgressMarks;
 use scene::slide::presses::Presses;
 
 use super::*;
-use crate::support::legibility::with_class;
+use crate::support::legibility::{texts_of, with_class};
 
 /// C misses a purchase, and the next leader repairs its log.
 const REPAIR: &str = "world seed=4 customers=1 sync-ms=40 jitter-ms=100 pre-vote=off check-quorum=off
@@ -130,4 +130,42 @@ fn a_granted_vote_stays_visible_until_it_is_counted() {
         }
     }
     assert!(uncounted_seen > 3);
+}
+
+#[test]
+fn rival_leaders_show_their_terms_within_their_bodies() {
+    for (servers, elections) in [(5, 1), (5, 10), (8, 1), (8, 10), (5, 100)] {
+        let script = format!(
+            "world seed=4 servers={servers} customers=1 check-quorum=off pre-vote=off
+            {}pass ms=1000
+            partition groups=AB/{}
+            time-out server=C
+            pass ms=1000",
+            "time-out server=B\npass ms=1\n".repeat(elections),
+            &"CDEFGH"[..servers - 2],
+        );
+        let frame = World::start(Script::read(&script).unwrap().run()).frame();
+        let sandbox = RaftLayout::new(
+            &frame,
+            Viewport::of_slide(378.0, 354.0, Panels::parse("ring-logs-caches").unwrap()),
+        );
+
+        for words in LANGUAGES.iter() {
+            let mut pictures = vec![look(&frame, Screen::Story(Form::Narrow), words)];
+            if servers == 5 {
+                let focus = Focus { is_story: true, ..Focus::default() };
+                let scene = ring_and_logs::draw(&frame, &sandbox, focus, words);
+                let texts = texts_of(&scene::paint::picture(&scene, words));
+                pictures.push((scene, texts));
+            }
+            for (scene, texts) in pictures {
+                let captions = Vec::from_iter(texts.iter().filter(|it| it.is("head") && it.is("caption")));
+                assert_eq!(captions.len(), 2, "{servers} servers, term {elections}");
+                for (caption, term) in captions.iter().zip(elections..) {
+                    assert!(caption.content.ends_with(&term.to_string()), "{caption:?}");
+                    assert!(!caption.leaves_its_body(&scene), "{caption:?}");
+                }
+            }
+        }
+    }
 }

@@ -8,7 +8,7 @@ use model::frame::{ChangeKind, DETAILED_CLIENTS_MAX, Frame, Pin, REQUESTS_MAX};
 use model::words::Words;
 use scene::cluster::layout::LessonPictureKind;
 use scene::cluster::layout::{Form, Layout, remote_region, seated_customers};
-use scene::cluster::{self, PacketShape, message};
+use scene::cluster::{self, PacketShape, ServerShape, message};
 use scene::graphics::geometry::{Point, Rect, along};
 use scene::graphics::label::{FONT, bold_width, regular_width};
 use scene::graphics::shape::{Content, Shape};
@@ -67,6 +67,17 @@ pub struct Text {
 impl Text {
     pub fn is(&self, class: &str) -> bool {
         self.classes.split(' ').any(|it| it == class)
+    }
+
+    /// The server whose body carries this text, if it is a server's letter or caption.
+    fn written_on<'a>(&self, scene: &'a Scene) -> Option<&'a ServerShape> {
+        let servers = scene.servers.iter().filter(|_| self.is("servers") && self.is("head"));
+        servers.min_by(|one, other| one.at.distance(self.at).total_cmp(&other.at.distance(self.at)))
+    }
+
+    /// Whether this is a server's letter or caption, and comes within a unit of the outline of its body.
+    pub fn leaves_its_body(&self, scene: &Scene) -> bool {
+        self.written_on(scene).is_some_and(|server| self.width > 66.0 * server.scale * server.head_scale)
     }
 
     /// The distance from a point to the letters.
@@ -194,7 +205,14 @@ pub fn look(frame: &Frame, screen: Screen, words: &Words) -> (Scene, Vec<Text>) 
         }
         Screen::Story(form) => story_view::draw(frame, &layout_of(frame, form)),
     };
-    let texts = texts_of(&paint::picture(&scene, words));
+    let mut texts = texts_of(&paint::picture(&scene, words));
+    for text in &mut texts {
+        let Some(server) = text.written_on(&scene) else { continue };
+        let (at, scale) = (server.at, server.head_scale);
+        text.at = Point::new(at.x + scale * (text.at.x - at.x), at.y + scale * (text.at.y - at.y));
+        text.width *= scale;
+        text.size *= scale;
+    }
     (scene, texts)
 }
 
@@ -257,6 +275,7 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
         faults.extend(
             text.outline().any(|at| picture.distance(at) > 1.0).then(|| format!("`{content}` is clipped")),
         );
+        faults.extend(text.leaves_its_body(&scene).then(|| format!("`{content}` leaves its server's body")));
         let covered =
             standing[..nth].iter().filter(|other| outline.iter().any(|at| other.distance(*at) == 0.0));
         faults.extend(covered.map(|other| format!("`{content}` overlaps `{}`", other.content)));
@@ -283,9 +302,10 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
             ),
             false => route.iter().any(|at| is_on(text, shape, *at)),
         };
-        // In the Story view, a message that finds no way round a server passes behind it.
+        // In the Story view, a message that finds no way round a server passes behind it. The body is opaque,
+        // so the message covers nothing that is written on it.
         // A count of copies, or one that has no room beside its server, stands inside the ring, where every message passes.
-        let is_in_front = text.is("letter") && matches!(screen, Screen::Story(..))
+        let is_in_front = text.is("head") && matches!(screen, Screen::Story(..))
             || text.is("note-of-episode")
                 && (matches!(screen, Screen::Story(Form::Narrow)) || scene.notes.iter().any(is_inside_ring));
         // Routes are fixed for a cast, so they cannot avoid what one frame adds. On a phone, a side has no way round

@@ -7,6 +7,7 @@ use model::rules::TermRule;
 use model::time::Span;
 
 use super::layout::{Form, Layout};
+use super::server_paint::LEADER_SCALE;
 use super::speech::{Speech, disputed_balance};
 use crate::graphics::geometry::Point;
 use crate::graphics::tile::Tile;
@@ -21,6 +22,8 @@ pub struct ServerShape {
     pub at: Point,
     /// The scale factor, where 1 is the default size.
     pub scale: f64,
+    /// How much the style sheet enlarges the body and its texts on top of that.
+    pub head_scale: f64,
     pub role: Role,
     pub has_vote: bool,
     pub paused: bool,
@@ -80,6 +83,7 @@ impl ServerShape {
             entries_total: server.last_index,
             committed: server.commit_index,
 
+            head_scale: 1.0,
             face: Face::Plain,
             shown_term: None,
             corner_term: None,
@@ -170,7 +174,10 @@ pub enum Gaze {
 
 /// A server of the Story view. It has a pile of purchases, unless the picture shows its log.
 pub(crate) fn server_shape(frame: &Frame, server: &frame::Server, layout: &Layout) -> Option<ServerShape> {
-    let shape = ServerShape::with_eyes(frame, server, layout)?;
+    let mut shape = ServerShape::with_eyes(frame, server, layout)?;
+    if shape.role == Role::Leader && !shape.is_lone && layout.lesson_picture.is_none() {
+        shape.head_scale = LEADER_SCALE;
+    }
     if layout.lesson_picture.is_some() || !layout.strips.is_empty() {
         return Some(shape);
     }

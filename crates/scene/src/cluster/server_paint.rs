@@ -6,7 +6,7 @@ use model::words::{Words, plain};
 use super::bubble::tag;
 use super::{Face, Gaze, ServerShape, Speech, clock_badges, term_tag};
 use crate::graphics::geometry::{Point, Rect};
-use crate::graphics::label::{FONT, Label};
+use crate::graphics::label::{FONT, Label, regular_width};
 use crate::graphics::shape::{
     Shape, circle, group, path_shape, rectangle, rounded_square, term_class, text, translate, units,
 };
@@ -14,6 +14,12 @@ use crate::text::labels::args;
 
 /// Half the side length of a server.
 pub(crate) const SERVER_HALF_SIZE: f64 = 34.0;
+
+/// `stage.css` enlarges a leader in the Story view's ring by this factor.
+pub(crate) const LEADER_SCALE: f64 = 1.28;
+
+/// The part of a body that a caption may take. It stays clear of the outline.
+const CAPTION_WIDTH_MAX: f64 = 2.0 * SERVER_HALF_SIZE - 3.0;
 
 /// From this scale on, a server or machine gets thinner lines, so that they match those around it.
 pub(crate) const LARGE_SCALE: f64 = 1.2;
@@ -92,7 +98,7 @@ pub fn server(server: &ServerShape, words: &Words) -> Vec<Shape> {
 
 /// The letter with the eyes above it or a caption below it. Texts keep their size when the server shrinks.
 fn face(server: &ServerShape, words: &Words) -> Vec<Shape> {
-    let least = (FONT / server.scale + 0.05).max(15.0);
+    let least = (FONT / (server.scale * server.head_scale) + 0.05).max(15.0);
     let letter = |y: f64, size: f64| {
         Label::new(server.id, 0.0, y).size(size.max(least)).bold().class("letter").shape()
     };
@@ -104,21 +110,18 @@ fn face(server: &ServerShape, words: &Words) -> Vec<Shape> {
     match &server.face {
         Face::Eyes(gaze) => [eyes(*gaze), vec![letter(16.5, 24.0)]].concat(),
         Face::Caption { text, is_cited } => captioned(text, *is_cited),
-        Face::Term => captioned(&term_caption(server, words), false),
+        Face::Term => captioned(&term_caption(server, least, words), false),
         Face::Plain => vec![letter(0.0, 34.0)],
     }
 }
 
-fn term_caption(server: &ServerShape, words: &Words) -> String {
-    /// The body has no room for a word beside three digits.
-    const NAMED_TERM_MAX: u64 = 99;
+/// "term 12", or only the number if the body has no room for the word in this type size.
+fn term_caption(server: &ServerShape, size: f64, words: &Words) -> String {
     if server.role == Role::Down {
-        words.text("role.down").to_string()
-    } else if server.term > NAMED_TERM_MAX {
-        server.term.to_string()
-    } else {
-        words.fill("roles.term", &args([("term", plain(server.term))]))
+        return words.text("role.down").to_string();
     }
+    let named = words.fill("roles.term", &args([("term", plain(server.term))]));
+    if regular_width(&named, size) <= CAPTION_WIDTH_MAX { named } else { server.term.to_string() }
 }
 
 pub(crate) fn eyes(gaze: Gaze) -> Vec<Shape> {

@@ -4,7 +4,7 @@ use model::frame::{Frame, Role};
 use model::words::{Words, plain};
 
 use super::layout::Layout;
-use super::server_paint::SERVER_HALF_SIZE;
+use super::server_paint::{LEADER_SCALE, SERVER_HALF_SIZE};
 use super::{Face, ServerShape};
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::Label;
@@ -17,13 +17,10 @@ const PADDING: f64 = 5.0;
 /// Enough for a term of two digits in every language.
 const WIDTH_MAX: f64 = 70.0;
 
-/// As in `stage.css`.
-const LEADER_SCALE: f64 = 1.28;
-
 /// The empty part of a leader's body below its letter. The tag lies on it.
 const LEADERS_CHIN: f64 = 6.5;
 
-/// From this scale on, a leader's body has room for the same words.
+/// From this scale on, a leader's body has room for a caption.
 const SCALE_FOR_CAPTION: f64 = 0.7;
 
 /// The distance from the middle of the server to that of its tag. It touches the body, or the timer around it.
@@ -43,7 +40,7 @@ pub(crate) fn fitted(server: ServerShape, frame: &Frame, layout: &Layout, has_me
     if server.shown_term.is_none() || !is_in_their_way && has_room(&server, frame, layout) {
         return server;
     }
-    let has_caption = server.role == Role::Leader && server.scale >= SCALE_FOR_CAPTION;
+    let has_caption = server.role == Role::Leader && server.scale * server.head_scale >= SCALE_FOR_CAPTION;
     ServerShape { face: if has_caption { Face::Term } else { server.face }, shown_term: None, ..server }
 }
 

@@ -7,7 +7,7 @@ use model::words::Words;
 
 use crate::cluster::layout::{Layout, STRIP_STEP};
 use crate::cluster::message::{receipt, request_number};
-use crate::cluster::server_paint::SERVER_HALF_SIZE;
+use crate::cluster::server_paint::{LEADER_SCALE, SERVER_HALF_SIZE};
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::Label;
 use crate::graphics::shape::{Shape, circle, group, path_shape, rounded_square, translate};
@@ -213,7 +213,7 @@ fn closer(area: Rect, frame: &Frame, server: &Server, layout: &Layout) -> Rect {
     let half_size = |server: &Server| {
         let size = match server.role {
             _ if is_isolated(frame, server.id) => 1.45,
-            Role::Leader => 1.28,
+            Role::Leader => LEADER_SCALE,
             _ => 1.0,
         };
         size * SERVER_HALF_SIZE * layout.scale
