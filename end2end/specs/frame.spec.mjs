@@ -47,6 +47,18 @@ test('on a large screen servers have eyes only if the slide asks', async ({ page
   }
 });
 
+test('without eyes, a letter stays on its server, also above a term', async ({ page }) => {
+  await page.goto('en/github-2018/?embed=1&present=1&at=6000');
+  await expect(page.locator('#server-A .caption')).toBeVisible();
+  for (const server of await page.locator('.stage .server').all()) {
+    const body = await server.locator('.body').boundingBox();
+    const letter = await server.locator('.letter').boundingBox();
+    const middle = letter.y + letter.height / 2;
+    expect((middle - body.y) / body.height).toBeGreaterThan(0.15);
+    expect((middle - body.y) / body.height).toBeLessThan(0.6);
+  }
+});
+
 for (const [how, style] of [['not displayed', 'display: none'], ['out of sight', 'margin-top: 5000px']]) {
   test(`${how}, it stands still and then goes on from there`, async ({ page }) => {
     // As in a deck that never says which slide is shown.
