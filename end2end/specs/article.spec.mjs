@@ -31,9 +31,9 @@ function faultsOf(figure) {
 for (const lang of ['en', 'ko']) {
   for (const [width, height] of [[1280, 680], [390, 664]]) {
     test(`every stop is legible and keeps the height of its figure (${lang}, ${width})`, async ({ page }) => {
-      await page.emulateMedia({ reducedMotion: 'reduce' });
       await page.setViewportSize({ width, height });
-      await page.goto(`${lang}/how-raft-works/`);
+      // Firefox ignores an emulated preference for reduced motion.
+      await page.goto(`${lang}/how-raft-works/?motion=reduce`);
       await expect(page.locator('.film').last().locator('li.current')).toBeVisible();
       await expect(page.locator('.film .forward').first()).toBeInViewport({ ratio: 1 });
       for (const figure of await page.locator('.film').all()) expect.soft(await figure.evaluate(faultsOf)).toEqual([]);
