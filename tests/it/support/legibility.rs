@@ -206,6 +206,7 @@ pub fn look(frame: &Frame, screen: Screen, words: &Words) -> (Scene, Vec<Text>) 
         Screen::Story(form) => story_view::draw(frame, &layout_of(frame, form)),
     };
     let mut texts = texts_of(&paint::picture(&scene, words));
+    // The style sheet enlarges a leader, which the shapes do not show.
     for text in &mut texts {
         let Some(server) = text.written_on(&scene) else { continue };
         let (at, scale) = (server.at, server.head_scale);
@@ -302,8 +303,8 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
             ),
             false => route.iter().any(|at| is_on(text, shape, *at)),
         };
-        // In the Story view, a message that finds no way round a server passes behind it. The body is opaque,
-        // so the message covers nothing that is written on it.
+        // In the Story view, a message that finds no way round a server passes behind it. Servers are painted
+        // over the messages, so none covers what is written on a body.
         // A count of copies, or one that has no room beside its server, stands inside the ring, where every message passes.
         let is_in_front = text.is("head") && matches!(screen, Screen::Story(..))
             || text.is("note-of-episode")
