@@ -1,10 +1,12 @@
 //! Runs whose events do not end must hang neither the page, nor a script, nor the search.
 
-use driver::counterexample;
+use std::collections::BTreeSet;
+
 use driver::script::{Script, Unplayable};
+use driver::{Driver, counterexample};
 use model::command::{Command, Refusal};
-use model::frame::Stride;
-use model::ids::ServerId;
+use model::frame::{MessageKind, Stride};
+use model::ids::{Endpoint, ServerId};
 use model::lesson::LessonId;
 use model::rules::{Rule, Rules};
 use model::time::{Span, Time};
@@ -12,7 +14,7 @@ use model::wire::{Start, ToWorker};
 use player::Action;
 use player::host::incoming::Request;
 use simulation::share::Unreadable;
-use tests::{World, rule, sample_size, words};
+use tests::{World, rule, words};
 
 use crate::support::opening::host;
 use crate::support::screen::Screen;
@@ -148,14 +150,48 @@ fn a_random_run_that_floods_is_abandoned_and_keeps_its_violation() {
     assert!(run.is_abandoned && !run.broken.is_empty() && run.stuck.is_none());
 }
 
-/// In these runs, each refusal of a duplicated or reordered append causes more appends, until the links are full.
+/// These runs have a backlog on a network that duplicates or reorders its appends.
 #[test]
-#[ignore = "slow; `cargo xtask test --full` runs it"]
-fn under_the_correct_rules_a_random_run_outlasts_its_burst() {
-    for &seed in sample_size(&[92_610][..], &[92_610, 4_548, 77_896, 88_633]) {
+fn under_the_correct_rules_a_backlog_causes_no_flood() {
+    for seed in [92_610, 4_548, 77_896, 88_633] {
         let run = search::run(seed, search::EVENTS, Rules::from(rule("reads:lease")));
-        assert!(run.counters.events > 10 * search::EVENTS, "seed {seed} has no burst");
+        assert!(run.counters.events < 10 * search::EVENTS, "seed {seed}: {}", run.counters.events);
         assert!(!run.is_abandoned && run.stuck.is_none(), "seed {seed}");
+    }
+}
+
+/// The number of appends that C is sent from its restart until it has the purchases that it has missed.
+fn appends_for_backlog(network: &str, purchases: u64) -> u64 {
+    let world = format!("world seed=7 servers=3 entries-per-append=1 money=100000000 stock=100000 {network}");
+    let buying = "buy client=Cheolsu item=magic-shield\npass ms=900\n".repeat(purchases as usize);
+    let script = format!("{world}\n{ELECTED}\ncrash server=C\n{buying}restart server=C");
+    let mut driver = Driver::new();
+    driver.receive(ToWorker::Load(Script::read(&script).unwrap().run()));
+    let mut sim = driver.sim().clone();
+
+    let follower = ServerId::new(2);
+    let deadline = sim.now() + Span::from_ms(purchases * 1_000);
+    let mut appends = BTreeSet::new();
+    while sim.node(follower).is_none_or(|node| node.commit_index().0 <= purchases) {
+        sim.step_until(deadline).expect("the follower catches up");
+        for (id, flight) in sim.network().flights() {
+            if flight.to == Endpoint::Server(follower) && flight.content.kind() == MessageKind::Append {
+                appends.insert(id);
+            }
+        }
+    }
+    appends.len() as u64
+}
+
+#[test]
+fn the_appends_for_a_backlog_grow_linearly() {
+    let reordering = "reorder=1 jitter-ms=100";
+    let duplicating = "reorder=1 jitter-ms=100 duplicate-percent=50";
+    for (network, per_entry) in [("", 2), (reordering, 7), (duplicating, 20)] {
+        for purchases in [30, 120, 480] {
+            let appends = appends_for_backlog(network, purchases);
+            assert!(appends <= per_entry * purchases, "{appends} appends for {purchases} with `{network}`");
+        }
     }
 }
 

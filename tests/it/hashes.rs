@@ -44,7 +44,7 @@ fn the_known_runs_are_up_to_date() {
         run.hash = World::start(run.start()).hash();
     }
     let text = serde_json::to_string_pretty(&runs).expect("plain data") + "\n";
-    let why = "A known run comes out differently. Saved runs must not change (docs/contract.md).";
+    let why = "A known run comes out differently, which needs a new `ENGINE` (docs/architecture.md).";
     assert_eq!(difference("tests/hashes.json", &text), None, "{why} {IF_ON_PURPOSE}");
 }
 

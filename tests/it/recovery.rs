@@ -121,7 +121,7 @@ fn the_customer_is_served_despite_lasting_faults_if_progress_is_possible() {
     });
 }
 
-/// Saved runs depend on `crates/raft/src/slow_disks.rs`: here the old leader's vote is needed (297, 1949), or an
+/// These runs need `crates/raft/src/slow_disks.rs`: here the old leader's vote is needed (297, 1949), or an
 /// election outlasts its timeout (460, 1074).
 #[test]
 fn our_own_mechanisms_still_recover_from_slow_disks() {

@@ -9,7 +9,7 @@
 //!
 //! Their limit: leaders can keep changing while a needed disk is slower than the election timeout, because each new
 //! leader's empty entry makes it give way again. Raft promises no availability there (section 5.6 of the paper).
-//! They stay because saved runs depend on them.
+//! They stay because they end outages in which a majority could serve, as `tests/it/recovery.rs` shows.
 
 use model::ids::{ServerId, WriteId};
 use model::rules::{CheckQuorum, PreVote};

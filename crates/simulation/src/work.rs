@@ -1,7 +1,5 @@
 //! Counts the work of simulating, so that a *flood* can be stopped: under a few wrong rules, events cause each other
-//! without end, or multiply. Simulated time is no limit then, because it hardly advances. Under the correct rules,
-//! stale acknowledgements can cause a burst of appends that does end (`follower_matches` in `raft/src/leader.rs`):
-//! each makes the leader send the rest of its log again. Saved runs depend on that behavior.
+//! without end, or multiply. Simulated time is no limit then, because it hardly advances.
 //!
 //! The count is deterministic, and no part of [`Sim`] or its hash. Its unit is one routine event, such as a heartbeat.
 
@@ -60,8 +58,8 @@ impl Budget {
         Budget::new(200_000)
     }
 
-    /// For one run of a search under the correct rules. If the network reorders acknowledgements, even these have
-    /// bursts that cost a few million. Such a run ends, and must be checked to its end.
+    /// For one run of a search under the correct rules. Such a run is evidence only if it is checked to its end, however
+    /// busy its network is.
     pub const fn for_correct_search() -> Budget {
         Budget::new(100_000_000)
     }

@@ -124,3 +124,20 @@ fn can_coexist(one: &[u64], other: &[u64]) -> bool {
     let last_shared = one.iter().zip(other).rposition(|(one, other)| one == other);
     last_shared.is_none_or(|last| one[..last] == other[..last])
 }
+
+#[test]
+fn a_stale_acknowledgement_does_not_end_the_probing() {
+    let config = Config { entries_per_append: 1, ..Server::config('A', 3) };
+    let mut leader = Server::start_with(config, Disk { term: 7, log: &LEADERS, ..Disk::default() });
+    leader.win_election();
+    leader.receive_ack('B', 3);
+    leader.fire(TimerKind::Resend(id('B')));
+    leader.take_messages();
+
+    for stale in [2, 3] {
+        leader.receive_ack('B', stale);
+        assert_eq!(leader.take_sent(), [], "the acknowledgement of entry {stale}");
+    }
+    leader.receive_ack('B', 4);
+    assert!(leader.take_sent().len() > 1, "the probe's own answer ends it");
+}

@@ -1,4 +1,4 @@
-//! Tests our own three mechanisms, on which saved runs depend.
+//! Tests our own three mechanisms for slow disks.
 
 use model::ids::Term;
 use model::time::Time;

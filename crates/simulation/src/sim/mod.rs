@@ -54,8 +54,8 @@ pub use quorum::{quorum, stuck};
 pub use server::Server;
 pub use trace::{Cause, Detail, MessageInfo, TraceEvent};
 
-/// The version of the simulation, which every saved run names. It is final for 1.x (`docs/contract.md`).
-pub const ENGINE: u32 = 17;
+/// The version of the simulation, which every saved run names. It rises whenever a run may play differently.
+pub const ENGINE: u32 = 18;
 
 /// The complete simulation state at one point in time. All of it goes into the state hash.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
