@@ -25,7 +25,7 @@ test('it plays while its slide is shown', { tag: '@core' }, async ({ page }) => 
   await isReady(page, 'lazy');
   await expect.poll(async () => (await state(page, 'lazy')).at).toBeGreaterThan(OPENING);
   await goTo(page, 1);
-  await expect.poll(() => page.locator('#lazy').getAttribute('src'), 'unloaded').toBeNull();
+  await expect(page.locator('#lazy'), 'unloaded').not.toHaveAttribute('src');
 });
 
 test('the arrow keys go back to the deck', async ({ page }) => {

@@ -5,8 +5,8 @@ import { sample } from '../support/sample.mjs';
 import { choosePlainCode, copyCode, downloadLecture, hosted, lectureUrl, pressInDialog } from '../support/slides.mjs';
 import { test, expect } from '../support/test.mjs';
 
-/** The lesson and the step that a page shows. */
-const shown = page => page.locator('html').evaluate(({ dataset }) => `${dataset.lesson} ${dataset.step}`);
+/** Waits for a lesson's step. The page may navigate meanwhile, so it must not be read with `evaluate`. */
+const expectShown = (page, lesson, step) => expect(page.locator(`html[data-lesson="${lesson}"][data-step="${step}"]`)).toHaveCount(1);
 
 const STEPS = ['question', 'game', 'answer'];
 
@@ -35,16 +35,17 @@ test('a lecture of questions is one file, and the clicker leads through it and b
   await page.goto(pathToFileURL(file).href);
   const stepsOf = lesson => lesson === 'boss' ? [...STEPS, 'fix'] : STEPS;
   const course = sample(questions, (_, index) => index < 3)
-    .flatMap(({ lesson, asks }) => stepsOf(lesson).map(step => ({ at: `${lesson} ${step}`, asks })));
+    .flatMap(({ lesson, asks }) => stepsOf(lesson).map(step => ({ lesson, step, asks })));
   const follow = async (key, steps) => {
-    for (const { at, asks } of steps) {
-      await expect.poll(() => shown(page)).toBe(at);
+    for (const place of steps) {
+      const { lesson, step, asks } = place;
+      await expectShown(page, lesson, step);
       await expect(page.locator('html[data-ready]')).toHaveCount(1);
-      if (at.endsWith('question')) await expect(page.getByRole('heading', { name: asks })).toBeVisible();
-      if (at === steps.at(-1).at) return;
+      if (step === 'question') await expect(page.getByRole('heading', { name: asks })).toBeVisible();
+      if (place === steps.at(-1)) return;
       // A forward press would only finish a run that is still playing.
-      if (key === 'PageDown' && at.endsWith('answer')) await expect(page.locator('.dock .right')).toBeVisible();
-      if (key === 'PageDown' && at.endsWith('fix')) await page.keyboard.press(key);
+      if (key === 'PageDown' && step === 'answer') await expect(page.locator('.dock .right')).toBeVisible();
+      if (key === 'PageDown' && step === 'fix') await page.keyboard.press(key);
       await page.keyboard.press(key);
     }
   };
@@ -126,7 +127,7 @@ test('the boss slide says that its rule is wrong, and ends with the fix', async 
   await page.locator('html[data-ready]').waitFor();
   await expect(note).toHaveText('A rule has been changed on purpose.');
   await page.keyboard.press('PageDown');
-  await expect.poll(() => shown(page)).toBe('boss game');
+  await expectShown(page, 'boss', 'game');
   await expect(note).toHaveText('A rule has been changed on purpose.');
   await page.keyboard.press('PageDown');
   await expect(note).toHaveText(/^Changed on purpose: .*any term/);
@@ -153,7 +154,7 @@ test('in a reveal.js deck, a question has the clicker from its first step to its
   for (const [key, steps, beside] of [['PageDown', STEPS, last], ['ArrowLeft', STEPS.toReversed(), last - 2]]) {
     const frame = await asking(page);
     for (const step of steps) {
-      await expect.poll(() => shown(frame)).toBe(`heartbeat ${step}`);
+      await expectShown(frame, 'heartbeat', step);
       await page.keyboard.press(key);
     }
     await expect.poll(turned).toBe(beside);
@@ -166,10 +167,10 @@ test('a deck that no frame can turn has the clicker back with the last step', as
   await page.goto(`${HOSTS}frame.html?${new URLSearchParams({ src: address.replaceAll('&amp;', '&') })}`);
   const frame = await asking(page);
   await page.keyboard.press('PageDown');
-  await expect.poll(() => shown(frame)).toBe('heartbeat game');
+  await expectShown(frame, 'heartbeat', 'game');
   await asking(page);
   await page.keyboard.press('PageDown');
-  await expect.poll(() => shown(frame)).toBe('heartbeat answer');
+  await expectShown(frame, 'heartbeat', 'answer');
   await expect.poll(() => page.evaluate(() => document.activeElement.tagName)).toBe('BODY');
 });
 

@@ -7,7 +7,7 @@ import { unzipSync } from 'fflate';
 import { SITE } from '../support/addresses.mjs';
 import { Playground } from '../support/page.mjs';
 import { sampleFirst } from '../support/sample.mjs';
-import { copyCode, download, downloadLecture, follow, makeSlide, pressInDialog, shownInDeck } from '../support/slides.mjs';
+import { copyCode, download, downloadLecture, follow, makeSlide, pressInDialog } from '../support/slides.mjs';
 import { test, expect } from '../support/test.mjs';
 
 const NAME = '놀이터 #1 (50% & more).html';
@@ -64,7 +64,7 @@ for (const [source, sandbox] of sampleFirst([['the downloaded file', downloadedS
     // reveal.js loses a press that comes while its speaker view is starting.
     await expect(current.locator('.reveal.ready iframe[data-shown]')).toHaveCount(1);
     await follow(deck, 'PageUp', [2]);
-    await expect.poll(() => current.locator('html').evaluate(shownInDeck)).toBe('2');
+    await expect(current.locator('section.present iframe[data-shown="2"]')).toHaveCount(1);
     await follow(deck, 'PageUp', [1, 0], speaker.keyboard);
     await speaker.close();
 
@@ -152,7 +152,7 @@ test('a slide whose files are missing shows its title and names them', { tag: '@
     await page.goto(pathToFileURL(join(await writeDeck(code, files), 'index.html')).href);
     await page.waitForFunction(() => window.Reveal?.isReady());
     await page.keyboard.press('PageDown');
-    await expect.poll(() => page.locator('section.present').innerText()).toMatch(/^An election.*playground\.html, embed\.js/);
+    await expect(page.locator('section.present')).toHaveText(/^An election.*playground\.html, embed\.js/, { useInnerText: true });
   }
 });
 
