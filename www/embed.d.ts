@@ -1,6 +1,6 @@
 // Types for `embed.js`.
 
-/** What a frame says: `docs/contract.md`. */
+/** What a frame says: `docs/reference/host-api.md`. */
 export interface PlaygroundMessage {
   playground: 1;
   ev: 'ready' | 'event' | 'goal' | 'size' | 'error' | 'state' | 'pictures';

@@ -1,5 +1,5 @@
 // For pages and slides that embed the playground: an element, and a plugin for reveal.js. Both make
-// an ordinary frame and send it messages (docs/contract.md); a plain <iframe> does without them.
+// an ordinary frame and send it messages (docs/reference/host-api.md); a plain <iframe> does without them.
 //
 //   <script src="…/embed.js"></script>     or, in a module: import '…/embed.js'
 //   <consensus-playground lesson="heartbeat" lang="en" theme="dark"></consensus-playground>

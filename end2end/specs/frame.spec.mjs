@@ -1,4 +1,4 @@
-// The playground in a frame of another site, as docs/contract.md promises it. Which messages and
+// The playground in a frame of another site, as docs/reference/host-api.md describes it. Which messages and
 // parameters there are is tested natively (crates/player/src/host); here they travel.
 import { readFileSync } from 'node:fs';
 import { HOSTS, SITE } from '../support/addresses.mjs';
@@ -181,9 +181,9 @@ test('embed.js makes the same frame as one by hand, and passes messages', { tag:
   await page.waitForFunction(() => heard.some(({ ev, at }) => ev === 'state' && at === 1500));
 });
 
-test('the element passes on every parameter of the contract', { tag: '@core' }, async ({ page }) => {
-  const contract = readFileSync(new URL('../../docs/contract/urls.md', import.meta.url), 'utf8');
-  const table = contract.split('## Parameters')[1];
+test('the element passes on every parameter of the reference', { tag: '@core' }, async ({ page }) => {
+  const reference = readFileSync(new URL('../../docs/reference/urls.md', import.meta.url), 'utf8');
+  const table = reference.split('## Parameters')[1];
   const names = [...table.matchAll(/^\| `([\w-]+)` \|/gm)].map(([, name]) => name);
   expect(names).toContain('task');
   // `lang` becomes part of the path.
@@ -212,7 +212,7 @@ test('embed.js can be imported, and told where the site is', { tag: '@core' }, a
 });
 
 test("the manual's example crashes the leader", async ({ page }) => {
-  const manual = readFileSync(new URL('../../docs/contract/host-api.md', import.meta.url), 'utf8');
+  const manual = readFileSync(new URL('../../docs/reference/host-api.md', import.meta.url), 'utf8');
   const example = /```html(.*?)```/s.exec(manual)[1].replace('https://example.org/playground/', SITE);
   await Host.ready(page);
   await page.setContent(example);

@@ -1,4 +1,4 @@
-// The playground in a frame of another site, driven by the messages of docs/contract.md.
+// The playground in a frame of another site, driven by the messages of docs/reference/host-api.md.
 import { HOSTS, SITE } from './addresses.mjs';
 
 export class Host {

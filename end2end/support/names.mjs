@@ -1,4 +1,4 @@
-// The names by which screen readers and tests find things, as docs/contract.md promises them.
+// The names by which screen readers and tests find things.
 export const NAMES = {
   en: {
     stage: 'Cluster', events: 'Events', time: 'Time', share: 'Share',

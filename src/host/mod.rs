@@ -1,5 +1,5 @@
 //! The connection to a host page that embeds the playground in an iframe. It passes the host's commands to the
-//! player, and reports events and answers with `postMessage`. `docs/contract/host-api.md` specifies the messages.
+//! player, and reports events and answers with `postMessage`. `docs/reference/host-api.md` specifies the messages.
 
 mod escape;
 mod focus;

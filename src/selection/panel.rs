@@ -100,8 +100,7 @@ fn viewer(store: Store, target: Selection) -> Viewer {
     }
 }
 
-/// The panel's CSS class, role and accessible name. The contract promises the dialog of a message, and the region "A
-/// closer look".
+/// The panel's CSS class, role and accessible name.
 fn identity(store: Store, target: Selection, shown: &Inspection) -> (&'static str, &'static str, String) {
     let title = shown.title.clone();
     match target {

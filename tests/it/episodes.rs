@@ -167,9 +167,9 @@ fn without_buttons_the_first_purchase_completes() {
 }
 
 #[test]
-fn the_contract_names_the_run_without_that_retry() {
-    let contract = include_str!("../../docs/contract/urls.md");
-    let share = contract.split("controls=none&s=").nth(1).unwrap().split('`').next().unwrap();
+fn the_reference_names_the_run_without_that_retry() {
+    let reference = include_str!("../../docs/reference/urls.md");
+    let share = reference.split("controls=none&s=").nth(1).unwrap().split('`').next().unwrap();
     let mut screen = Screen::at(&format!("home?embed=1&controls=none&s={share}"));
     screen.press(Action::Seek(Start::PURCHASED_AT));
     assert_eq!(screen.driver.commands(), Start::lost_receipt().commands);

@@ -1,4 +1,4 @@
-//! Tests that the JSON messages to a host page match the format in `docs/contract/host-api.md`.
+//! Tests that the JSON messages to a host page match the format in `docs/reference/host-api.md`.
 
 use std::collections::BTreeMap;
 
@@ -188,7 +188,7 @@ fn the_state_has_the_promised_form() {
     assert_eq!(
         json,
         include_str!("state.json").trim_end(),
-        "docs/contract/host-api.md promises this form, so change both or neither"
+        "docs/reference/host-api.md promises this form, so change both or neither"
     );
 }
 

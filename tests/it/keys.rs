@@ -1,4 +1,4 @@
-//! Checks the owner of each key against "Keys" in `docs/contract.md`.
+//! Checks the owner of each key against `docs/reference/keys.md`.
 
 use player::Action;
 use player::keys::Owner::{Clicker, Deck, Element, Lecture, Nobody, Shortcuts};

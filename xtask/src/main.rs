@@ -39,7 +39,8 @@ cargo xtask <command>
   test --quick          Run only the format check, the Rust lints, `cargo doc` and the native tests.
                         Needs no Node.js.
   update                Renew what tests can write themselves: the event lists in tests/scripts/, the
-                        transcripts, the state hashes, and tables of docs/contract/rules.md.
+                        transcripts, the state hashes, the digests of stored runs, and tables of
+                        docs/reference/rules.md.
   dist [--site URL]     Write the site into dist/ and print its sizes. URL is the address at which it
                         will be published. Search engines, previews of links, and strict frames in
                         Safari need it.

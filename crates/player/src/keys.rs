@@ -1,5 +1,5 @@
 //! Decides who gets a key. The page has several listeners, and each acts only on the keys that [`owner`] gives to it.
-//! "Keys" in `docs/contract.md` promises the result.
+//! `docs/reference/keys.md` describes the result.
 
 use crate::{Player, QuestionStep};
 

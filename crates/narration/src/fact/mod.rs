@@ -6,8 +6,8 @@
 //! 2. a fact that says more than its line of the event list (`line_fact.rs`),
 //! 3. that line itself, if it is worth telling.
 //!
-//! Saved slides count the steps of the Story view, so a new fact must leave [`Told::is_step`] as it is. Add it to
-//! `line_fact.rs`, which only chooses words.
+//! Slides count the steps of the Story view, so a change to [`Told::is_step`] moves their presses. A fact that needs no
+//! press of its own goes into `line_fact.rs`, which only chooses words.
 
 mod line_fact;
 mod main_fact;

@@ -1,6 +1,6 @@
 //! Notices when several servers react alike to one broadcast, so that only the first of them makes a step.
 //!
-//! Released slides count the steps, so a change here moves their presses (`docs/contract.md`).
+//! Slides count the steps, so a change here moves their presses, which `tests/released/digests.txt` shows.
 
 use model::frame::{EventKind, Line};
 use raft::{Note, VoteRefusal};

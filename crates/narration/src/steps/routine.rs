@@ -1,6 +1,6 @@
 //! Distinguishes steps from the routine lines of the event list.
 //!
-//! Released slides count these steps, so a change here moves their presses (`docs/contract.md`).
+//! Slides count these steps, so a change here moves their presses, which `tests/released/digests.txt` shows.
 
 use model::frame::{EventKind, Fact, Line, MessageKind};
 use model::ids::{Endpoint, ServerId};

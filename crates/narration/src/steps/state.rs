@@ -1,6 +1,6 @@
 //! Describes the state of the cluster in a fact, and checks whether an earlier fact is still true.
 //!
-//! These facts decide some steps, so a change here can move the presses of released slides (`docs/contract.md`).
+//! These facts decide some steps, so a change here can move the presses of slides.
 
 use model::frame::{Fact, MessageKind, Obstacle, Reach, Stuck};
 use model::ids::{ClientId, Endpoint, Index, ServerId, Term};

@@ -1,7 +1,7 @@
-//! The embedding interface specified in `docs/contract.md`: URL parameters, the messages between the
+//! The embedding interface specified in `docs/reference/`: URL parameters, the messages between the
 //! embedded playground and its host page, and embed code.
 //!
-//! Nothing here uses browser APIs, so the contract can be tested natively.
+//! Nothing here uses browser APIs, so it can be tested natively.
 
 pub mod commands;
 pub mod embed_code;

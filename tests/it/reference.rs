@@ -1,4 +1,4 @@
-//! Keeps `docs/contract/` in sync with the code. Its tables of rules, promises and options are
+//! Keeps `docs/reference/` in sync with the code. Its tables of rules, promises and options are
 //! generated here, and its table of events is checked for completeness.
 
 use model::frame::EventKind;
@@ -11,12 +11,12 @@ use tests::words;
 
 use tests::golden::{IF_ON_PURPOSE, difference};
 
-const RULES: &str = include_str!("../../docs/contract/rules.md");
-const HOST_API: &str = include_str!("../../docs/contract/host-api.md");
+const RULES: &str = include_str!("../../docs/reference/rules.md");
+const HOST_API: &str = include_str!("../../docs/reference/host-api.md");
 
 /// Replaces the rows of the Markdown table with this header.
 fn with_rows(text: &str, head: &str, rows: impl IntoIterator<Item = String>) -> String {
-    let (before, table) = text.split_once(head).expect("the contract has this table");
+    let (before, table) = text.split_once(head).expect("the reference has this table");
     let line = table.lines().nth(1).expect("a line follows the head");
     let after = table.find("\n\n").map_or("", |end| &table[end..]);
     let rows: String = rows.into_iter().map(|row| format!("\n{row}")).collect();
@@ -24,7 +24,7 @@ fn with_rows(text: &str, head: &str, rows: impl IntoIterator<Item = String>) -> 
 }
 
 #[test]
-fn the_contract_is_up_to_date() {
+fn the_reference_is_up_to_date() {
     let rules = MEANINGS.iter().flat_map(|(pattern, about, values)| {
         let of_pattern = Rule::ALL.iter().filter(move |rule| rule.pattern() == *pattern);
         let values = of_pattern.zip(*values).map(|(rule, means)| format!("| `{rule}` |{means} |"));
@@ -48,11 +48,11 @@ fn the_contract_is_up_to_date() {
     let text = with_rows(RULES, "| rule | meaning |", rules);
     let text = with_rows(&text, "| name | promise |", promises);
     let text = with_rows(&text, "| option | values | default | meaning |", options);
-    assert_eq!(difference("docs/contract/rules.md", &text), None, "{IF_ON_PURPOSE}");
+    assert_eq!(difference("docs/reference/rules.md", &text), None, "{IF_ON_PURPOSE}");
 }
 
 #[test]
-fn the_contract_has_every_kind_of_event() {
+fn the_reference_has_every_kind_of_event() {
     let (_, events) = HOST_API.split_once("| kind of event |").expect("a table");
     let missing = EventKind::VARIANTS.iter().filter(|name| !events.contains(&format!("`{name}`")));
     assert_eq!(missing.collect::<Vec<_>>(), Vec::<&&str>::new());
