@@ -91,7 +91,7 @@ impl World {
         }
     }
 
-    fn take(&mut self, frame: Frame) {
+    pub fn take(&mut self, frame: Frame) {
         if frame.lines_reset {
             self.lines.clear();
         }

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { test, expect } from '../support/test.mjs';
 
-const CLASS = fileURLToPath(new URL('../../tests/released/e08a8f5/homework', import.meta.url));
+const CLASS = fileURLToPath(new URL('../../tests/released/homework/formats', import.meta.url));
 
 test('a folder of homework becomes a table and a CSV, and a failure opens its run', { tag: '@core' }, async ({ page, context, browserName }) => {
   test.skip(browserName === 'firefox', 'Playwright cannot choose a folder in Firefox');

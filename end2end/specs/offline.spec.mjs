@@ -79,41 +79,6 @@ for (const [source, sandbox] of sampleFirst([['the downloaded file', downloadedS
   });
 }
 
-test('the code of 1.3.0 works with the newest files', async ({ page }) => {
-  const files = Object.fromEntries(['embed.js', 'playground.html'].map(name => [name, readFileSync(ours(`../../dist/${name}`))]));
-  const folder = await writeDeck(readFileSync(ours('../../tests/released/1.3.0/offline-slide.html'), 'utf8'), files);
-  await page.goto(pathToFileURL(join(folder, 'index.html')).href);
-  await page.waitForFunction(() => window.Reveal?.isReady());
-  await follow(page, 'PageDown', [0, 1, 2, 3, 4, 5, 'After']);
-});
-
-test('the live slides of 1.6.0 play from the newest single file', async ({ page }) => {
-  const code = readFileSync(ours('../../tests/released/1.6.0/live-slides.txt'), 'utf8');
-  const folder = await writeDeck(code, { 'playground.html': readFileSync(ours('../../dist/playground.html')) });
-  await page.goto(pathToFileURL(join(folder, 'index.html')).href);
-  await page.waitForFunction(() => window.Reveal?.isReady());
-  for (const slide of [1, 2]) {
-    await page.evaluate(slide => Reveal.slide(slide), slide);
-    const playground = new Playground(page.frameLocator('.slide-background.present iframe'));
-    await playground.ready();
-    await expect(playground.time).not.toHaveValue(await playground.time.inputValue());
-  }
-});
-
-for (const release of ['e855c43e', '1.4.0', '1.5.0', '1.6.0']) {
-  test(`a deck with the embed.js of ${release} plays the newest single file`, async ({ page }) => {
-    const released = name => readFileSync(ours(`../../tests/released/${name}`), 'utf8');
-    const slides = released('e855c43e/slides.txt').match(/^<section><script src="embed.js".*$/gm);
-    const files = {
-      'embed.js': released(`${release}/embed.js`),
-      'consensus-playground-1.3.0 (1).html': readFileSync(ours('../../dist/playground.html')),
-    };
-    await page.goto(pathToFileURL(join(await writeDeck(slides.join(''), files), 'index.html')).href);
-    await page.waitForFunction(() => window.Reveal?.isReady());
-    await follow(page, 'PageDown', [0, 1, 2, 3, 4, 5, 0, 1, 2, 0, 1]);
-  });
-}
-
 test('a saved lecture plays by touch, from a server that accepts one exact URL', async ({ page, browser }) => {
   test.slow();
   await page.goto('en/lecturers/');

@@ -18,7 +18,7 @@ pub const VERSION: &str = env!("CARGO_PKG_VERSION");
 const LICENSES: [&str; 3] = ["LICENSE-MIT", "LICENSE-APACHE", "LICENSE-CC-BY-4.0"];
 const NPM_FILES: [&str; 3] = ["package.json", "README.md", "xtask/open.mjs"];
 const TEXTS: &str = "locales";
-const SAMPLE_RUN: &str = "tests/released/run.txt";
+const SAMPLE_RUN: &str = "tests/released/runs/run.txt";
 
 /// The `READ-ME.txt` in a release's zip file.
 const READ_ME: &str = "\

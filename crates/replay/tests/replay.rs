@@ -15,7 +15,7 @@ use simulation::sim::ENGINE;
 use tests::World;
 
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
-const SAMPLES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/released/e08a8f5");
+const SAMPLES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/released");
 
 /// Returns the exit code, and standard output followed by standard error.
 fn replay(arguments: &[&str]) -> (Option<i32>, String) {
@@ -180,34 +180,18 @@ fn a_game_is_printed_up_to_the_time_of_the_link() {
 }
 
 #[test]
-fn released_command_lines_work() {
-    check_command_lines(ROOT, include_str!("../../../tests/released/replay.txt"));
+fn the_documented_command_lines_work() {
+    check_command_lines(|line| !is_search(line));
 }
 
 #[test]
 #[ignore = "slow; `cargo xtask test --full` runs it"]
-fn released_command_lines_for_code_homework_and_logs_work() {
-    check_command_lines(SAMPLES, &sample("replay.txt"));
+fn the_documented_command_lines_that_search_work() {
+    check_command_lines(is_search);
 }
 
-#[test]
-#[ignore = "slow; `cargo xtask test --full` runs it"]
-fn released_command_lines_for_leases_and_other_languages_work() {
-    let lines = include_str!("../../../tests/released/218b26ef/replay.txt");
-    check_command_lines(&format!("{ROOT}/tests/released/218b26ef"), lines);
-}
-
-#[test]
-#[ignore = "slow; `cargo xtask test --full` runs it"]
-fn released_command_lines_for_the_solver_work() {
-    let lines = include_str!("../../../tests/released/3cedbc3b/replay.txt");
-    check_command_lines(&format!("{ROOT}/tests/released/3cedbc3b"), lines);
-}
-
-#[test]
-fn released_command_lines_for_pasted_tables_work() {
-    let lines = include_str!("../../../tests/released/a276a4f0/replay.txt");
-    check_command_lines(&format!("{ROOT}/tests/released/a276a4f0"), lines);
+fn is_search(line: &str) -> bool {
+    line.contains("| hunt ") || line.contains("| judge ")
 }
 
 fn sample(name: &str) -> String {
@@ -215,15 +199,12 @@ fn sample(name: &str) -> String {
 }
 
 /// Each line has the form `exit code | arguments | texts that the output contains`.
-fn check_command_lines(folder: &str, lines: &str) {
-    let lines = lines.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
-    // Grading plays thousands of runs for each function, so the sample has one class of each release.
-    let (gradings, others): (Vec<_>, Vec<_>) = lines
-        .partition(|line| line.contains("| judge ") && !line.starts_with('2') && !line.contains("--help"));
-    for line in others.iter().chain(gradings.iter().rev().take(tests::sample_size(1, usize::MAX))) {
+fn check_command_lines(is_wanted: fn(&str) -> bool) {
+    let lines = sample("replay.txt");
+    for line in lines.lines().filter(|line| !line.is_empty() && !line.starts_with('#') && is_wanted(line)) {
         let columns: Vec<&str> = line.split('|').map(str::trim).collect();
         let [code, arguments, parts] = columns[..] else { panic!("{line}") };
-        let (found, output) = replay_in(folder, &arguments.split_whitespace().collect::<Vec<_>>());
+        let (found, output) = replay_in(SAMPLES, &arguments.split_whitespace().collect::<Vec<_>>());
         assert_eq!(found, code.parse().ok(), "{line}: {output}");
         for part in parts.split(';') {
             assert!(output.contains(part), "{line}: {output}");
@@ -235,7 +216,7 @@ fn check_command_lines(folder: &str, lines: &str) {
 #[ignore = "slow; `cargo xtask test --full` runs it"]
 fn released_homework_gets_the_same_marks() {
     let csv = format!("{}/released.csv", env!("CARGO_TARGET_TMPDIR"));
-    let (code, table) = replay_in(SAMPLES, &["judge", "homework", "--csv", &csv]);
+    let (code, table) = replay_in(SAMPLES, &["judge", "homework/formats", "--csv", &csv]);
     assert_eq!(code, Some(1), "{table}");
     // Only the first four columns are fixed: the name, the count and the marks for two functions.
     let marks = |text: &str, separator: char| -> Vec<String> {
@@ -246,8 +227,8 @@ fn released_homework_gets_the_same_marks() {
         rows.map(cells).collect()
     };
     let unpadded = |text: &str| text.split(' ').filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ");
-    assert_eq!(marks(&unpadded(&table), ' '), marks(&unpadded(&sample("judge.txt")), ' '));
-    let (released, written) = (sample("judge.csv"), fs::read_to_string(csv).expect("the CSV file"));
+    assert_eq!(marks(&unpadded(&table), ' '), marks(&unpadded(&sample("homework/judge.txt")), ' '));
+    let (released, written) = (sample("homework/judge.csv"), fs::read_to_string(csv).expect("the CSV file"));
     assert_eq!(marks(&written, ','), marks(&released, ','));
     assert_eq!(written.split_inclusive('\n').next(), released.split_inclusive('\n').next(), "the header");
 
@@ -268,26 +249,26 @@ fn released_homework_gets_the_same_marks() {
 fn a_released_submission_of_the_editor_passes() {
     let class = format!("{}/released-class", env!("CARGO_TARGET_TMPDIR"));
     fs::create_dir_all(&class).expect("a folder");
-    fs::write(format!("{class}/my-raft.txt"), sample("my-raft.txt")).expect("a file");
+    fs::write(format!("{class}/my-raft.txt"), sample("code/my-raft.txt")).expect("a file");
     let (code, csv) = replay(&["judge", &class, "--csv", "-"]);
     assert!(code == Some(0) && csv.contains("\"my-raft\",2,1,1,"), "{csv}");
 }
 
 #[test]
-fn the_contract_lists_every_command_and_flag() {
-    let contract = include_str!("../../../docs/contract/command-line.md");
+fn the_reference_lists_every_command_and_flag() {
+    let reference = include_str!("../../../docs/reference/command-line.md");
     let (_, help) = replay(&["--help"]);
     let (_, commands) = help.split_once("Commands:\n").expect("a list of commands");
     // Wrapped descriptions are indented further than the names.
     let commands = commands.lines().map_while(|line| line.strip_prefix("  ")?.split(' ').next());
     let mut all_help = help.clone();
     for command in commands.filter(|command| !command.is_empty()) {
-        assert!(contract.contains(&format!("`replay {command}")), "{command}");
+        assert!(reference.contains(&format!("`replay {command}")), "{command}");
         all_help += &replay(&[command, "--help"]).1;
     }
     let words = all_help.split(|letter: char| !letter.is_ascii_alphabetic() && letter != '-');
     for flag in words.filter(|word| word.starts_with("--") && !["--help", "--version"].contains(word)) {
-        assert!([' ', '`'].iter().any(|end| contract.contains(&format!("`{flag}{end}"))), "{flag}");
+        assert!([' ', '`'].iter().any(|end| reference.contains(&format!("`{flag}{end}"))), "{flag}");
     }
 }
 
