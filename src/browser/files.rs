@@ -3,14 +3,13 @@
 
 use std::time::Duration;
 
-use js_sys::{Array, Object, Promise, Reflect, Uint8Array};
+use js_sys::{Array, Object, Promise, Reflect};
 use leptos::prelude::*;
-use model::text_file;
 use player::TextFile;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, future_to_promise, spawn_local};
 use web_sys::{
-    Blob, BlobPropertyBag, Clipboard, ClipboardItem, DragEvent, File, FileList, FilePropertyBag,
+    Blob, BlobPropertyBag, Clipboard, ClipboardItem, DragEvent, File, FileList, FilePropertyBag, FileReader,
     HtmlAnchorElement, Url,
 };
 
@@ -74,8 +73,12 @@ async fn read(file: &File) -> Option<String> {
     if file.size() > BYTES_MAX {
         return None;
     }
-    let bytes = Uint8Array::new(&JsFuture::from(file.array_buffer()).await.ok()?).to_vec();
-    Some(text_file::decode(&bytes).into_owned())
+    // Unlike `Blob::text`, this obeys a byte order mark.
+    let reader = FileReader::new().ok()?;
+    let ended = Promise::new(&mut |resolve, _| reader.set_onloadend(Some(&resolve)));
+    reader.read_as_text(file).ok()?;
+    JsFuture::from(ended).await.ok()?;
+    reader.result().ok()?.as_string()
 }
 
 /// Calls `open` with any file that is dropped onto the page.

@@ -1,27 +1,9 @@
-//! The page's own zip writer, checked with the `zip` crate.
+//! The parts of an exported PowerPoint file.
 
-use std::io::{Cursor, Read};
+use std::io::Cursor;
 
 use scene::export::pptx::{Heading, Slide, presentation};
 use scene::text::explanation::Reason;
-
-#[test]
-fn another_program_can_unpack_the_pictures() {
-    let files = [
-        ("step-000.png", vec![7; 70_000]),
-        ("empty.png", Vec::new()),
-        ("놀이터.html", b"PK\x05\x06".to_vec()),
-    ];
-    let files = files.map(|(name, content)| (name.to_string(), content));
-    let mut archive = zip::ZipArchive::new(Cursor::new(scene::export::zip::pack(&files))).unwrap();
-    assert_eq!(archive.len(), files.len());
-    for (name, content) in files {
-        let mut unpacked = Vec::new();
-        archive.by_name(&name).unwrap().read_to_end(&mut unpacked).unwrap();
-        assert_eq!(unpacked, content, "{name}");
-        assert_eq!(archive.by_name(&name).unwrap().unix_mode(), Some(0o100_644), "{name}");
-    }
-}
 
 /// A part of a presentation whose only slide has markup in all its texts.
 fn part(name: &str) -> String {

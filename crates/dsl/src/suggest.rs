@@ -9,7 +9,7 @@ pub(crate) fn nearest<'a>(name: &str, known: &[&'a str]) -> Option<&'a str> {
         let limit = (name.len().max(canonical.len()) + 1) / 4;
         let is_prefix = name.len() > 2 && canonical.starts_with(&name);
         let is_far = !is_prefix && name.len().abs_diff(canonical.len()) > limit;
-        let edits = if is_prefix { 1 } else { (!is_far).then(|| distance(&name, &canonical))? };
+        let edits = if is_prefix { 1 } else { (!is_far).then(|| strsim::osa_distance(&name, &canonical))? };
         (edits <= limit).then_some((edits, *other))
     };
     let close: Vec<(usize, &str)> = known.iter().filter_map(edits).collect();
@@ -31,24 +31,6 @@ fn letters(name: &str) -> impl Iterator<Item = u8> {
 }
 
 /// Lowercases a name and removes underscores, so that `lastTerm` matches `last_term`.
-fn canonical(name: &str) -> Vec<u8> {
-    letters(name).collect()
-}
-
-/// How many bytes must be inserted, deleted, replaced or swapped with their neighbor.
-fn distance(one: &[u8], other: &[u8]) -> usize {
-    let (mut before_last, mut last) = (Vec::new(), (0..=other.len()).collect::<Vec<usize>>());
-    for (done, byte) in one.iter().enumerate() {
-        let mut row = vec![done + 1];
-        for (nth, other_byte) in other.iter().enumerate() {
-            let mut least =
-                (last[nth] + usize::from(byte != other_byte)).min(row[nth] + 1).min(last[nth + 1] + 1);
-            if done > 0 && nth > 0 && *byte == other[nth - 1] && one[done - 1] == *other_byte {
-                least = least.min(before_last[nth - 1] + 1);
-            }
-            row.push(least);
-        }
-        before_last = std::mem::replace(&mut last, row);
-    }
-    last[other.len()]
+fn canonical(name: &str) -> String {
+    name.replace('_', "").to_ascii_lowercase()
 }

@@ -5,12 +5,13 @@ use std::cell::RefCell;
 use std::io::{self, Cursor, Read, Seek};
 use std::rc::Rc;
 
+use unicode_normalization::UnicodeNormalization;
 use zip::read::Config;
 use zip::result::ZipError;
 use zip::unstable::read::ZipIterable;
 use zip::{SUPPORTED_COMPRESSION_METHODS, ZipArchive};
 
-use crate::encoding::decode_name;
+use crate::encoding::korean_name;
 use crate::problem::{Problem, Reason};
 use crate::{formats, limits, platforms};
 
@@ -54,9 +55,9 @@ fn is_hidden(name: &str) -> bool {
 }
 
 impl File {
-    /// A file that `open` can open any number of times. `path` may be in any encoding.
+    /// A file that `open` can open any number of times. `path` is in UTF-8 or CP949.
     pub fn new(path: &[u8], size: u64, open: impl Fn() -> io::Result<Box<dyn Seekable>> + 'static) -> File {
-        File::with_source(path, size, Source::External(Rc::new(open)))
+        File::with_source(&decode_path(path), size, Source::External(Rc::new(open)))
     }
 
     pub fn from_bytes(path: &[u8], bytes: &[u8]) -> File {
@@ -66,18 +67,19 @@ impl File {
 
     /// A folder. It needs to be listed only so that a student with an empty folder gets a row.
     pub fn folder(path: &[u8]) -> File {
-        File::with_source(path, 0, Source::Folder)
+        File::with_source(&decode_path(path), 0, Source::Folder)
     }
 
     pub fn unreadable(path: &[u8], reason: Reason) -> File {
-        File::with_source(path, 0, Source::Unreadable(reason))
+        File::with_source(&decode_path(path), 0, Source::Unreadable(reason))
     }
 
-    fn with_source(path: &[u8], size: u64, source: Source) -> File {
+    fn with_source(path: &str, size: u64, source: Source) -> File {
         // Windows writes backslashes into zip files, and `tar` writes `./`.
-        let names =
-            path.split(|byte| b"/\\".contains(byte)).filter(|name| !matches!(*name, b"" | b"." | b".."));
-        let names: Vec<String> = names.take(limits::FOLDER_DEPTH + 2).map(decode_name).collect();
+        let names = path.split(['/', '\\']).filter(|name| !matches!(*name, "" | "." | ".."));
+        // macOS decomposes names, which would then not match a class list.
+        let names: Vec<String> =
+            names.take(limits::FOLDER_DEPTH + 2).map(|name| name.nfc().collect()).collect();
         let is_too_deep = names.len() > limits::FOLDER_DEPTH + 1;
         let source = if is_too_deep { Source::Unreadable(Reason::FoldersTooDeep) } else { source };
         File { path: names.join("/"), size, source }
@@ -144,10 +146,17 @@ impl File {
             } else {
                 Source::Zipped(Rc::clone(&archive), index)
             };
-            Ok(File::with_source(entry.name_raw(), entry.size(), source))
+            let path = korean_name(entry.name_raw()).map_or_else(|| entry.name(), Ok).map_err(zip_reason)?;
+            Ok(File::with_source(&path, entry.size(), source))
         };
         (0..entries.len()).map(file).collect()
     }
+}
+
+/// Unpacking a Korean zip file can leave its names in CP949, below a folder in UTF-8.
+fn decode_path(path: &[u8]) -> String {
+    let decode = |name| korean_name(name).unwrap_or_else(|| String::from_utf8_lossy(name));
+    path.split(|byte| *byte == b'/').map(decode).collect::<Vec<_>>().join("/")
 }
 
 /// Drops the files that [`is_ignored`] names, and everything in such folders. The folder around them

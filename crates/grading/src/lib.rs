@@ -25,7 +25,7 @@ mod unpack;
 mod verdict;
 
 pub use class::Class;
-pub use encoding::decode;
+pub use encoding::{Language, decode};
 pub use file::{File, Seekable, is_ignored};
 pub use problem::{Problem, Reason};
 pub use table::{Cell, Row, Table};

@@ -65,7 +65,7 @@ impl Table {
         self.rows.iter().all(|row| row.passed == self.functions.len() && !row.has_fault)
     }
 
-    /// The columns are described in `docs/contract/command-line.md`.
+    /// The columns are described in `docs/reference/command-line.md`.
     pub fn csv(&self) -> String {
         let functions: String = self.functions.iter().map(|name| format!("{name},")).collect();
         format!("{CSV_START}{functions}harm,run\r\n{}", self.rows.iter().map(Row::csv).collect::<String>())

@@ -232,7 +232,7 @@ fn code(file: &str) -> Result<Rule> {
     let mut bytes = Vec::new();
     let read = File::open(file).and_then(|file| file.take(4 * SOURCE_MAX as u64).read_to_end(&mut bytes));
     read.with_context(|| file.to_string())?;
-    compile(file, &normalize_line_breaks(&model::text_file::decode(&bytes)))
+    compile(file, &normalize_line_breaks(&grading::decode(&bytes, grading::Language::Unknown)))
 }
 
 /// A lint is the likely cause if its function fails, so it is then an error. Otherwise it is printed as a

@@ -92,7 +92,7 @@ pub fn read(sources: &[String], has_limits: bool) -> Result<Source> {
     }
     let files = log_files::read(sources)?;
     let bytes = &files[0].bytes;
-    let text = grading::decode(&bytes[..bytes.len().min(share::FILE_BYTES_MAX)]);
+    let text = grading::decode(&bytes[..bytes.len().min(share::FILE_BYTES_MAX)], grading::Language::Korean);
     let is_script = script::is_script(&text);
     // A title such as "logs from /var/log" begins like a script.
     if is_script
@@ -111,9 +111,10 @@ pub fn read(sources: &[String], has_limits: bool) -> Result<Source> {
     }
     if is_script {
         let words = english()?;
-        let script =
-            Script::read_solving(&grading::decode(bytes), &|logs| solver::script::of_text(logs, &words))
-                .map_err(|reason| named(source, reason))?;
+        let script = Script::read_solving(&grading::decode(bytes, grading::Language::Korean), &|logs| {
+            solver::script::of_text(logs, &words)
+        })
+        .map_err(|reason| named(source, reason))?;
         return Ok(Source::Script(if has_limits { script } else { script.without_limits() }));
     }
     match share::open(&text) {

@@ -82,5 +82,5 @@ fn standard_input() -> Result<String> {
         .take(4 * solver::BYTES_MAX as u64)
         .read_to_end(&mut bytes)
         .context("cannot read standard input")?;
-    Ok(grading::decode(&bytes).into_owned())
+    Ok(grading::decode(&bytes, grading::Language::Korean).into_owned())
 }

@@ -96,7 +96,6 @@ pub(crate) fn correct_files() -> Vec<(&'static str, Vec<u8>)> {
     let binaries = [
         ("cp949.txt", EUC_KR.encode(&commented.replace("count >", "count　＞")).0.to_vec()),
         ("utf-16-be.txt", utf16(&format!("\u{feff}{commented}"), u16::to_be_bytes)),
-        ("utf-16-without-mark.txt", utf16(&commented, u16::to_le_bytes)),
         (
             "indented.docx",
             docx(&[DEF, &format!("</w:t><w:pPr><w:ind w:left=\"720\"/></w:pPr><w:t>{RETURN}")]),

@@ -1,7 +1,7 @@
 //! Every student gets exactly one row, under their own name.
 
-use encoding_rs::EUC_KR;
-use grading::{Class, File};
+use encoding_rs::{EUC_KR, SHIFT_JIS, WINDOWS_1252};
+use grading::{Class, File, Language};
 
 use crate::{COMMIT, HALF, MAJORITY, assert_rows, file, folder, zip, zipped};
 
@@ -193,13 +193,45 @@ fn a_student_without_code_gets_the_reason() {
 
 #[test]
 fn names_are_decoded_and_composed() {
-    let korean = ["김철수", "홍창호", "이똠방"].map(|name| EUC_KR.encode(name).0.to_vec());
-    let others =
-        ["\u{1100}\u{1175}\u{11b7}".as_bytes(), b"M\x81ller", b"Ren\xe9", "José".as_bytes()].map(Vec::from);
-    let path = |name: &Vec<u8>| [b"class/", &name[..], b".txt"].concat();
-    let files = korean.iter().chain(&others).map(|name| File::from_bytes(&path(name), MAJORITY.as_bytes()));
-    let expected = ["José 1", "Müller 1", "René 1", "김 1", "김철수 1", "이똠방 1", "홍창호 1"];
-    assert_rows(&Class::read(files.collect()).unwrap(), &expected);
+    let korean = ["김철수", "홍창호", "이똠방", "金철수"].map(|name| (name, EUC_KR.encode(name).0.to_vec()));
+    let unicode = [("김", "\u{1100}\u{1175}\u{11b7}"), ("José", "José"), ("Núñez", "Núñez")];
+    let unicode = unicode.map(|(name, written)| (name, Vec::from(written)));
+    let cp437: [(_, &[u8]); 3] =
+        [("Müller", b"M\x81ller"), ("Núñez", b"N\xa3\xa4ez"), ("Strauß", b"Strau\xe1")];
+
+    for (name, bytes) in korean.iter().chain(&unicode) {
+        let file = File::from_bytes(&["반/".as_bytes(), bytes, b".txt"].concat(), MAJORITY.as_bytes());
+        assert_rows(&Class::read(vec![file]).unwrap(), &[&format!("{name} 1")]);
+    }
+    for (name, bytes) in korean.into_iter().chain(unicode).chain(cp437.map(|(name, it)| (name, it.to_vec())))
+    {
+        let row = format!("{name} 1");
+        assert_rows(&class_with_raw_name(&bytes), &["0 1", &row]);
+    }
+}
+
+/// A zip file that does not state the encoding of a student's name. The `zip` crate writes only UTF-8, so a name of the
+/// same length is replaced afterwards.
+fn class_with_raw_name(name: &[u8]) -> Class {
+    let placeholder = "#".repeat(name.len());
+    let mut archive = zip(&[(format!("{placeholder}.txt").as_str(), MAJORITY), ("0.txt", MAJORITY)]);
+    while let Some(at) = archive.windows(name.len()).position(|part| part == placeholder.as_bytes()) {
+        archive[at..at + name.len()].copy_from_slice(name);
+    }
+    Class::read(vec![File::from_bytes(b"class.zip", &archive)]).unwrap()
+}
+
+#[test]
+fn texts_in_old_encodings_keep_their_letters() {
+    for (language, encoding, text) in [
+        (Language::Korean, EUC_KR, "가: 1 1 2\n나: 1 1\n다: 1"),
+        (Language::Korean, WINDOWS_1252, "Müller: 1 1 2"),
+        (Language::Unknown, EUC_KR, "count > servers / 2 // 과반수"),
+        (Language::Unknown, WINDOWS_1252, "“wait” // Größe"),
+        (Language::Unknown, SHIFT_JIS, "// 過半数のサーバーが必要です"),
+    ] {
+        assert_eq!(grading::decode(&encoding.encode(text).0, language), text);
+    }
 }
 
 #[test]

@@ -4,6 +4,7 @@
 use std::borrow::Cow;
 use std::io::Read as _;
 
+use encoding_rs::UTF_8;
 use flate2::read::MultiGzDecoder;
 use model::frame::recording::LocalizedText;
 use model::text_file;
@@ -100,6 +101,7 @@ fn is_utf16(bytes: &[u8]) -> bool {
     matches!(bytes, [0xff, 0xfe, ..] | [0xfe, 0xff, ..])
 }
 
+/// A byte order mark takes precedence over UTF-8.
 fn plain_text(bytes: &[u8]) -> Cow<'_, str> {
-    text_file::normalize(text_file::decode(without_leading_zeros(bytes)))
+    text_file::normalize(UTF_8.decode(without_leading_zeros(bytes)).0)
 }

@@ -1,22 +1,7 @@
 //! Encodes a picture as a PNG with 256 colors. A slide has a few flat colors, and about 3,000 more in the edges of its
-//! letters and shapes. With a palette, it takes less than a third of the bytes of a browser's own PNG. The `png` crate
-//! would add 60 KB to the single file, for four chunks.
+//! letters and shapes. With a palette, it takes less than a third of the bytes of a browser's own PNG.
 
 use std::collections::BTreeMap;
-use std::io::{self, Write};
-
-use flate2::Compression;
-use flate2::write::ZlibEncoder;
-
-use super::zip::CHECKSUM;
-
-const SIGNATURE: &[u8] = b"\x89PNG\r\n\x1a\n";
-
-/// 8 bits for each pixel, which index a palette. The zeros are the usual compression and filters, and no interlacing.
-const FORMAT: [u8; 5] = [8, 3, 0, 0, 0];
-
-/// The first byte of a row. A filter subtracts neighboring values, which means nothing for indices.
-const NO_FILTER: u8 = 0;
 
 const PALETTE_SIZE: usize = 256;
 
@@ -33,7 +18,7 @@ struct Color {
 }
 
 /// `rgba` has the rows of an opaque picture, as a canvas returns them.
-pub fn encode(rgba: &[u8], width: u32, height: u32) -> io::Result<Vec<u8>> {
+pub fn encode(rgba: &[u8], width: u32, height: u32) -> Result<Vec<u8>, png::EncodingError> {
     let (pixels, _) = rgba.as_chunks::<4>();
     let runs: Vec<&[Pixel]> = pixels.chunk_by(|left, right| left == right).collect();
     let mut colors = count_colors(&runs);
@@ -45,26 +30,16 @@ pub fn encode(rgba: &[u8], width: u32, height: u32) -> io::Result<Vec<u8>> {
         indices.resize(indices.len() + run.len(), index_of[&run[0]]);
     }
 
-    let mut rows = ZlibEncoder::new(Vec::new(), Compression::default());
-    for row in indices.chunks(width as usize) {
-        rows.write_all(&[NO_FILTER])?;
-        rows.write_all(row)?;
-    }
-    let header = [&width.to_be_bytes()[..], &height.to_be_bytes(), &FORMAT].concat();
-    Ok([
-        SIGNATURE,
-        &chunk(b"IHDR", &header),
-        &chunk(b"PLTE", palette.as_flattened()),
-        &chunk(b"IDAT", &rows.finish()?),
-        &chunk(b"IEND", &[]),
-    ]
-    .concat())
-}
-
-fn chunk(kind: &[u8; 4], content: &[u8]) -> Vec<u8> {
-    let length = content.len() as u32;
-    let body = [kind, content].concat();
-    [&length.to_be_bytes()[..], &body, &CHECKSUM.checksum(&body).to_be_bytes()].concat()
+    let mut file = Vec::new();
+    let mut encoder = png::Encoder::new(&mut file, width, height);
+    encoder.set_color(png::ColorType::Indexed);
+    encoder.set_palette(palette.as_flattened());
+    // A filter subtracts neighboring values, which means nothing for the indices of a palette.
+    encoder.set_filter(png::Filter::NoFilter);
+    let mut writer = encoder.write_header()?;
+    writer.write_image_data(&indices)?;
+    writer.finish()?;
+    Ok(file)
 }
 
 fn count_colors(runs: &[&[Pixel]]) -> Vec<Color> {
