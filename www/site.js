@@ -114,15 +114,20 @@ var site = (() => {
    * @param {string} [name]
    */
   async function readFile(name = singleFileName()) {
-    if (isSingleFile) return name === singleFileName() ? ownSource() : embeddedText(name);
+    if (isSingleFile) return name === singleFileName() ? ownSource() : unpack(document.getElementById(name));
     const response = await fetch(ownRoot() + name);
     if (!response.ok) throw new Error(`${name}: ${response.status}`);
     return response.text();
   }
 
-  /** @param {string} name */
-  function embeddedText(name) {
-    return /** @type {HTMLTemplateElement} */ (document.getElementById(name)).content.textContent;
+  /**
+   * The text that the single file has packed into a template.
+   * @param {Element | null} template
+   */
+  function unpack(template) {
+    const packed = atob(/** @type {HTMLTemplateElement} */ (template).content.textContent);
+    const bytes = Uint8Array.from(packed, letter => letter.charCodeAt(0));
+    return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'))).text();
   }
 
   function ownSource() {
@@ -137,9 +142,9 @@ var site = (() => {
    * A URL for a text file that the single file contains.
    * @param {string} name
    */
-  function embeddedUrl(name) {
-    return URL.createObjectURL(new Blob([embeddedText(name)], { type: 'text/plain; charset=utf-8' }));
+  async function embeddedUrl(name) {
+    return URL.createObjectURL(new Blob([await readFile(name)], { type: 'text/plain; charset=utf-8' }));
   }
 
-  return Object.freeze({ language, slideParameters, ownUrl, link, hasPublicAddress, isLocalCopy, embedding, deckFiles, readFile, embeddedUrl });
+  return Object.freeze({ language, slideParameters, ownUrl, link, hasPublicAddress, isLocalCopy, embedding, deckFiles, readFile, unpack, embeddedUrl });
 })();

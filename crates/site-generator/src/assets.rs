@@ -14,6 +14,7 @@ use model::words::{Words, panic_on_missing};
 use player::host::url_params::HOME_PARAMETERS;
 use scene::slide::{OwnPage, Slide};
 
+use crate::minify::minify_all;
 use crate::pages::{article, prepared_slides};
 use crate::routes::PageKind::{self, Article, Exercises, Homework, Lecturers, YourRaft};
 use crate::{Files, ROOT, home_film, read_text, styles, words};
@@ -73,7 +74,7 @@ impl Script {
     }
 
     fn bundle(&self) -> Result<String> {
-        let code = without_comment_lines(&joined(&[self.uses, &[self.name]].concat())?);
+        let code = joined(&[self.uses, &[self.name]].concat())?;
         if self.name != "launch.js" {
             return Ok(code);
         }
@@ -121,12 +122,15 @@ pub(crate) fn app_files(wasm_files: Files, languages: &[Language]) -> Result<Fil
         app.insert(script.name.to_string(), script.bundle()?.into_bytes());
     }
     app.extend(styles::files()?);
+    if is_release(&app) {
+        minify_all(&mut app)?;
+    }
     for language in languages {
         app.extend(words::language_files(language)?);
         app.extend([words::solver_file(language)?]);
         app.extend(film_files(language)?);
     }
-    if has_compressed_copies(&app) {
+    if is_release(&app) {
         let json = app.iter().filter(|(name, _)| name.ends_with(".json"));
         let copies = json.map(|(name, content)| Ok((format!("{name}.gzip"), gzip(content)?)));
         app.extend(copies.collect::<Result<Files>>()?);
@@ -153,8 +157,8 @@ fn film_files(language: &Language) -> Result<Files> {
     Ok(kept[lang].1.clone())
 }
 
-/// A release has compressed copies of its wasm and JSON files, because some hosts compress nothing.
-pub(crate) fn has_compressed_copies(app: &Files) -> bool {
+/// Only a release has compressed copies of its wasm and JSON files, because some hosts compress nothing.
+pub(crate) fn is_release(app: &Files) -> bool {
     app.keys().any(|name| is_compressed_copy(name))
 }
 
@@ -170,28 +174,4 @@ pub(crate) fn gzip(content: &[u8]) -> Result<Vec<u8>> {
 
 fn joined(names: &[&str]) -> Result<String> {
     names.iter().map(|name| read_text(&source(name))).collect()
-}
-
-/// Removes the indentation of a script and the comments that begin a line. That is a third of the download.
-pub(crate) fn without_comment_lines(script: &str) -> String {
-    let mut code = String::new();
-    let mut rest = script.trim_start();
-    while !rest.is_empty() {
-        let end = if rest.starts_with("/*") { "*/" } else { "\n" };
-        let (part, after) = rest.split_once(end).unwrap_or((rest, ""));
-        if !part.starts_with("/*") && !part.starts_with("//") {
-            code.extend([part.trim_end(), "\n"]);
-        }
-        rest = after.trim_start();
-    }
-    code
-}
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn only_comments_are_removed_from_a_script() {
-        let script = "/**\n * Why.\n */\nconst area = width\n  * height;\n// How.\n/** @type {A} */ (a).b();";
-        assert_eq!(super::without_comment_lines(script), "const area = width\n* height;\n(a).b();\n");
-    }
 }

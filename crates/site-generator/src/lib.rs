@@ -6,6 +6,7 @@
 mod assets;
 mod films;
 mod home_film;
+mod minify;
 mod pages;
 mod preview;
 mod routes;
@@ -92,11 +93,6 @@ pub fn write_site(folder: &Path, wasm_files: Files, settings: &Settings) -> Resu
         write(folder, &format!("{path}index.html"), template.fill(page))?;
         if let Some(preview) = site.preview(*address, &path) {
             write(folder, &format!("{path}{}", preview::OEMBED), preview.oembed())?;
-        }
-    }
-    for language in &languages {
-        for (name, anchor) in routes::MOVED {
-            write(folder, &format!("{}/{name}/index.html", language.lang), site.moved(language, anchor))?;
         }
     }
     #[cfg(feature = "previews")]

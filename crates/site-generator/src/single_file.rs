@@ -61,7 +61,7 @@ pub(crate) fn file(site: &Site, pages: &[(Route, Page)], texts: &[(&str, String)
         let _ = writeln!(html, "<script>{}</script>", template.text(name));
     }
     for (name, text) in texts {
-        let _ = writeln!(html, "<template id=\"{name}\">{}</template>", Escaped(text));
+        let _ = writeln!(html, "<template id=\"{name}\">{}</template>", gzip_base64(name, text.as_bytes())?);
     }
     html.push_str("</head>\n<body>\n");
     // `start.js` replaces these. A `<noscript>` would stay hidden where a server's policy blocks scripts.

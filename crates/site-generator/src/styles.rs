@@ -42,19 +42,11 @@ fn joined(folder: &Path, left_out: &[&str]) -> Result<String> {
     let names = list.lines().filter_map(|line| line.strip_prefix("@import \"")?.strip_suffix("\";"));
     let names = names.filter(|name| !left_out.contains(name));
     let sheets: String = names.map(|name| read_text(&folder.join(name))).collect::<Result<_>>()?;
-    let sheets = without_comments(&sheets);
-    let light = only_light(&without_comments(&read_text(&folder.join("tokens.css"))?));
+    let light = only_light(&read_text(&folder.join("tokens.css"))?);
     Ok(format!(
         "@supports {REQUIRED_CSS_FEATURES} {{\n{sheets}}}\n\
          @supports {REQUIRED_CSS_FEATURES} and (not (color: light-dark(red, red))) {{\n{light}}}\n"
     ))
-}
-
-/// Removes comments and indentation, which are a fifth of the download.
-fn without_comments(sheet: &str) -> String {
-    let code: String =
-        sheet.split("*/").map(|part| part.split_once("/*").map_or(part, |(code, _)| code)).collect();
-    code.lines().map(str::trim).filter(|line| !line.is_empty()).flat_map(|line| [line, "\n"]).collect()
 }
 
 /// Replaces each `light-dark()` with its light colour, for browsers that lack the function.

@@ -60,7 +60,7 @@ impl Template {
     pub(crate) fn fill(&self, page: &Page) -> String {
         let attribute = |(name, value): &(&str, String)| format!(" {name}=\"{}\"", Escaped(value));
         let mut attributes: String = page.attributes.iter().map(attribute).collect();
-        attributes.extend(assets::has_compressed_copies(&self.app).then_some(" data-packed"));
+        attributes.extend(assets::is_release(&self.app).then_some(" data-packed"));
         let is_stage = |(name, value): &(&str, String)| {
             *name == "data-page" && ["home", "lesson", "sandbox"].contains(&value.as_str())
         };

@@ -15,7 +15,6 @@ use serde_json::Value;
 use wasm_bindgen_cli_support::Bindgen;
 use wasm_split_cli_support::SplitWasm;
 
-use crate::assets::without_comment_lines;
 use crate::{Files, ROOT, read, read_text, write};
 
 struct WasmModule {
@@ -125,7 +124,7 @@ impl WasmModule {
             // Where there can be no workers, `launch.js` loads two of these scripts into one page.
             None => read_text(&out.join(&script))?.replacen("let wasm_bindgen", "var wasm_bindgen", 1),
         };
-        let mut all = Files::from([(script, without_comment_lines(&glue).into_bytes())]);
+        let mut all = Files::from([(script, glue.into_bytes())]);
         let mut files = vec![out.join(format!("{name}_bg.wasm"))];
         files.extend(parts.into_iter().flat_map(|parts| parts.split_modules));
         if is_release {

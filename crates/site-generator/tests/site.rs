@@ -2,10 +2,13 @@
 //! its pages, links, styles and content security policy.
 
 use std::collections::BTreeSet;
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
+use std::{fs, io};
 
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use flate2::read::GzDecoder;
 use lessons::Lesson;
 use model::words::{placeholders, toml_loader};
 use simulation::share;
@@ -39,11 +42,6 @@ impl Site {
         Ok(Site { folder })
     }
 
-    /// Whether a page only forwards to another.
-    fn has_moved(&self, name: &str) -> bool {
-        self.page(name).contains(" data-moved=")
-    }
-
     fn page(&self, name: &str) -> String {
         fs::read_to_string(self.folder.join(name)).unwrap_or_else(|_| panic!("{name} is missing"))
     }
@@ -75,9 +73,7 @@ fn values<'a>(page: &'a str, attribute: &str) -> Vec<&'a str> {
 #[test]
 fn every_page_is_complete() {
     let site = &*WITHOUT_URL;
-    let (moved, pages): (Vec<_>, _) = site.pages().into_iter().partition(|name| site.has_moved(name));
-    assert_eq!(moved.len(), 2 * languages().len());
-    moved.iter().for_each(|name| check_links(site, name, &site.page(name)));
+    let pages = site.pages();
     assert!(pages.len() > 1 + 2 * Lesson::ALL.len(), "{pages:?}");
     for name in &pages {
         let page = site.page(name);
@@ -162,10 +158,7 @@ fn a_site_with_a_url_can_be_found_and_embedded() {
     if cfg!(feature = "previews") {
         assert!(fs::read(site.folder.join("one-of-five.png")).unwrap().starts_with(b"\x89PNG"));
     }
-    assert_eq!(
-        site.page("sitemap.xml").matches("<loc>").count(),
-        site.pages().iter().filter(|name| !site.has_moved(name)).count()
-    );
+    assert_eq!(site.page("sitemap.xml").matches("<loc>").count(), site.pages().len());
     assert!(site.page("404.html").contains("href=\"/some/path/en/\""));
     assert!(page.contains("style-src 'self' https://example.org;"), "for Safari, the policy names the site");
 }
@@ -240,7 +233,11 @@ fn no_header_overrules_the_policy_of_the_single_file() {
 
 #[test]
 fn the_site_and_the_single_file_have_the_notices_of_the_page_and_the_workers() {
-    for text in ["licenses.txt", "playground.html"].map(|name| WITHOUT_URL.page(name)) {
+    let single_file = WITHOUT_URL.page("playground.html");
+    let (_, rest) = single_file.split_once("<template id=\"licenses.txt\">").unwrap();
+    let packed = STANDARD.decode(rest.split('<').next().unwrap()).unwrap();
+    let unpacked = io::read_to_string(GzDecoder::new(&packed[..])).unwrap();
+    for text in [WITHOUT_URL.page("licenses.txt"), unpacked] {
         for part in ["\nleptos ", "Project Nayuki", "\nzip ", "WHATWG", "Permission is hereby granted"] {
             assert!(text.contains(part), "{part}");
         }
