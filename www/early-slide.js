@@ -97,13 +97,30 @@ const earlySlide = (() => {
     try {
       const { parameters, presses } = await loader.readJson(`early-slide-${topic}-${site.language()}.json`);
       await playground.parsed;
-      if (isStopped || Object.entries(parameters).some(([name, value]) => query.get(name) !== value)) return;
+      if (isStopped || !Object.entries(parameters).every(([name, value]) => hasValue(name, value))) return;
       recorded = presses;
       document.title = recorded[0].lines[0];
       show();
     } catch {
       loading = undefined;
     }
+  }
+
+  /**
+   * Whether the URL has this value of a prepared slide.
+   * @param {string} name
+   * @param {string | null} value
+   */
+  function hasValue(name, value) {
+    return name === 's' ? runOf(query.get(name) ?? '') === runOf(value ?? '') : query.get(name) === value;
+  }
+
+  /**
+   * The bytes of a share string without the engine at their beginning and the checksum at their end.
+   * @param {string} share
+   */
+  function runOf(share) {
+    return atob(share.slice('v4'.length).replaceAll('-', '+').replaceAll('_', '/')).slice(1, -2);
   }
 
   /** @param {EarlyInput} input */

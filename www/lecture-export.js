@@ -43,7 +43,8 @@ var lectureExport = (() => {
    */
   async function pictures(card, theme) {
     if (!isSlide(card)) return ownPictures(card);
-    const drawing = lastDrawing.then(async () => (await loader.slideTools()).drawSlide(lecture.itemOf(card), theme));
+    const isPrepared = !card.matches('.own');
+    const drawing = lastDrawing.then(async () => (await loader.slideTools()).drawSlide(lecture.itemOf(card), isPrepared, theme));
     lastDrawing = drawing.catch(() => {});
     return drawing;
   }

@@ -48,9 +48,7 @@ var lectureOutline = (() => {
    */
   function rowOf(kind, item) {
     const own = /^\d+\./.test(item) ? site.slideParameters(item) : new URLSearchParams();
-    const isIts = (/** @type {HTMLElement} */ card) =>
-      own.has('topic') ? new URLSearchParams(JSON.parse(card.dataset.offer ?? '').query).get('topic') === own.get('topic') : card.id === item;
-    const card = /** @type {HTMLElement[]} */ ([...document.querySelectorAll('#lecturers li[data-point]')]).find(isIts);
+    const card = /** @type {HTMLElement | undefined} */ (document.getElementById(own.get('topic') ?? item)?.closest('li[data-point]') ?? undefined);
     const title = own.get('title') ?? (card ? JSON.parse(card.dataset.offer ?? '').title : words().untitled);
     return { card, text: kind === 'summary' ? own.get('point') ?? card?.dataset.point ?? title : title };
   }

@@ -8,18 +8,19 @@
 var lecture = (() => {
   'use strict';
 
-  /** Keys in `localStorage`: a JSON list of `{ item, title, poster }`, and one of the ids of the lecture's cards. */
+  /** Keys in `localStorage`: a JSON list of `{ item, title, poster }`, and one of the ids of the lecture's cards and its ends. */
   const OWN_SLIDES = 'playground.own-slides';
   const LECTURE = 'playground.lecture';
 
-  /** Another one: the list of the items that surround the cards. Lectures that earlier releases stored have none. */
-  const ENDS = 'playground.lecture-ends';
+  /** The key under which 1.9.0 stored the ends. */
+  const SEPARATE_ENDS = 'playground.lecture-ends';
   const BOTH_ENDS = ['opening', 'summary'];
 
   /** @typedef {{ item: string, title: string, poster?: string }} OwnSlide */
 
   /** @type {string[]} The ids of the lecture's cards. */
   let order = [];
+  let hasEnds = false;
 
   /** Settles when the whole page is there, with what the browser remembers. */
   const restored = new Promise(resolve => addEventListener('DOMContentLoaded', resolve)).then(async () => {
@@ -50,12 +51,15 @@ var lecture = (() => {
   /**
    * @param {string} key
    * @param {unknown[]} list
+   * @returns {boolean} Whether the browser has stored it.
    */
   function write(key, list) {
     try {
       localStorage.setItem(key, JSON.stringify(list));
+      return true;
     } catch {
       unsaved[key] = list;
+      return false;
     }
   }
 
@@ -69,16 +73,28 @@ var lecture = (() => {
     return (read(OWN_SLIDES) ?? []).filter(slide => isOwnSlide(slide?.item));
   }
 
-  /** Until a lecture has been stored, it consists of the own slides. */
+  /**
+   * Reads the lecture in any form in which a release has stored it. Without one, it consists of the own slides.
+   * @returns {{ ids: string[], hasEnds: boolean }}
+   */
   function storedLecture() {
-    return read(LECTURE) ?? ownSlides().map(({ item }) => item);
+    const items = [...read(LECTURE) ?? ownSlides().map(({ item }) => item), ...read(SEPARATE_ENDS) ?? []];
+    // The id of a retired card is that of an element in its successor.
+    const ids = items.filter(id => !BOTH_ENDS.includes(id)).map(id => document.getElementById(id)?.closest('li')?.id ?? id);
+    return { ids: [...new Set(ids)], hasEnds: items.includes('opening') };
+  }
+
+  /** @param {{ ids: string[], hasEnds: boolean }} lecture */
+  function storeLecture({ ids, hasEnds }) {
+    if (write(LECTURE, hasEnds ? ['opening', ...ids, 'summary'] : ids)) localStorage.removeItem(SEPARATE_ENDS);
   }
 
   function addSlideFromUrl() {
     const query = new URLSearchParams(location.search);
     const item = query.get('slide');
     if (!isOwnSlide(item)) return;
-    write(LECTURE, [...new Set([...storedLecture(), item])]);
+    const stored = storedLecture();
+    storeLecture({ ...stored, ids: [...new Set([...stored.ids, item])] });
     const poster = /^#poster=([\w-]+)$/.exec(location.hash)?.[1];
     if (poster) location.replace('#own-slides');
     if (ownSlides().every(slide => slide.item !== item)) {
@@ -96,16 +112,14 @@ var lecture = (() => {
     const ready = [...document.querySelectorAll('[data-lecture]')].map(button => button.getAttribute('data-lecture')?.split(' ') ?? []);
     const isHandmade = [[], ...ready].every(cards => [...cards, ...own].join() !== order.join());
     if (isHandmade && !confirm(find('.lecture').dataset.replace)) return false;
-    write(ENDS, BOTH_ENDS);
+    hasEnds = true;
     change([...ids, ...own]);
     return true;
   }
 
-  const hasEnds = () => Boolean(read(ENDS)?.length);
-
   function toggleEnds() {
-    write(ENDS, hasEnds() ? [] : BOTH_ENDS);
-    show();
+    hasEnds = !hasEnds;
+    change(order);
   }
 
   /** @param {string} id */
@@ -119,7 +133,9 @@ var lecture = (() => {
     const own = ownSlides().map(slide => document.getElementById(slide.item) ?? ownCard(slide));
     document.querySelectorAll('.cards > .own').forEach(card => card.remove());
     find('#own-slides').before(...own);
-    order = [...new Set(storedLecture())].filter(id => document.getElementById(id)?.matches('li[data-minutes]'));
+    const stored = storedLecture();
+    order = stored.ids.filter(id => document.getElementById(id)?.matches('li[data-minutes]'));
+    hasEnds = stored.hasEnds;
     show();
   }
 
@@ -166,7 +182,7 @@ var lecture = (() => {
   /** @param {string[]} ids */
   function change(ids) {
     order = ids;
-    write(LECTURE, ids);
+    storeLecture({ ids, hasEnds });
     // A reload must not add the slide in the URL again.
     const url = new URL(location.href);
     if (!ids.includes(url.searchParams.get('slide') ?? '')) ['slide', 'title'].forEach(name => url.searchParams.delete(name));
@@ -186,12 +202,12 @@ var lecture = (() => {
   const cards = () => order.flatMap(id => document.getElementById(id) ?? []);
 
   /** The lecture as it is presented and saved. */
-  const whole = () => ({ cards: cards(), hasEnds: hasEnds() });
+  const whole = () => ({ cards: cards(), hasEnds });
 
   /** The minutes follow `crates/site-generator/src/pages/lectures.rs`. A screen of the summary takes two. */
   function summary() {
     const items = itemsOf(whole());
-    const screens = hasEnds() ? lectureOutline.screens('summary', items).length : 0;
+    const screens = hasEnds ? lectureOutline.screens('summary', items).length : 0;
     const minutes = cards().reduce((sum, card) => sum + Number(card.dataset.minutes), Math.ceil(screens / 2) + 2 * screens);
     return `${fill(find('.lecture').dataset.count, items.length)} · ${fill(find('.lecture').dataset.estimate, minutes)}`;
   }

@@ -41,15 +41,17 @@ impl Picture {
     }
 }
 
-/// The entry point for `lecture-export.js`, whose page has no stage. `slide` is an item of the parameter `deck`.
+/// The entry point for `lecture-export.js`, whose page has no stage. `slide` is an item of the parameter `deck`, and
+/// `is_prepared` says that it comes from this build.
 #[wasm_bindgen(js_name = drawSlide)]
 pub async fn draw_slide(
     port: MessagePort,
     words: JsValue,
     slide: String,
+    is_prepared: bool,
     theme: String,
 ) -> Result<JsValue, JsValue> {
-    lazy::export(Task::Draw { port, words, slide, theme }).await
+    lazy::export(Task::Draw { port, words, slide, is_prepared, theme }).await
 }
 
 /// Another entry point for `lecture-export.js`. It calls `on_progress` with the finished share.
@@ -89,6 +91,7 @@ pub enum Task {
         port: MessagePort,
         words: JsValue,
         slide: String,
+        is_prepared: bool,
         theme: String,
     },
     PowerPoint {
@@ -108,13 +111,14 @@ pub enum Task {
 
 pub async fn run(task: Task) -> Result<JsValue, JsValue> {
     let pictures = match task {
-        Task::Draw { port, words, slide, theme } => {
+        Task::Draw { port, words, slide, is_prepared, theme } => {
             let worker = WorkerClient::open(port, drop);
             let send = |request, on_reply| worker.send(&request, on_reply);
             let Slide { share, presses, panels } = Slide::parse(&slide).ok_or("the slide cannot be read")?;
             let Ok(FromWorker::Opened { start, .. }) = reply(&send, ToWorker::Open { share }).await else {
                 return Err("the slide's run cannot be opened".into());
             };
+            let presses = Presses { has_remarks: is_prepared, ..presses };
             let frames = frames(&send, &start, &presses).await;
             draw(
                 &frames,
@@ -125,7 +129,7 @@ pub async fn run(task: Task) -> Result<JsValue, JsValue> {
             )?
         }
         Task::DrawShown(store) => {
-            // A host gets only the keys of the contract.
+            // A host gets only the keys of `docs/reference/host-api.md`.
             draw_shown(store).await?.into_iter().map(|picture| Picture { heading: None, ..picture }).collect()
         }
         Task::PowerPoint { pictures, name, on_progress } => {
@@ -150,12 +154,12 @@ pub async fn run(task: Task) -> Result<JsValue, JsValue> {
 }
 
 async fn draw_shown(store: Store) -> Result<Vec<Picture>, JsValue> {
-    let presses = store.presses().ok_or("the page is no slide with presses")?;
     let send = |request, on_reply| store.ask(request, on_reply);
     store.dispatch(Action::Pause);
     // Once this is answered, every earlier action has had its effect on the run.
     reply(&send, ToWorker::Share).await.map_err(|_| "the simulation has ended")?;
     let run = store.player.read_value().opening().clone();
+    let presses = store.player.read_value().presses().ok_or("the page is no slide with presses")?;
     let frames = frames(&send, &run, &presses);
     store.dispatch(Action::ShowPress(store.player.with_value(Player::coming_press).unwrap_or(0)));
     let panels = store.settings.with_value(|settings| settings.panels);

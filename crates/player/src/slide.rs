@@ -78,15 +78,18 @@ impl Player {
         self.then(Task::HoldPress);
     }
 
+    /// The presses of the page's slide. They have their topic's remarks if the slide is still the prepared one.
+    pub fn presses(&self) -> Option<Presses> {
+        let mut presses = self.visit.settings.presses.clone()?;
+        let prepared = self.visit.data.animations.iter().find(|it| presses.topic.as_ref() == Some(&it.topic));
+        presses.has_remarks = prepared.is_some_and(|it| it.fingerprint == presses.fingerprint(&self.opening));
+        Some(presses)
+    }
+
     /// The slide's title, remarks and point belong to its own run.
     pub(crate) fn caption(&self) -> Option<Caption> {
         Some(match self.source == self.visit.source() {
-            true => Caption::of_press(
-                self.visit.settings.presses.as_ref()?,
-                self.press()?,
-                &self.frame,
-                &self.words,
-            ),
+            true => Caption::of_press(&self.presses()?, self.press()?, &self.frame, &self.words),
             false => Caption::of_frame(&self.frame, &self.words),
         })
     }

@@ -2,6 +2,7 @@
 
 pub mod panels;
 pub mod presses;
+pub mod topics;
 
 use std::fmt;
 
@@ -27,7 +28,7 @@ impl Slide {
         let mut parts = value.split('.');
         let (count, share) = (Presses::parse_count(parts.next()?)?, parts.next()?.to_string());
         let stride = parts.next().map_or(Some(Stride::Line), parse_stride)?;
-        let topic = parts.next().and_then(parse_name);
+        let topic = parts.next().and_then(topics::parse);
         let panels = parts.next().map_or(Some(Panels::ALL), Panels::parse)?;
         let stops = Presses::parse_stops(parts.next().unwrap_or_default())?;
         let mut text =
@@ -35,7 +36,7 @@ impl Slide {
         Some(Slide {
             share,
             panels,
-            presses: Presses { count, stride, stops, topic, title: text(), point: text() },
+            presses: Presses { stops, topic, title: text(), point: text(), ..Presses::new(count, stride) },
         })
     }
 
@@ -116,7 +117,15 @@ mod tests {
     #[test]
     fn every_list_of_parameters_is_complete() {
         let (topic, title, point) = (Some("a".into()), "b".into(), "c".into());
-        let presses = Presses { count: 3, stride: Stride::Raft, stops: vec![2], topic, title, point };
+        let presses = Presses {
+            count: 3,
+            stride: Stride::Raft,
+            stops: vec![2],
+            topic,
+            has_remarks: false,
+            title,
+            point,
+        };
         let names = [Presses::new(1, Stride::Line).parameters(), presses.parameters()].concat();
         assert_eq!(Vec::from_iter(names.iter().map(|(name, _)| *name)), Presses::PARAMETERS);
         let lists = [
@@ -134,6 +143,12 @@ mod tests {
         }
         let slide = Slide { share: "v4AB".into(), presses, panels: Panels::ALL };
         assert_eq!(Slide::parse(&slide.to_string()), Some(slide));
+    }
+
+    #[test]
+    fn a_retired_topic_gives_its_successor() {
+        let slide = Slide::parse("3.v4AB.raft.figure-8-d").unwrap();
+        assert_eq!(slide.presses.topic.as_deref(), Some("old-term-entry"));
     }
 
     #[test]

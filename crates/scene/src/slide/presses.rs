@@ -1,7 +1,8 @@
 //! How a presenter's clicker moves through a run.
 
 use model::frame::Stride;
-use model::wire::PRESSES_MAX;
+use model::stable_hash::stable_hash;
+use model::wire::{PRESSES_MAX, Start};
 use model::words::Words;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -13,6 +14,9 @@ pub struct Presses {
     pub stops: Vec<u16>,
     /// The name of a prepared slide, which has its title and its point in the translations.
     pub topic: Option<String>,
+    /// Whether the run and the stops are those for which the topic's other words were written. No URL says so: it
+    /// follows from the [fingerprint](Presses::fingerprint).
+    pub has_remarks: bool,
     /// A lecturer's own words for the first picture and for the last press. Either may be empty.
     pub title: String,
     pub point: String,
@@ -24,7 +28,15 @@ impl Presses {
         ["steps", "presses", "stride", "topic", "stops", "title", "point"];
 
     pub fn new(count: u16, stride: Stride) -> Presses {
-        Presses { count, stride, stops: Vec::new(), topic: None, title: String::new(), point: String::new() }
+        Presses {
+            count,
+            stride,
+            stops: Vec::new(),
+            topic: None,
+            has_remarks: false,
+            title: String::new(),
+            point: String::new(),
+        }
     }
 
     pub fn parse_count(value: &str) -> Option<u16> {
@@ -43,6 +55,20 @@ impl Presses {
             return Some(&self.title);
         }
         words.get(&format!("topic.{}.title", self.topic.as_ref()?))
+    }
+
+    /// The topic, if its remarks are true of this slide.
+    pub fn remarked_topic(&self) -> Option<&str> {
+        if self.has_remarks { self.topic.as_deref() } else { None }
+    }
+
+    /// A hash of everything that decides what each press shows. Unlike a share string, it lacks the engine.
+    pub fn fingerprint(&self, run: &Start) -> u64 {
+        // The order in which a script names its settings makes no difference.
+        let rules = run.rules.iter().map(stable_hash);
+        let settings = rules.chain(run.options.iter().map(stable_hash)).fold(0, u64::wrapping_add);
+        let set_up = (run.lesson, run.part as u8, run.seed, run.servers, settings);
+        stable_hash(&(set_up, &run.commands, run.at, self.count, self.stride.into_str(), &self.stops))
     }
 
     pub fn stops_text(&self) -> String {

@@ -16,6 +16,7 @@ pub struct Caption {
     pub line: RuleLine,
     /// Whether the words tell the frame's step, which the picture then marks.
     pub is_step: bool,
+    /// The prepared slide whose words these are.
     pub topic: Option<String>,
 }
 
@@ -33,12 +34,18 @@ impl Caption {
         Caption { line, is_step: true, topic: None }
     }
 
-    /// The title before the first press, the point at the last, and the steps between them.
+    /// The title before the first press, the point at the last, and the steps between them. A topic's title and point
+    /// hold for any of its runs, and its other words only for today's.
     pub fn of_press(presses: &Presses, press: u16, frame: &Frame, words: &Words) -> Caption {
-        let prepared =
-            |part: &str| Some(words.get(&format!("topic.{}.{part}", presses.topic.as_ref()?))?.to_string());
+        let text = |topic: Option<&str>, part: &str| {
+            Some(words.get(&format!("topic.{}.{part}", topic?))?.to_string())
+        };
+        let remark = |part: &str| text(presses.remarked_topic(), part);
         let told = |own: &str, sentence, detail| match own {
-            "" => Some(Caption::plain(prepared(sentence)?, prepared(detail)?)),
+            "" => Some(Caption::plain(
+                text(presses.topic.as_deref(), sentence)?,
+                remark(detail).unwrap_or_default(),
+            )),
             own => Some(Caption::plain(own.to_string(), String::new())),
         };
         let ends = match press {
@@ -47,8 +54,8 @@ impl Caption {
             _ => None,
         };
         let mut caption = ends.unwrap_or_else(|| Caption::of_frame(frame, words));
-        // A remark says why a step matters to the topic, so it is the headline. Links without stops have other presses.
-        if let Some(remark) = prepared(&format!("press-{press}")).filter(|_| !presses.stops.is_empty()) {
+        // A remark says why a step matters to the topic, so it is the headline.
+        if let Some(remark) = remark(&format!("press-{press}")) {
             if presses.topic.as_deref() == Some(BEFORE_RAFT) {
                 caption = Caption::plain(remark, String::new());
             } else {
@@ -63,7 +70,7 @@ impl Caption {
             caption.line.reasons =
                 details.map(|text| Reason { parts: vec![(text, false)], is_skipped: false }).collect();
         }
-        Caption { topic: presses.topic.clone(), ..caption }
+        Caption { topic: presses.remarked_topic().map(str::to_string), ..caption }
     }
 }
 

@@ -9,6 +9,8 @@ use player::host::offer::Offer;
 pub(super) struct Card<'a> {
     /// Stored lectures and links name the card by this.
     pub id: &'a str,
+    /// The ids of retired cards, whose links and places in stored lectures lead to this one.
+    pub former_ids: Vec<&'a str>,
     pub offer: Offer,
     pub picture: Markup,
     pub line: String,
@@ -42,6 +44,7 @@ impl Card<'_> {
                     }
                 }
                 (self.more)
+                @for id in self.former_ids { span.former id=(id) {} }
             }
         }
     }

@@ -157,7 +157,7 @@ fn lecture_bar(words: &Words) -> Markup {
                 @let args = args([("minutes", plain(lecture.minutes))]);
                 (button(lecture.cards, &words.fill("lecturers.minutes", &args), &words.fill("lecturers.short-minutes", &args)))
             }
-            (button(&prepared_slides::ids().join(" "), text("all-slides"), text("all")))
+            (button(&prepared_slides::topics().join(" "), text("all-slides"), text("all")))
             small { (text("build")) }
             button #my-lecture .btn.main type="button" aria-haspopup="dialog" hidden { b { (text("mine")) } " " span {} }
         }

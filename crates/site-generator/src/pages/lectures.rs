@@ -12,13 +12,14 @@ pub(super) struct Lecture {
 pub(super) const READY: [Lecture; 2] = [
     Lecture {
         minutes: 45,
-        cards: "two-buttons leader-and-followers same-log roles split-vote replication takeover longer-log two-logs \
-                even-split",
+        cards: "two-buttons leader-and-followers same-log roles split-vote majority-commit takeover longer-log \
+                two-logs even-split",
     },
     Lecture {
         minutes: 90,
-        cards: "two-buttons leader-and-followers same-log roles split-vote forgotten-vote majority-quorum replication \
-                takeover longer-log two-logs heartbeats even-split boss figure-8 figure-8-e retry linearizable-read",
+        cards: "two-buttons leader-and-followers same-log roles split-vote forgotten-vote majority-quorum majority-commit \
+                takeover longer-log two-logs heartbeats even-split boss old-term-entry own-term-entry \
+                reply-cache confirmed-read",
     },
 ];
 
