@@ -50,8 +50,8 @@ test('a reload offers the previous run with its step, and after a new deployment
   await expect(button(page, 'Bring C back')).toBeVisible();
   await expect(page.locator('.experiment')).toContainText('2/3');
 
-  // The checksum at the front covers the build, so a later build sees another one.
-  await page.addInitScript(text => sessionStorage.setItem('playground.sandbox', text), `1${await keptRun(page)}`);
+  // The bookmark is named after its build, so a later one does not find it.
+  await page.addInitScript(text => sessionStorage.setItem('playground.sandbox', text), (await keptRun(page)).replace('bookmark-', 'bookmark-other-'));
   await page.reload();
   await button(page, 'Back to the previous run').click();
   await expect(button(page, 'Bring C back')).toBeVisible();

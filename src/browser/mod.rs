@@ -6,7 +6,6 @@ pub mod files;
 pub mod handover;
 pub mod history;
 pub mod image_export;
-pub mod kept_run;
 pub mod page_config;
 pub mod session_state;
 pub mod site;

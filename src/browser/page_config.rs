@@ -15,7 +15,7 @@ use player::{Early, PageData, Visit};
 pub fn read_visit(lang: &str, early: Early) -> Visit {
     let (data, location) = (page_data().expect("the page comes from the same build"), window().location());
     let search = start_script::search();
-    // Links from the first releases have the run in the fragment.
+    // `embed.js` puts the run into the fragment, which no server sees.
     let link = shared_run(&location.hash().unwrap_or_default()).or_else(|| shared_run(&search));
     let context = PageContext {
         lang: lang.to_string(),

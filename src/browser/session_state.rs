@@ -1,15 +1,22 @@
 //! Saves and restores the run of an embedded page that has an `id` parameter. Slide decks unload the
 //! iframes of distant slides, so the player saves the run in `sessionStorage`, which lasts as long as
-//! the tab. It is restored at startup. A change of language takes the same way.
+//! the tab. It is restored at startup. A change of language takes the same way, and so does the
+//! sandbox's previous run, which is only offered.
 
 use js_sys::{JSON, Reflect};
 use leptos::prelude::*;
 use wasm_bindgen::JsValue;
+use web_sys::Storage;
 
 use super::page_config::{attribute, pack_base64, unpack_base64};
 use super::session_storage;
 use player::Session;
 use player::host::url_params::Settings;
+
+const SANDBOX_KEY: &str = "playground.sandbox";
+
+/// The key under which 1.9.0 stored the share string of that run.
+const SANDBOX_SHARE_KEY: &str = "playground.sandbox-run";
 
 /// The storage key of this iframe, or `None` if it has no `id`.
 fn storage_key(settings: &Settings) -> Option<String> {
@@ -23,25 +30,38 @@ fn bookmark_key() -> JsValue {
 
 pub fn read(settings: &Settings) -> Option<Session> {
     let text = take_passed_on().or_else(|| session_storage()?.get_item(&storage_key(settings)?).ok()?)?;
-    let value = JSON::parse(&text).ok()?;
-    let bookmark = Reflect::get(&value, &bookmark_key()).ok().and_then(|it| unpack_base64(&it.as_string()?));
-    Some(Session { bookmark, ..serde_wasm_bindgen::from_value(value).ok()? })
+    from_json(&text)
 }
 
 pub fn write(settings: &Settings, session: &Session) {
-    if let (Some(key), Some(storage), Some(text)) =
-        (storage_key(settings), session_storage(), to_json(session))
-    {
-        // If the storage is full, the older run stays.
-        let _ = storage.set_item(&key, &text);
+    if let Some(key) = storage_key(settings) {
+        store(&key, session);
     }
+}
+
+/// The last run on which the user has acted in the sandbox.
+pub fn read_sandbox() -> Option<Session> {
+    let stored = |key| session_storage()?.get_item(key).ok()?;
+    let session = stored(SANDBOX_KEY).and_then(|text| from_json(&text));
+    session.or_else(|| Some(Session { run: stored(SANDBOX_SHARE_KEY)?, ..Session::default() }))
+}
+
+pub fn write_sandbox(session: &Session) {
+    if let Some(storage) = store(SANDBOX_KEY, session) {
+        let _ = storage.remove_item(SANDBOX_SHARE_KEY);
+    }
+}
+
+/// Returns the storage, if it has taken the session. If it is full, the older one stays.
+fn store(key: &str, session: &Session) -> Option<Storage> {
+    let storage = session_storage()?;
+    storage.set_item(key, &to_json(session)?).ok()?;
+    Some(storage)
 }
 
 /// Leaves a session for the next visit of this URL, which is the same page in another language.
 pub fn pass_on(url: &str, session: &Session) {
-    if let (Some(storage), Some(text)) = (session_storage(), to_json(session)) {
-        let _ = storage.set_item(&passed_on_key(url), &text);
-    }
+    store(&passed_on_key(url), session);
 }
 
 fn take_passed_on() -> Option<String> {
@@ -53,6 +73,12 @@ fn take_passed_on() -> Option<String> {
 
 fn passed_on_key(url: &str) -> String {
     format!("playground.next {url}")
+}
+
+fn from_json(text: &str) -> Option<Session> {
+    let value = JSON::parse(text).ok()?;
+    let bookmark = Reflect::get(&value, &bookmark_key()).ok().and_then(|it| unpack_base64(&it.as_string()?));
+    Some(Session { bookmark, ..serde_wasm_bindgen::from_value(value).ok()? })
 }
 
 fn to_json(session: &Session) -> Option<String> {

@@ -18,7 +18,7 @@ use crate::browser::handover::Handover;
 use crate::browser::history::push_run_entry;
 use crate::browser::page_config::{is_framed, set_attribute};
 use crate::browser::worker::{OnReply, WorkerClient};
-use crate::browser::{kept_run, session_state, solver};
+use crate::browser::{session_state, solver};
 use crate::store::Store;
 use crate::store::hunt::HuntBudget;
 use model::frame::Frame;
@@ -88,7 +88,7 @@ impl Runtime {
             Effect::Hunt(Some(start)) => store.hunt_client.get_value().begin(start, HuntBudget::default()),
             Effect::Hunt(None) => store.hunt_client.get_value().reset(),
             Effect::Save(session) => session_state::write(&store.settings.read_value(), &session),
-            Effect::KeepRun { bookmark, share } => kept_run::write(&bookmark, &share),
+            Effect::KeepRun(session) => session_state::write_sandbox(&session),
             Effect::OfferKeptRun => offer_kept_run(store),
             Effect::Ready => crate::pages::mount_page(store),
             Effect::Opened => forget_run(store),
@@ -114,8 +114,8 @@ impl Runtime {
 
 /// A notice about the URL's own run matters more.
 fn offer_kept_run(store: Store) {
-    if let Some(action) = kept_run::read() {
-        let kind = NoticeKind::KeptRun(action);
+    if let Some(session) = session_state::read_sandbox() {
+        let kind = NoticeKind::KeptRun(session.into_action());
         store.notice.write().get_or_insert(Notice { text: store.text("setup.restarted"), kind });
     }
 }

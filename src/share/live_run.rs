@@ -37,7 +37,7 @@ pub fn LiveRun(store: Store, shared: ExportedRun, choices: RwSignal<Choices>) ->
         _ => None,
     };
     let at_moment = Memo::new(move |_| switch().is_none_or(|switch| switch.get()));
-    let (share, has_other_engine) = (shared.share.clone(), shared.has_other_engine);
+    let share = shared.share.clone();
     let offer = Memo::new(move |_| Offer {
         title: document().title(),
         query: query(
@@ -74,7 +74,6 @@ pub fn LiveRun(store: Store, shared: ExportedRun, choices: RwSignal<Choices>) ->
                 <OpenRun store destination/>
                 <Show when=move || fits_link || !at_moment.get()><PresentLink form/></Show>
             </div>
-            {has_other_engine.then(|| view! { <small>{store.text("share.other-engine")}</small> })}
         </div>
         <div class="destinations"><Destinations form files/></div>
     }

@@ -3,7 +3,7 @@
 use model::frame::MessageKind::Append;
 use model::frame::{Extension, Frame, Role};
 use player::host::url_params::FREE_PLAY;
-use player::{Action, Source, Visit};
+use player::{Action, Session, Visit};
 use scene::sandbox::experiments::{Experiment, NUMBERS};
 use tests::words;
 
@@ -112,7 +112,7 @@ fn only_a_touched_run_is_kept_for_the_next_visit() {
     before.push(Action::Crash).unwrap();
 
     let mut screen = Screen::free_play(2);
-    screen.press(Action::Restore(before.kept_run.unwrap().0));
+    screen.press(before.kept_run.unwrap().into_action());
     assert_eq!(screen.frame.servers, before.frame.servers);
     assert_eq!(screen.player.experiment(), before.player.experiment());
 
@@ -125,10 +125,10 @@ fn only_a_touched_run_is_kept_for_the_next_visit() {
 fn another_build_opens_the_kept_run_from_its_share_string() {
     for mut before in [chosen(), Screen::free_play(1), Screen::free_play(2)] {
         before.push(Action::Crash).unwrap();
-        let (_, share) = before.kept_run.unwrap();
+        let session = Session { bookmark: None, ..before.kept_run.unwrap() };
 
         let mut screen = Screen::free_play(2);
-        screen.push(Action::Open(Source::EarlierSession(share))).unwrap();
+        screen.push(session.into_action()).unwrap();
         assert_eq!(screen.frame.servers, before.frame.servers);
         assert!(screen.frame.servers.iter().any(|server| server.role == Role::Down));
         screen.push(Action::BringBack).unwrap();

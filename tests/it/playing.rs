@@ -1,15 +1,18 @@
 //! Opens runs, starts over and steps through slides, with the page's player.
 
 use model::command::{Command, Refusal};
+use model::ids::ServerId;
 use model::lesson::LessonId;
 use model::rules::PAPER;
 use model::rules::Rule;
 use model::time::Time;
-use model::wire::{ExportedRun, FromWorker, Start, ToWorker};
+use model::wire::{ExportedRun, FromWorker, Start};
 use player::host::incoming::{Request, SlideSignal};
 use player::host::url_params::{HOME_PARAMETERS, Page};
 use player::{Action, Early, EarlyButton, Hold, Input, Mode, NoticeKind, QuestionStep, Session, Visit};
 use scene::rulebook::home_rule::WRONG_CHOICES;
+use simulation::share::{self, SharedRun};
+use simulation::sim::ENGINE;
 use tests::World;
 
 use crate::support::opening::{ELECTION, OLD_LINK, SCRIPT, drop_file, host, load, reloaded};
@@ -130,16 +133,23 @@ fn reset_leads_to_the_first_picture_of_a_slide_but_drops_the_actions_of_a_link()
 }
 
 #[test]
+fn a_run_says_at_once_which_of_its_actions_cannot_be_played() {
+    let crash = Command::Crash { server: ServerId::new(0) };
+    let commands = tests::timed(&[(1_000, crash.clone()), (5_000, crash.clone()), (9_000, crash)]);
+    let start = Start { commands, at: Time::from_ms(2_000), ..Start::default() };
+    let share = share::save(&SharedRun { engine: ENGINE - 1, start });
+    for page in ["sandbox?", "sandbox?embed=1&view=raft&presses=3&"] {
+        let notice = Screen::at(&format!("{page}s={share}")).notice.expect(page);
+        assert!(notice.text.starts_with("2 actions") && notice.text.contains("at 5"), "{}", notice.text);
+    }
+}
+
+#[test]
 fn a_link_opens_alike_from_the_url_and_from_the_host() {
     let lesson = host(Request::Load { lesson: Some(LessonId::Boss), share: None });
-    for mut screen in
-        [Screen::at(&format!("sandbox?s={OLD_LINK}")), after("sandbox", [lesson, load(OLD_LINK)])]
-    {
+    for screen in [Screen::at(&format!("sandbox?s={OLD_LINK}")), after("sandbox", [lesson, load(OLD_LINK)])] {
         assert_eq!((screen.player.page(), screen.frame.at), (Page::Sandbox, Time::from_ms(6_000)));
-        assert!(matches!(
-            screen.driver.receive(ToWorker::Share),
-            FromWorker::Shared(ExportedRun { has_other_engine: true, .. })
-        ));
+        assert_eq!(screen.notice, None, "its older engine is no news");
     }
 }
 
@@ -266,7 +276,7 @@ fn only_the_first_crash_or_retry_recalls_the_lost_reply() {
     );
 }
 
-/// The parameters and their values come from the contract, so a new one is covered.
+/// The parameters and their values come from the reference, so a new one is covered.
 #[test]
 fn the_film_of_the_home_page_knows_every_parameter_that_changes_its_run() {
     let shown = |screen: Screen| {
@@ -278,7 +288,7 @@ fn the_film_of_the_home_page_knows_every_parameter_that_changes_its_run() {
         )
     };
     let own = shown(Screen::at("home"));
-    let (_, tables) = include_str!("../../docs/contract/urls.md").split_once("## Parameters").unwrap();
+    let (_, tables) = include_str!("../../docs/reference/urls.md").split_once("## Parameters").unwrap();
     let mut changing = 0;
     for row in tables.lines().filter(|line| line.starts_with("| `")) {
         let cells: Vec<&str> = row.split('|').collect();

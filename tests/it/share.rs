@@ -1,4 +1,4 @@
-//! Tests share strings, which encode runs in links and files: round trips, the frozen format, size
+//! Tests share strings, which encode runs in links and files: round trips, the stored format, size
 //! limits, and damaged or wrapped input.
 
 use std::fs;
@@ -12,9 +12,8 @@ use model::lesson::LessonId;
 use model::rules::{Rule, Rules};
 use model::shop::Item;
 use model::time::Time;
-use model::wire::{ExportedRun, FromWorker, OpenError, Part, Start, ToWorker};
+use model::wire::{FromWorker, OpenError, Part, Start, ToWorker};
 use simulation::share::{self, SharedRun, TIME_MAX, Unreadable};
-use simulation::sim::ENGINE;
 use tests::{CHEOLSU, World, rule, sample_size};
 
 /// A random run. Its options are random, too, and it has almost every kind of command.
@@ -340,21 +339,4 @@ fn an_unreadable_link_leaves_the_current_run_alone() {
     assert_eq!(refused, FromWorker::Unreadable(OpenError::Damaged));
     let after = driver.receive(ToWorker::State).into_done();
     assert_eq!(after.hash, before.hash);
-}
-
-#[test]
-fn share_reports_another_engine_until_the_next_run() {
-    let mut driver = Driver::new();
-    let mut is_reported_after = |request| {
-        driver.receive(request);
-        matches!(
-            driver.receive(ToWorker::Share),
-            FromWorker::Shared(ExportedRun { has_other_engine: true, .. })
-        )
-    };
-    for engine in [ENGINE - 1, ENGINE, ENGINE + 1] {
-        let share = share::save(&SharedRun { engine, start: Start::home(1) });
-        assert_eq!(is_reported_after(ToWorker::Open { share }), engine != ENGINE);
-    }
-    assert!(!is_reported_after(ToWorker::Load(Start::default())));
 }

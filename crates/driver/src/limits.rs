@@ -5,7 +5,7 @@ use model::command::Timed;
 use model::time::{Span, Time};
 use model::wire::PRESSES_MAX;
 
-use crate::observed_run::Run;
+use crate::observed_run::{COMMANDS_MAX, Run};
 use lessons::Setup;
 use raft::Note;
 use simulation::share::{FILE_DURATION_MAX, FILE_EVENTS_MAX, FILE_LINES_MAX, SharedRun, Unreadable};
@@ -24,6 +24,9 @@ const STEADY_SAMPLE: u64 = 25_000;
 
 /// A restart reads the whole log and applies it again. Each entry takes as long as this many events.
 const EVENTS_PER_RECOVERED_ENTRY: u64 = 4;
+
+/// Looking for refused commands may take this fraction of the work that opening a run may.
+const LOOK_AHEAD_SHARE: u64 = 10;
 
 /// Refuses a run that would take long to open. Commands after the opening time do not count, because
 /// they are simulated only when the user plays on.
@@ -47,6 +50,28 @@ pub(crate) fn check(mut sim: Sim, mut commands: &[Timed], end: Time) -> Result<(
         }
     }
     Ok(())
+}
+
+/// The times of the commands that `sim` refuses or has no room for. It looks only as far as the limits allow.
+pub(crate) fn skipped_commands(mut sim: Sim, commands: &[Timed]) -> Vec<Time> {
+    let (played, surplus) = commands.split_at(commands.len().min(COMMANDS_MAX));
+    let mut limit = WorkLimit::shared_by(LOOK_AHEAD_SHARE);
+    let mut skipped = Vec::new();
+    'commands: for Timed { at, command } in played {
+        while let Some(event) = sim.step_before(*at) {
+            limit.see(&sim, &event, false);
+            if limit.is_exceeded(&sim, *at, *at) {
+                break 'commands;
+            }
+        }
+        sim.advance_to(*at);
+        match sim.execute(command) {
+            Ok(event) => limit.see(&sim, &event, false),
+            Err(_) => skipped.push(*at),
+        }
+    }
+    skipped.extend(surplus.iter().map(|timed| timed.at));
+    skipped
 }
 
 /// Whether a slide would exceed the limits if each of its presses took this much work.

@@ -35,6 +35,16 @@ impl Bookmark {
     }
 }
 
+impl Session {
+    /// The action that brings its run back. Only a bookmark also has the view and the step of a task.
+    pub fn into_action(self) -> Action {
+        match self.bookmark {
+            Some(bookmark) => Action::Restore(bookmark),
+            None => Action::Open(Source::EarlierSession(self.run)),
+        }
+    }
+}
+
 impl Player {
     /// `run` is the worker's answer to `Save`.
     pub(crate) fn bookmark(&self, run: SavedRun) -> Bookmark {
@@ -101,9 +111,9 @@ impl Player {
     }
 
     /// A run that the user has only watched must not replace the one that they have worked on.
-    pub(crate) fn keep_if_touched(&mut self, run: SavedRun, share: String) {
+    pub(crate) fn keep_if_touched(&mut self, run: SavedRun, file: String) {
         if self.is_touched(&run) {
-            self.emit(Effect::KeepRun { bookmark: Box::new(self.bookmark(run)), share });
+            self.emit(Effect::KeepRun(self.session(run, file)));
         }
     }
 

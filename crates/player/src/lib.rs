@@ -79,12 +79,8 @@ pub enum Effect {
     /// Starts the hunt for a counterexample, or with `None` abandons it.
     Hunt(Option<Start>),
     Save(Session),
-    /// Stores the sandbox's run for the next visit in this tab. Only this build can read the bookmark, so later ones
-    /// open the share string.
-    KeepRun {
-        bookmark: Box<Bookmark>,
-        share: String,
-    },
+    /// Stores the sandbox's run for the next visit in this tab.
+    KeepRun(Session),
     /// Offers that run back, if there is one.
     OfferKeptRun,
     /// The first run is open, so the page can show its stage.

@@ -13,8 +13,7 @@ use model::words::Words;
 use player::host::commands::Answer;
 use player::host::url_params::{self, Page, PageContext};
 use player::{
-    Action, Bookmark, ClassQuestion, Effect, Input, Notice, PageData, Player, Session, Situation, Source,
-    Visit,
+    Action, ClassQuestion, Effect, Input, Notice, PageData, Player, Session, Situation, Source, Visit,
 };
 use scene::editor::tasks::TASKS;
 use scene::rulebook::home_rule::WRONG_CHOICES;
@@ -97,7 +96,7 @@ pub struct Screen {
     pub notice: Option<Notice>,
     pub session: Option<Session>,
     /// The bookmark and the share string of the sandbox's run.
-    pub kept_run: Option<(Box<Bookmark>, String)>,
+    pub kept_run: Option<Session>,
     pub answers: Vec<Answer>,
     pub is_hunting: bool,
     /// Each action so far, with the frame and the situation in which it was made.
@@ -157,7 +156,7 @@ impl Screen {
                 }
                 Effect::Notice(notice) => self.notice = notice,
                 Effect::Save(session) => self.session = Some(session),
-                Effect::KeepRun { bookmark, share } => self.kept_run = Some((bookmark, share)),
+                Effect::KeepRun(session) => self.kept_run = Some(session),
                 Effect::Answer(answer) => self.answers.push(answer),
                 Effect::Hunt(start) => self.is_hunting = start.is_some(),
                 _ => {}

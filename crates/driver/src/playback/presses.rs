@@ -15,7 +15,6 @@ impl Driver {
         shown: &[u16],
     ) -> Result<(), Refusal> {
         *self = Driver {
-            has_other_engine: self.has_other_engine,
             cited_progress: Driver::at_first_picture(start, stride).progress_cited_in(shown),
             ..Driver::at_first_picture(start, stride)
         };

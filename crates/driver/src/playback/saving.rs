@@ -23,32 +23,15 @@ impl Driver {
             is_slide: self.is_slide,
             cited_progress: self.cited_progress,
             is_compared: self.comparison.is_some(),
-            has_other_engine: self.has_other_engine,
         }
     }
 
     pub(super) fn restored(saved: SavedRun) -> Driver {
-        let SavedRun {
-            start,
-            event_count,
-            end,
-            opens_at,
-            stride,
-            is_slide,
-            cited_progress,
-            is_compared,
-            has_other_engine,
-        } = saved;
+        let SavedRun { start, event_count, end, opens_at, stride, is_slide, cited_progress, is_compared } =
+            saved;
         let commands = start.commands.clone();
-        let mut driver = Driver {
-            commands,
-            opens_at,
-            stride,
-            is_slide,
-            cited_progress,
-            has_other_engine,
-            ..Driver::of(&start)
-        };
+        let mut driver =
+            Driver { commands, opens_at, stride, is_slide, cited_progress, ..Driver::of(&start) };
         if is_compared {
             driver.compare_with_correct_rules();
         }
