@@ -15,15 +15,28 @@ use search::{Shrunk, parallel_for_each};
 
 use tests::{World, rule, sample_size, words};
 
-/// The search with this seed finds the runs that the tests below describe.
-const SEED: u32 = 6;
+/// Counterexamples that the search has found. Any change to the servers makes it find others.
+const LENGTH_ONLY: &str = "v4EQAABwABCWxvZy1jaGVjawtsZW5ndGgtb25seQEJaml0dGVyLW1zAAkABQCdBAoCAQAEAQIDBAAAEHwAAAAAEHwAAAAABQHuJhB7AAABAZwEAAEAC9wVBQDwmewI5F8";
+const ANSWER_ON_ENQUEUE: &str =
+    "v4EQAACQABBXF1ZXVlEWFuc3dlci1vbi1lbnF1ZXVlAQljdXN0b21lcnMBAwAFAJEFEHsAAAABCgIEAQIDBAEAAKb59wPHpw";
+const FORGOTTEN_BY_CRASH: &str =
+    "v4EQAAAAEDAQV2b3RlcxJmb3Jnb3R0ZW4tYnktY3Jhc2gBCWN1c3RvbWVycwEEAAUAAAUCxAMAAQABAfq6SrwP";
+const FORGOTTEN_ON_STEP_DOWN: &str = "v4EQAABQEDAQNidWcbdm90ZS1mb3Jnb3R0ZW4tb24tc3RlcC1kb3duAQljdXN0b21lcnMBBQAFAAAFAgAGAAIBxQIOCADTAg4OANCyyQFwxg";
+const LEADER_MEMORY: &str =
+    "v4EQAADAABBmRlZHVwZQ1sZWFkZXItbWVtb3J5AQljdXN0b21lcnMBAwAFAJEGEHsAAADrAgoCAwECBAIAAwDGw-0IFBc";
+const ALWAYS_TRUNCATES: &str = "v4EQAACwEDAQNidWcQYWx3YXlzLXRydW5jYXRlcwQHc3luYy1tc_QDEmVudHJpZXMtcGVyLWFwcGVuZAERZHVwbGljYXRlLXBlcmNlbnQyCWN1c3RvbWVycwEGAAUA9gUQewAAAJgjDUF3AAHOCgEBAAUC_Mf1B7s3";
 
 fn counterexample(rules: Vec<Rule>) -> Option<Shrunk> {
-    counterexample::hunt(&Start { seed: SEED, rules, ..Start::default() }).finish(3_000, |_, _| ())
+    counterexample::hunt(&Start { seed: 6, rules, ..Start::default() }).finish(3_000, |_, _| ())
 }
 
-fn chain_of(name: &str) -> Chain {
-    chain(&counterexample(vec![rule(name)]).unwrap()).unwrap()
+fn chain_of(share: &str) -> Chain {
+    let mut world = World::new(1);
+    world.open(share.to_string());
+    let FromWorker::Chain(Some(chain)) = world.reply(ToWorker::Chain { violation: None }) else {
+        panic!("no chain")
+    };
+    chain
 }
 
 #[test]
@@ -77,7 +90,7 @@ fn each_chain_begins_with_a_decision_of_its_rule_and_goes_on_as_the_run_did() {
 /// before.
 #[test]
 fn a_wrong_vote_leads_to_a_leader_that_overwrites_the_confirmed_purchase() {
-    let (chain, words) = (chain_of("log-check:length-only"), words("en"));
+    let (chain, words) = (chain_of(LENGTH_ONLY), words("en"));
     let decision = |frame: &Frame| frame.explanation().unwrap().decision.clone();
     assert_eq!(decision(&chain.stops[0].wrong), "explain.decision.grants-vote");
     assert_eq!(decision(&chain.stops[0].correct), "explain.decision.refuses-vote");
@@ -91,7 +104,7 @@ fn a_wrong_vote_leads_to_a_leader_that_overwrites_the_confirmed_purchase() {
 
 #[test]
 fn sides_that_do_the_same_are_told_apart_by_the_check_and_by_who_still_waits() {
-    let (chain, words) = (chain_of("queue:answer-on-enqueue"), words("en"));
+    let (chain, words) = (chain_of(ANSWER_ON_ENQUEUE), words("en"));
     let correct = caption(&chain, 0, Side::Correct, &words).decision;
     assert_eq!(correct, "Rule for A: It may reply “bought” only after the commit.");
     assert_eq!(caption(&chain, 0, Side::Changed, &words).decision, "A skips this check:");
@@ -102,7 +115,7 @@ fn sides_that_do_the_same_are_told_apart_by_the_check_and_by_who_still_waits() {
 /// The server restarts at the instant of its crash.
 #[test]
 fn a_stop_at_a_crash_shows_the_server_down_on_both_sides() {
-    let chain = chain_of("votes:forgotten-by-crash");
+    let chain = chain_of(FORGOTTEN_BY_CRASH);
     let is_crash = |frame: &Frame| frame.step.as_ref().is_some_and(|step| step.line.kind == EventKind::Crash);
     let stop = chain.stops.iter().find(|stop| is_crash(&stop.wrong)).unwrap();
     assert!(stop.wrong.is_down(chain.point.server) && stop.correct.is_down(chain.point.server));
@@ -110,7 +123,7 @@ fn a_stop_at_a_crash_shows_the_server_down_on_both_sides() {
 
 #[test]
 fn a_later_decision_names_the_check_that_was_skipped_earlier() {
-    let first = &chain_of("bug:vote-forgotten-on-step-down").stops[0];
+    let first = &chain_of(FORGOTTEN_ON_STEP_DOWN).stops[0];
     let grounds: Vec<&str> =
         first.wrong.explanation().unwrap().grounds.iter().map(|it| it.text.as_str()).collect();
     assert_eq!(grounds, ["explain.reason.not-voted", "explain.skipped.keep-vote"]);
@@ -118,7 +131,7 @@ fn a_later_decision_names_the_check_that_was_skipped_earlier() {
 
 #[test]
 fn a_server_that_always_truncates_is_not_blamed_for_a_real_conflict() {
-    let chain = chain_of("bug:always-truncates");
+    let chain = chain_of(ALWAYS_TRUNCATES);
     let decisions = chain.stops.iter().filter_map(|stop| Some(stop.wrong.explanation()?.decision.as_str()));
     assert_eq!(
         decisions.collect::<Vec<_>>(),
@@ -129,7 +142,7 @@ fn a_server_that_always_truncates_is_not_blamed_for_a_real_conflict() {
 /// The first append already differs, because its entry lacks the request's number.
 #[test]
 fn a_hidden_mistake_is_shown_when_a_decision_depends_on_it() {
-    let first = &chain_of("dedupe:leader-memory").stops[0];
+    let first = &chain_of(LEADER_MEMORY).stops[0];
     assert_eq!(first.wrong.explanation().unwrap().decision, "explain.decision.appends-entry");
     assert_eq!(first.correct.explanation().unwrap().decision, "explain.decision.answers-from-cache");
 }
