@@ -36,15 +36,12 @@ const lectureRoom = (() => {
     else blank();
   }
 
-  /**
-   * Lectures without an opening are older than this key, and there B buys.
-   * @param {KeyboardEvent} event
-   */
+  /** @param {KeyboardEvent} event */
   function blanks(event) {
     // With a Korean input method, only the code names the key.
     const key = /^[ -~]$/.test(event.key) ? event.key.toLowerCase() : { KeyB: 'b', Period: '.' }[event.code];
     const isTyped = event.target instanceof Element && event.target.closest('input:not([type=range]), select, textarea, dialog, [role=menu]');
-    const isBlankKey = key === '.' || key === 'b' && lectureTurn.items.includes('opening');
+    const isBlankKey = key === '.' || key === 'b';
     return isBlankKey && !isTyped && !early.isSwitchedOff({ key, ctrlKey: false, metaKey: false });
   }
 

@@ -1,6 +1,6 @@
 // Recovers a cached page whose scripts and styles were removed by a newer deployment.
 //
-// Unlike those files, this one keeps its URL across deployments. Pages of older builds load it too, so it
+// Unlike those files, this one keeps its URL across deployments. A cached page of another build loads it too, so it
 // must not depend on the other scripts of its own build.
 (() => {
   'use strict';

@@ -183,7 +183,7 @@
       for (const span of spans) span.ariaHidden = isMissing ? null : 'true';
       const title = this.querySelector('b') ?? this.appendChild(document.createElement('b'));
       title.textContent ||= this.getAttribute('label') ?? '';
-      // Code that an earlier release copied has no text.
+      // Code that was written by hand may have no text.
       title.hidden = isMissing && spans.some(span => span.textContent.trim());
       if (!isMissing) return this.#fallback.remove();
       if (this.#fallback.isConnected) return;

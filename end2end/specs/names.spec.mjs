@@ -1,5 +1,5 @@
-// The contract's table of names: each control is reached by the same presses as in 1.4.0, and its exact name finds
-// one element. An entry is a role and a name. It is pressed if it begins with "!", and otherwise could be.
+// Each control can be reached, and its exact name finds one element.
+// An entry is a role and a name. It is pressed if it begins with "!", and otherwise could be.
 import { Playground } from '../support/page.mjs';
 import { test, expect } from '../support/test.mjs';
 
@@ -12,7 +12,7 @@ const MENU = [
 ];
 const CLOSER_LOOK = [
   '!server B', '!menuitem A closer look', 'region A closer look', 'table Disk of server B', 'button Damage last record',
-  '!button Crash while writing', 'region A closer look', 'button Buy another', '!button Bring B back', 'table Servers', 'table Logs', 'table Saved replies',
+  '!button Crash while writing', 'region A closer look', 'button Buy another', '!button Bring B back', 'table Servers', 'table Logs', 'table Reply cache',
 ];
 const MESSAGE = ['!button Buy another', '!button Step forward', '!message append', 'dialog AppendEntries', 'button Delay 1 s', 'button Duplicate', 'list Messages in flight', '!button Drop'];
 const SANDBOX = ['button Split network', 'button Step forward', 'button Step back', 'button Story', 'button Raft', '!button More', 'button Make a slide', 'combobox Customer', '!button More'];

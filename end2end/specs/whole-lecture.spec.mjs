@@ -88,18 +88,16 @@ test('only a ticked box adds the opening and the summary to a chosen lecture', a
   await expect(page.locator('#play-lecture')).toHaveAttribute('href', /deck=opening,heartbeat,summary&/);
 });
 
-test('"." blanks any lecture, and B only one with an opening', async ({ page }) => {
+test('"." and B blank any lecture', async ({ page }) => {
   const cover = page.locator('dialog.blank');
-  for (const [deck, blanksWithB] of [['opening,heartbeat', true], ['heartbeat', false]]) {
-    await page.goto(`en/heartbeat/?ask=1&deck=${deck}`);
-    await ready(page);
-    await page.keyboard.press('.');
+  await page.goto('en/heartbeat/?ask=1&deck=heartbeat');
+  await ready(page);
+  for (const key of ['.', 'b']) {
+    await page.keyboard.press(key);
     await expect(cover).toBeVisible();
     await page.keyboard.press('PageDown');
     await expect(cover).toBeHidden();
     await expect(page.locator('html'), 'that key has only uncovered the slide').toHaveAttribute('data-step', 'question');
-    await page.keyboard.press('b');
-    await expect(cover).toHaveCount(blanksWithB ? 1 : 0);
   }
 });
 

@@ -338,7 +338,7 @@ fn an_incident_takes_no_commands_and_a_link_to_its_middle_leads_to_its_ending() 
 #[test]
 fn a_late_decision_also_leads_to_an_ending() {
     for (lesson, name) in [
-        (LessonId::GenerationClock, "ask-a"),
+        (LessonId::GenerationClock, "return"),
         (LessonId::HighWaterMark, "final-4"),
         (LessonId::IdempotentReceiver, "ask-again"),
     ] {
@@ -376,7 +376,7 @@ fn a_machine_that_was_crashed_by_hand_does_not_end_the_game() {
 
 #[test]
 fn one_heartbeat_moves_the_followers_of_lesson_8_to_different_indexes() {
-    let frame = play(LessonId::HighWaterMark, "ask-b", LessonId::SEED);
+    let frame = play(LessonId::HighWaterMark, "tell", LessonId::SEED);
     let applied = |server: &Server| {
         server.log.iter().filter(|it| it.item.is_some() && it.index <= server.applied).count()
     };

@@ -125,11 +125,11 @@ fn stepping_stops_wherever_a_game_pauses() {
 }
 
 #[test]
-fn playing_up_to_the_next_step_ends_where_a_step_does() {
+fn on_a_slide_playing_up_to_the_next_step_ends_where_a_step_does() {
     for (start, stride) in shops().into_iter().zip([Stride::Line, Stride::Raft]) {
         let [mut played, mut stepped] = [(); 2].map(|()| {
             let mut driver = Driver::new();
-            driver.receive(ToWorker::Load(start.clone()));
+            driver.receive(ToWorker::LoadStep { start: start.clone(), stride, steps: 0, shown: Vec::new() });
             driver.receive(ToWorker::Do(Command::CrashLeader));
             driver
         });

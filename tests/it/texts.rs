@@ -109,8 +109,7 @@ fn needed_by(game: &Game) -> Vec<String> {
     let mut names = vec!["opening".to_string(), "named".to_string()];
     let endings = game.endings.iter().map(|ending| format!("ending-{}", ending.name));
     names.extend(endings.flat_map(|key| [format!("{key}-more"), key]));
-    let offered = game.moves.iter().filter(|one| one.offer != Offer::Never);
-    names.extend(offered.map(|one| format!("move-{}", one.name)));
+    names.extend(game.moves.iter().map(|one| format!("move-{}", one.name)));
     names.extend(game.moves.iter().any(|one| one.offer == Offer::InExtra).then(|| "to-extra".to_string()));
     if game.moves.iter().any(|one| !one.slider_values.is_empty()) {
         names.extend(["slider", "place"].map(str::to_string));

@@ -3,23 +3,17 @@
 use tests::words;
 
 /// The language, a word to avoid, the word to use instead, and the parts of keys that are exempt.
-/// Exempt are the lessons that are named after a pattern, other systems' own terms, and the names that
-/// `docs/contract.md` or `tests/released/` fix.
+/// Exempt are the lessons that are named after a pattern, other systems' own terms, and the glossary's synonyms.
 const AVOIDED: &[(&str, &str, &str, &[&str])] = &[
-    (
-        "en",
-        "generation",
-        "term",
-        &["generation-clock", "definition.generation", "server.name", "leads-alone-in-script"],
-    ),
+    ("en", "generation", "term", &["generation-clock", "definition.generation"]),
     ("en", "high-water mark", "commit index", &["high-water-mark", "kafka"]),
     ("en", "saved answer", "reply cache", &[]),
-    ("en", "promise", "invariant", &["table.promises", "definition.invariant"]),
-    ("ko", "세대", "텀", &["generation-clock", "definition.generation", "server.name"]),
+    ("en", "promise", "invariant", &["definition.invariant"]),
+    ("ko", "세대", "텀", &["generation-clock", "definition.generation"]),
     ("ko", "세 대", "3대", &[]),
     ("ko", "워터마크", "커밋 인덱스", &["high-water-mark", "kafka"]),
     ("ko", "분단", "분할", &[]),
-    ("ko", "약속", "불변식", &["table.promises", "definition.invariant"]),
+    ("ko", "약속", "불변식", &["definition.invariant"]),
 ];
 
 /// Matches whole English words, also in the plural, but not placeholders such as `{term}`. A Korean

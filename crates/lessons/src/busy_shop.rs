@@ -1,5 +1,5 @@
-//! The setup that all parts of lesson 9 share: slow disks, and customers next to the servers. Released links
-//! are replayed with it, so it must not change.
+//! The setup that all parts of lesson 9 share: slow disks, and customers next to the servers. Share strings
+//! store only their differences from it, so it is part of their format.
 
 use model::ids::{ClientId, Endpoint, ServerId};
 use model::time::Span;

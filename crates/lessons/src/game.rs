@@ -102,8 +102,6 @@ pub enum Offer {
     InChapters,
     /// Only in the *extra*, a run outside the chapters that a side button of the last ending starts.
     InExtra,
-    /// Only walkthroughs make it, such as that of the class question.
-    Never,
 }
 
 impl Move {

@@ -20,8 +20,7 @@ use super::game::{breaks, good_ending};
 use super::goal::task;
 use super::helpers::{A, B, C, CHEOLSU, D, E, buy_at, client_got_reply};
 use super::{
-    Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Offer, Question, Setup, Situation,
-    led_by_a,
+    Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, led_by_a,
 };
 
 /// The story clock reads 10:00 at time zero. One story minute lasts six simulated seconds.
@@ -29,7 +28,7 @@ pub(super) const CLOCK: StoryClock = StoryClock { start_minute: 10 * 60, minute:
 
 pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::GenerationClock,
-    question: Some(Question { right: 2, walkthrough: "switch ask-a" }),
+    question: Some(Question { right: 2, walkthrough: "switch return" }),
     game: Game {
         setup: || {
             let setup = two_leaders();
@@ -44,13 +43,6 @@ pub(crate) const LESSON: Lesson = Lesson {
                 server: Some(A),
                 is_possible: has_not_ordered,
                 steps: |sim, _| reconnect_and_order(sim),
-                ..Move::BUTTON
-            },
-            Move {
-                name: "ask-a",
-                offer: Offer::Never,
-                is_possible: has_not_ordered,
-                steps: |sim, _| order(sim, A),
                 ..Move::BUTTON
             },
             Move {

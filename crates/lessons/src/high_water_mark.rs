@@ -59,13 +59,6 @@ pub(crate) const LESSON: Lesson = Lesson {
                 steps: |_, _| announce_and_read(),
                 ..Move::BUTTON
             },
-            Move {
-                name: "ask-b",
-                offer: Offer::Never,
-                is_possible: is_undecided,
-                steps: ask_b,
-                ..Move::BUTTON
-            },
         ],
         endings: &[
             breaks(PromiseId::DoneIsKept, "too-far", "final-5"),
@@ -220,17 +213,6 @@ fn fail_after_read() -> Vec<LessonStep> {
 
 fn split() -> Command {
     Command::Partition { groups: vec![vec![A, B], vec![C, D, E]], customers: None }
-}
-
-/// The move of released versions, in which A commits a heartbeat earlier, and fails before Cheolsu has B's answer.
-fn ask_b(sim: &Sim, _: u32) -> Vec<LessonStep> {
-    use LessonStep::{After, Do, Later};
-    let mut steps = vec![Do(MAJORITY), After(heartbeat_fired), Later(990), Do(Command::HealAll)];
-    steps.extend([After(heartbeat_fired), Later(1), Do(READ_AT_B)]);
-    if applies_early(sim) {
-        steps.extend([Later(124), Do(split()), Do(Command::Crash { server: A })]);
-    }
-    steps
 }
 
 /// Raises A's high-water mark to this purchase. The links heal just before A's second heartbeat, which

@@ -78,7 +78,7 @@ macro_rules! commands {
 }
 
 commands! {
-    /// One action, as in the table of actions of `docs/contract/host-api.md`. Optional fields have a
+    /// One action, as in the table of actions of `docs/reference/host-api.md`. Optional fields have a
     /// default. Share strings hold commands, so the order of variants and fields is part of their
     /// format.
     pub enum Command {

@@ -7,7 +7,7 @@ use std::str::FromStr;
 use serde::{Deserialize, Serialize};
 
 macro_rules! lessons {
-    ({ $($variant:ident $name:literal,)* } { $($incident:ident $its_name:literal $(or $misspelt:literal)?,)* }) => {
+    ({ $($variant:ident $name:literal,)* } { $($incident:ident $its_name:literal,)* }) => {
         /// Each lesson teaches one pattern, and the boss level combines all of them. An incident
         /// reenacts a failure of a real system.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -37,7 +37,7 @@ macro_rules! lessons {
             fn from_str(text: &str) -> Result<LessonId, String> {
                 match text {
                     $($name => Ok(LessonId::$variant),)*
-                    $($its_name $(| $misspelt)? => Ok(LessonId::$incident),)*
+                    $($its_name => Ok(LessonId::$incident),)*
                     _ => Err(format!("no lesson is named {text:?}")),
                 }
             }
@@ -60,14 +60,12 @@ lessons! { {
     NewMachines "new-machines",
     StaleReads "stale-reads",
 } {
-    // The names after `or` remain as aliases, because release 1.0.0 accepted only those in host
-    // messages.
-    Cloudflare2020 "cloudflare-2020" or "cloudflare2020",
-    GitHub2018 "github-2018" or "git-hub2018",
-    Zeebe5356 "zeebe-5356" or "zeebe5356",
-    KafkaKip101 "kafka-kip-101" or "kafka-kip101",
-    Etcd35 "etcd-3-5" or "etcd35",
-    MongoDbW1 "mongodb-w1" or "mongo-db-w1",
+    Cloudflare2020 "cloudflare-2020",
+    GitHub2018 "github-2018",
+    Zeebe5356 "zeebe-5356",
+    KafkaKip101 "kafka-kip-101",
+    Etcd35 "etcd-3-5",
+    MongoDbW1 "mongodb-w1",
     RobustIrc2022 "robustirc-2022",
     NuRaft185 "nuraft-185",
     Raft2015 "raft-2015",

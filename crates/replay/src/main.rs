@@ -64,8 +64,8 @@ Exit codes:
     version,
     after_help = AFTER_HELP,
     max_term_width = 100,
-    // The command line is frozen (`docs/contract/command-line.md`): the last of a repeated option counts, only the
-    // first argument can be a command, and `help` is an ordinary file name.
+    // The last of a repeated option counts. A file may have the name of a command, so only the first argument can be
+    // one, and `help` is none.
     args_override_self = true,
     args_conflicts_with_subcommands = true,
     disable_help_subcommand = true
@@ -92,8 +92,7 @@ struct Cli {
 #[derive(Subcommand)]
 enum CliCommand {
     /// Search for a small run that breaks a promise (a checked invariant)
-    // `swarm` is the command's name from before release 1.0.0.
-    #[command(alias = "swarm", after_help = hunt::EXAMPLES)]
+    #[command(after_help = hunt::EXAMPLES)]
     Hunt(hunt::HuntArgs),
     /// Grade the functions that a class has submitted
     #[command(after_help = judge::EXAMPLES)]

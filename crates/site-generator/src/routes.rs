@@ -38,10 +38,6 @@ pub(crate) enum PageKind {
     Editor,
 }
 
-/// Released pages that are now sections of the lecturers' page: the path segment of each, and its anchor
-/// there.
-pub(crate) const MOVED: [(&str, &str); 2] = [("step-by-step", "animation"), ("gallery", "gallery")];
-
 impl PageKind {
     /// All kinds of pages, with the lessons in order.
     pub(crate) fn all() -> impl Iterator<Item = PageKind> {

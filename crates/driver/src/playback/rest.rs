@@ -1,10 +1,8 @@
-//! Chooses where a run with `paper=1` comes to rest. Commands have whole milliseconds and come before the events of
+//! Chooses where a run comes to rest. Commands have whole milliseconds and come before the events of
 //! theirs, but events can have any time. So a picture is safe to act on only at the start of a millisecond.
 //!
 //! "Time out now" is an exception, because it takes effect after the commands of its instant. An action on that server
 //! or on its vote requests therefore comes one millisecond later.
-//!
-//! Other runs do not rest this way, so that older URLs keep their steps. `Start::is_from_paper` tells them apart.
 
 use model::frame::{PassedStep, Stride};
 use model::time::{Span, Time};
@@ -15,7 +13,7 @@ use super::Driver;
 impl Driver {
     /// A slide's presses and the host's `step` stop at exact events.
     pub(super) fn rests(&self) -> bool {
-        self.start.is_from_paper() && !self.is_slide
+        !self.is_slide
     }
 
     /// Goes on to the next time at which a command can act. If the message `keeps` would arrive on the way, it goes

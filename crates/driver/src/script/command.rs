@@ -1,4 +1,4 @@
-//! Parses and formats the commands in a script. They are the actions of `docs/contract/host-api.md`, written as
+//! Parses and formats the commands in a script. They are the actions of `docs/reference/host-api.md`, written as
 //! `buy client=Cheolsu item=legendary-sword`.
 
 use model::command::Command;

@@ -52,11 +52,7 @@ fn happened<'a>(
     let is_printed =
         |new: &&frame::Line| !matches!(step, ScriptStep::History(_)) || new.kind == EventKind::Recap;
     let new = player.lines[known..].iter().filter(|_| !line.is_silent).filter(is_printed);
-    let new = new.map(|line| {
-        // A released command line expects the old wording of this event.
-        let key = if line.text == "event.leads-alone" { "event.leads-alone-in-script" } else { &line.text };
-        format!("{} {}\n", line.at, words.fill(key, &line.args))
-    });
+    let new = new.map(|line| format!("{} {}\n", line.at, words.fill(&line.text, &line.args)));
     // A refused command is reported even if its line is in parentheses.
     let refused = refused.map(|refusal| {
         let detail = match step {

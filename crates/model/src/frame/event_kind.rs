@@ -4,7 +4,7 @@
 use serde::{Deserialize, Serialize};
 use strum::{Display, IntoStaticStr, VariantNames};
 
-/// The kinds of events, as in the event list and in the messages of `docs/contract/host-api.md`.
+/// The kinds of events, as in the event list and in the messages of `docs/reference/host-api.md`.
 #[derive(
     Clone,
     Copy,

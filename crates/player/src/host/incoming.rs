@@ -231,8 +231,6 @@ mod tests {
         for lesson in LessonId::ALL.iter().chain(LessonId::INCIDENTS) {
             assert_eq!(load(lesson.name()), Some(*lesson));
         }
-        let in_1_0 = ["cloudflare2020", "git-hub2018", "zeebe5356", "kafka-kip101", "etcd35", "mongo-db-w1"];
-        assert!(in_1_0.iter().zip(LessonId::INCIDENTS).all(|(name, lesson)| load(name) == Some(*lesson)));
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! The JSON messages that the embedded playground sends to its host page. `docs/contract/host-api.md` fixes their
+//! The JSON messages that the embedded playground sends to its host page. `docs/reference/host-api.md` fixes their
 //! field names and order, so these types copy the fields of a frame instead of exposing it directly. All
 //! times are whole milliseconds of simulated time.
 

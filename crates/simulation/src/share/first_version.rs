@@ -5,7 +5,7 @@
 use model::command::Command;
 use model::ids::{ClientId, ServerId};
 use model::lesson::LessonId;
-use model::rules::{LEGACY_BUG_IDS, Rule};
+use model::rules::Rule;
 use model::shop::Item;
 use model::time::Time;
 use model::wire::Part;
@@ -34,6 +34,15 @@ const PATTERNS: [(&str, &str); 16] = [
     ("disk", "identity amnesia"),
     ("web-state", "none in-web-servers"),
 ];
+
+/// The values of the pattern `bug`, which follows those above.
+const BUGS: &str = "none leader-counts-unsynced no-entry-after-election always-truncates progress-goes-backwards \
+    ack-covers-everything unsorted-indexes read-quorum-too-small backs-up-one-by-one \
+    late-sync-vouches vote-forgotten-on-step-down refusal-resets-timer mismatch-is-silence \
+    duplicate-votes-count candidate-ignores-leader fixed-election-timeout pre-vote-hides-generation \
+    pre-vote-raises-generation deaf-leader-stays old-snapshot-wins snapshot-drops-later-entries \
+    snapshot-forgets-generation snapshot-without-sessions refuses-before-snapshot \
+    damage-taken-for-torn repeats-always-succeed expired-session-reopens trusts-last-quorum-check";
 
 const OPTIONS: &str = "servers heartbeat-ms election-ms sync-ms latency-ms jitter-ms loss-percent reorder \
     entries-per-append queue-limit snapshot-every queue-ms session-ms sync-report-ms duplicate-percent \
@@ -88,7 +97,7 @@ fn rule((pattern, value): (u8, u8)) -> Option<(String, String)> {
     let (pattern, value) = match PATTERNS.get(pattern) {
         Some((pattern, values)) => (*pattern, values.split(' ').nth(value)?),
         None if pattern > PATTERNS.len() => return None,
-        None => ("bug", value.checked_sub(1).map_or(Some("none"), |row| Some(LEGACY_BUG_IDS.get(row)?.1))?),
+        None => ("bug", BUGS.split_whitespace().nth(value)?),
     };
     Some((pattern.to_string(), value.to_string()))
 }

@@ -287,7 +287,7 @@ impl Sim {
             }
             *commands = rest;
             self.advance_to(next.at);
-            // Skip a refused command. It may come from a link made by an older engine, or from a run
+            // Skip a refused command. It may come from a link made by another engine, or from a run
             // under different rules.
             if let Ok(event) = self.execute(&next.command) {
                 return Some(event);
