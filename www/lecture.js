@@ -92,7 +92,7 @@ var lecture = (() => {
   function addSlideFromUrl() {
     const query = new URLSearchParams(location.search);
     const item = query.get('slide');
-    if (!isOwnSlide(item)) return;
+    if (!item || !isOwnSlide(item)) return;
     const stored = storedLecture();
     storeLecture({ ...stored, ids: [...new Set([...stored.ids, item])] });
     const poster = /^#poster=([\w-]+)$/.exec(location.hash)?.[1];

@@ -14,6 +14,7 @@ use model::timeline::{LaneStep, Timeline};
 use model::wire::{FromWorker, Start, ToWorker};
 use model::words::Arg;
 use player::host::url_params::{self, Page, PageContext};
+use player::press_request;
 use scene::slide::presses::Presses;
 use solver::Picture;
 use solver::practice::{Exercise, Question};
@@ -175,25 +176,21 @@ fn presses_of(url: &str) -> Presses {
 fn play_slide(url: &str) -> Vec<Frame> {
     let presses = presses_of(url);
     let mut world = World::new(1);
-    world.open(url.to_string());
-    let mut frames = vec![world.frame()];
-    for press in 1..=presses.count {
-        for _ in presses.step(press - 1)..presses.step(press) {
-            world.ask(ToWorker::Step(presses.stride));
-        }
-        frames.push(world.frame());
-    }
-    frames
+    let start = world.open(url.to_string());
+    (0..=presses.count).map(|press| world.ask(press_request(&start, &presses, press)).frame).collect()
 }
 
 #[test]
-fn released_slides_open_at_their_first_picture_with_all_their_presses() {
+fn released_slides_keep_every_press() {
     for row in rows(SLIDES) {
         let [name, count, first, .., url] = row[..] else { panic!("{row:?}") };
         let presses = presses_of(url);
         let frames = play_slide(url);
         assert_eq!([presses.count.to_string(), ms(frames[0].at)], [count, first], "{name}");
-        assert!(frames[0].event_count < frames[frames.len() - 1].event_count, "{name}");
+        for (press, pair) in (1..).zip(frames.windows(2)) {
+            let is_point = presses.step(press) == presses.step(press - 1);
+            assert!(is_point || pair[0].event_count < pair[1].event_count, "{name}: press {press} is idle");
+        }
     }
 }
 
