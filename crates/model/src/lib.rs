@@ -12,6 +12,7 @@ pub mod command;
 pub mod decisions;
 pub mod ids;
 pub mod lesson;
+pub mod options;
 pub mod promise;
 pub mod rules;
 pub mod shop;

@@ -5,9 +5,10 @@ use std::ops::RangeInclusive;
 use model::clock::ClockRate;
 use model::command::Command;
 use model::ids::WEB_SERVERS_MAX;
+use model::options::{MS_MAX, PACE_MS_MIN};
 use model::sorted::SortedSet;
 
-use super::options::{MS_MAX, Options, PACE_MS_MIN};
+use super::options::Options;
 
 /// The maximum number of items in one request. No shop has more in stock, and the total price cannot
 /// overflow.

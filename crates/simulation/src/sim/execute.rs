@@ -4,6 +4,7 @@
 use model::command::{Command, DEFAULT_DELAY_MS, Refusal};
 use model::frame::DiskSpeed;
 use model::ids::{Ask, ClientId, Endpoint, Index, ServerId};
+use model::options::MS_MAX;
 use model::rules::{Rule, Rules};
 use model::shop::{Item, ReadTarget};
 use model::time::Span;
@@ -16,7 +17,7 @@ use super::client::{Answer, Client};
 use super::event_queue::Scheduled;
 use super::machines::check_users;
 use super::network::MessageId;
-use super::options::{MS_MAX, NEEDS_RESET};
+use super::options::NEEDS_RESET;
 use super::trace::{Cause, Detail, TraceEvent};
 
 impl Sim {

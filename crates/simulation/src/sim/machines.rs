@@ -3,12 +3,12 @@
 
 use model::command::Refusal;
 use model::ids::{Endpoint, ServerId};
+use model::options::USERS_MAX;
 use raft::Event;
 
 use super::Sim;
 use super::client::Client;
 use super::network::Content;
-use super::options::USERS_MAX;
 use super::trace::Detail;
 use crate::load::{Context, CustomerReply, CustomerRequest, Machines};
 

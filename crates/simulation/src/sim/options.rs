@@ -1,11 +1,12 @@
 //! Simulation options: cluster size, timing, network behavior and client settings. A table gives each
-//! option a name and a valid range, so that links, scripts and commands can set it by name.
+//! option of `model::options` its field, so that links, scripts and commands can set it by name.
 
 use std::ops::RangeInclusive;
 
 use model::clock::ClockRate;
 use model::command::Refusal;
 use model::ids::ServerId;
+use model::options;
 use model::rules::Rules;
 use model::shop::Prices;
 use model::sorted::SortedSet;
@@ -144,23 +145,21 @@ impl Options {
 
     /// Sets an option. Times are in milliseconds; for a flag, 1 means on.
     pub fn set(&mut self, name: &str, value: u32) -> Result<(), Refusal> {
-        if let Some(servers) = regions::servers(name).filter(|_| value <= MS_MAX) {
+        if !options::is_valid(name, value) {
+            return Err(Refusal::BadMessage);
+        }
+        if let Some(servers) = regions::servers(name) {
             self.regions.set(servers, Span::from_ms(value.into()));
             return Ok(());
         }
-        let row = TABLE.iter().find(|row| row.name == name).ok_or(Refusal::BadMessage)?;
-        if !(row.min..=row.max).contains(&value) {
-            return Err(Refusal::BadMessage);
-        }
+        let row = TABLE.iter().find(|row| row.name == name).expect("each option has a field");
         (row.set)(self, value);
         Ok(())
     }
 
     /// The error message for an option name or value that [`Options::set`] rejects.
     pub fn error_message(name: &str) -> String {
-        let is_region = regions::servers(name).is_some();
-        let range = Options::table().find(|(known, _)| *known == name).map(|(_, range)| range);
-        match range.or(is_region.then_some(0..=MS_MAX)) {
+        match options::range(name) {
             Some(range) => format!("{name} goes from {} to {}", range.start(), range.end()),
             None => {
                 let names: Vec<&str> = Options::table().map(|(name, _)| name).collect();
@@ -198,7 +197,7 @@ impl Options {
 
     /// The name and valid range of every option except the regions.
     pub fn table() -> impl Iterator<Item = (&'static str, RangeInclusive<u32>)> {
-        TABLE.iter().map(|row| (row.name, row.min..=row.max))
+        options::RANGES.iter().cloned()
     }
 
     /// The value of an option, in the units of [`Options::set`].
@@ -230,33 +229,16 @@ pub(crate) const NEEDS_RESET: [&str; 9] = [
     "web-servers",
 ];
 
-/// The maximum for every duration except the session timeout, in milliseconds. A minute is far longer
-/// than any cluster timing needs to be.
-pub(crate) const MS_MAX: u32 = 60_000;
-
-pub(crate) const USERS_MAX: u32 = 1_000_000;
-
-/// The highest queue limit. It is effectively unlimited, because a machine runs out of memory first.
-pub(crate) const QUEUE_LIMIT_MAX: u32 = 1_000_000;
-
-/// The minimum heartbeat interval and election timeout, in milliseconds. Shorter intervals would only
-/// flood the network with heartbeats.
-pub(crate) const PACE_MS_MIN: u32 = 10;
-
 struct Row {
     name: &'static str,
-    min: u32,
-    max: u32,
     get: fn(&Options) -> u32,
     set: fn(&mut Options, u32),
 }
 
 macro_rules! rows {
-    ($($name:literal $min:literal..=$max:expr, $field:ident: $kind:ident;)*) => {
+    ($($name:literal $field:ident: $kind:ident;)*) => {
         &[$(Row {
             name: $name,
-            min: $min,
-            max: $max,
             get: |options| rows!(@get $kind options.$field),
             set: |options, value| options.$field = rows!(@set $kind value),
         },)*]
@@ -271,33 +253,33 @@ macro_rules! rows {
     (@set number $value:expr) => { $value.try_into().unwrap_or_default() };
 }
 
-/// Every option that can be set.
+/// The field of each option.
 const TABLE: &[Row] = rows! {
-    "servers" 1..=9, servers: number;
-    "heartbeat-ms" 10..=MS_MAX, heartbeat: ms;
-    "election-ms" 10..=MS_MAX, election: ms;
-    "sync-ms" 0..=MS_MAX, sync: ms;
-    "latency-ms" 0..=MS_MAX, latency: ms;
-    "jitter-ms" 0..=MS_MAX, jitter: ms;
-    "loss-percent" 0..=100, loss_percent: number;
-    "reorder" 0..=1, reorder: flag;
-    "entries-per-append" 1..=1_000, entries_per_append: number;
-    "queue-limit" 1..=QUEUE_LIMIT_MAX, queue_limit: number;
-    "snapshot-every" 0..=10_000, snapshot_every: number;
-    "queue-ms" 0..=MS_MAX, queue_time: ms;
-    "session-ms" 1..=86_400_000, session: ms;
-    "sync-report-ms" 0..=MS_MAX, sync_report: ms;
-    "duplicate-percent" 0..=100, duplicate_percent: number;
-    "patience-ms" 10..=MS_MAX, client_timeout: ms;
-    "tries" 1..=100, tries: number;
-    "customers" 1..=20, customers: number;
-    "money" 0..=100_000_000, money: number;
-    "stock" 0..=1_000_000, stock: number;
-    "tells-accepted" 0..=1, tells_accepted: flag;
-    "web-servers" 1..=8, web_servers: number;
-    "users" 0..=USERS_MAX, users: number;
-    "slow-disk-ms" 0..=MS_MAX, slow_disk: ms;
-    "clock-percent" 10..=*ClockRate::PERCENTS.end(), clock_rate: rate;
+    "servers" servers: number;
+    "heartbeat-ms" heartbeat: ms;
+    "election-ms" election: ms;
+    "sync-ms" sync: ms;
+    "latency-ms" latency: ms;
+    "jitter-ms" jitter: ms;
+    "loss-percent" loss_percent: number;
+    "reorder" reorder: flag;
+    "entries-per-append" entries_per_append: number;
+    "queue-limit" queue_limit: number;
+    "snapshot-every" snapshot_every: number;
+    "queue-ms" queue_time: ms;
+    "session-ms" session: ms;
+    "sync-report-ms" sync_report: ms;
+    "duplicate-percent" duplicate_percent: number;
+    "patience-ms" client_timeout: ms;
+    "tries" tries: number;
+    "customers" customers: number;
+    "money" money: number;
+    "stock" stock: number;
+    "tells-accepted" tells_accepted: flag;
+    "web-servers" web_servers: number;
+    "users" users: number;
+    "slow-disk-ms" slow_disk: ms;
+    "clock-percent" clock_rate: rate;
 };
 
 #[cfg(test)]
@@ -306,15 +288,16 @@ mod tests {
 
     #[test]
     fn every_option_can_be_set_within_its_bounds_and_read_again() {
-        for row in TABLE {
-            for value in [row.min, row.max] {
+        assert_eq!(TABLE.len(), options::RANGES.len());
+        for (name, range) in Options::table() {
+            for value in [*range.start(), *range.end()] {
                 let mut options = Options::default();
-                assert_eq!(options.set(row.name, value), Ok(()), "{}", row.name);
-                assert_eq!(options.get(row.name), Some(value), "{}", row.name);
+                assert_eq!(options.set(name, value), Ok(()), "{name}");
+                assert_eq!(options.get(name), Some(value), "{name}");
             }
             let mut options = Options::default();
-            assert_eq!(options.set(row.name, row.max + 1), Err(Refusal::BadMessage), "{}", row.name);
-            assert_eq!(options, Options::default(), "{}: a refused value changes nothing", row.name);
+            assert_eq!(options.set(name, range.end() + 1), Err(Refusal::BadMessage), "{name}");
+            assert_eq!(options, Options::default(), "{name}: a refused value changes nothing");
         }
         assert_eq!(Options::default().set("luck", 1), Err(Refusal::BadMessage));
         assert_eq!(Options::default().get("luck"), None);

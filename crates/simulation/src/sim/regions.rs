@@ -5,6 +5,7 @@
 //! not affected. If several regions separate two servers, the largest round-trip time applies.
 
 use model::ids::{Endpoint, ServerId};
+use model::options::{REGION_PREFIX, servers_of_region};
 use model::sorted::SortedMap;
 use model::time::Span;
 use raft::Members;
@@ -13,20 +14,15 @@ use raft::Members;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Regions(SortedMap<Members, Span>);
 
-/// The prefix of region option names.
-const PREFIX: &str = "region-";
-
 /// The name of the option for a region of these servers.
 pub(crate) fn option_name(servers: impl IntoIterator<Item = ServerId>) -> String {
     let servers: Members = servers.into_iter().collect();
-    servers.iter().fold(PREFIX.to_string(), |name, server| name + &server.to_string())
+    servers.iter().fold(REGION_PREFIX.to_string(), |name, server| name + &server.to_string())
 }
 
 /// Parses the servers from a region option's name. `None` if the name is not a region option.
 pub fn servers(name: &str) -> Option<Members> {
-    let letters = name.strip_prefix(PREFIX).filter(|letters| !letters.is_empty())?;
-    let letters = letters.char_indices().map(|(at, letter)| &letters[at..at + letter.len_utf8()]);
-    letters.map(|letter| letter.parse().ok()).collect()
+    Some(servers_of_region(name)?.into_iter().collect())
 }
 
 impl Regions {
