@@ -22,6 +22,9 @@ var lecture = (() => {
   let order = [];
   let hasEnds = false;
 
+  /** @type {{ slide: OwnSlide, nth: number, position: number }[]} With their places among the own slides and in the lecture. */
+  const removed = [];
+
   /** Settles when the whole page is there, with what the browser remembers. */
   const restored = new Promise(resolve => addEventListener('DOMContentLoaded', resolve)).then(async () => {
     // The single file unpacks its page after that event.
@@ -54,14 +57,19 @@ var lecture = (() => {
    * @returns {boolean} Whether the browser has stored it.
    */
   function write(key, list) {
+    unsaved[key] = list;
+    // A stored lecture must not name a slide that is only in memory.
+    if (key === LECTURE && OWN_SLIDES in unsaved && !write(OWN_SLIDES, unsaved[OWN_SLIDES])) return false;
     try {
       localStorage.setItem(key, JSON.stringify(list));
-      return true;
     } catch {
-      unsaved[key] = list;
       return false;
     }
+    delete unsaved[key];
+    return true;
   }
+
+  const isUnsaved = () => Object.keys(unsaved).length > 0;
 
   /** @param {unknown} item */
   function isOwnSlide(item) {
@@ -94,12 +102,17 @@ var lecture = (() => {
     const item = query.get('slide');
     if (!item || !isOwnSlide(item)) return;
     const stored = storedLecture();
-    storeLecture({ ...stored, ids: [...new Set([...stored.ids, item])] });
     const poster = /^#poster=([\w-]+)$/.exec(location.hash)?.[1];
     if (poster) location.replace('#own-slides');
-    if (ownSlides().every(slide => slide.item !== item)) {
-      write(OWN_SLIDES, [...read(OWN_SLIDES) ?? [], { item, title: query.get('title') ?? '', poster }]);
-    }
+    if (ownSlides().every(slide => slide.item !== item)) addOwnSlide({ item, title: query.get('title') ?? '', poster });
+    storeLecture({ ...stored, ids: [...new Set([...stored.ids, item])] });
+  }
+
+  /** @param {OwnSlide} slide */
+  function addOwnSlide(slide) {
+    const others = read(OWN_SLIDES) ?? [];
+    // Safari otherwise deletes the storage of a site that has had no visit for some weeks.
+    if (write(OWN_SLIDES, [...others, slide]) && !others.length) navigator.storage?.persist?.().catch(() => {});
   }
 
   /**
@@ -124,9 +137,25 @@ var lecture = (() => {
 
   /** @param {string} id */
   function removeOwnSlide(id) {
-    write(OWN_SLIDES, (read(OWN_SLIDES) ?? []).filter(slide => slide?.item !== id));
+    const slides = read(OWN_SLIDES) ?? [];
+    const nth = slides.findIndex(slide => slide?.item === id);
+    if (nth < 0) return;
+    removed.push({ slide: slides[nth], nth, position: order.indexOf(id) });
+    write(OWN_SLIDES, slides.toSpliced(nth, 1));
     change(without(id));
     restore();
+  }
+
+  /** @returns {HTMLElement | null} The card that is back. */
+  function undoRemoval() {
+    const last = removed.pop();
+    if (!last) return null;
+    const { slide, nth, position } = last;
+    const others = (read(OWN_SLIDES) ?? []).filter(other => other?.item !== slide.item);
+    write(OWN_SLIDES, others.toSpliced(nth, 0, slide));
+    if (position >= 0) change(without(slide.item).toSpliced(position, 0, slide.item));
+    restore();
+    return document.getElementById(slide.item);
   }
 
   function restore() {
@@ -197,6 +226,11 @@ var lecture = (() => {
     }
     find('#my-lecture').hidden = !order.length;
     find('#my-lecture span').textContent = summary();
+    find('#not-stored').hidden = !isUnsaved();
+    find('#not-stored button').hidden = !order.length;
+    const last = removed.at(-1)?.slide;
+    find('#removed').hidden = !last;
+    find('#removed q').textContent = last?.title || (find('#own-slide').dataset.untitled ?? '');
   }
 
   const cards = () => order.flatMap(id => document.getElementById(id) ?? []);
@@ -264,6 +298,7 @@ var lecture = (() => {
   }
 
   return Object.freeze({
-    restored, cards, whole, toggle, toggleEnds, move, choose, removeOwnSlide, summary, duration, offerOf, offerOfAll, itemOf, endsOf,
+    restored, cards, whole, toggle, toggleEnds, move, choose, removeOwnSlide, undoRemoval, isUnsaved, summary, duration,
+    offerOf, offerOfAll, itemOf, endsOf,
   });
 })();

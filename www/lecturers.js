@@ -23,6 +23,8 @@
     '[data-turn]': button => showPress(press + Number(button.dataset.turn)),
     '.adds input': () => lecture.toggle(card.id),
     '.remove': removeCard,
+    '#removed button': () => lecture.undoRemoval()?.querySelector('a')?.focus(),
+    '#not-stored button': saveLecture,
     '.order button': button => choose(Number(button.dataset.nth)),
     '[data-move]': button => openLecture(lecture.move(card.id, Number(button.dataset.move))),
     '.take-out': takeOut,
@@ -92,7 +94,12 @@
   function removeCard() {
     shareDialog.close();
     lecture.removeOwnSlide(card.id);
-    /** @type {HTMLElement} */ (document.querySelector('#own-slides a')).focus();
+    /** @type {HTMLElement} */ (document.querySelector('#removed button')).focus();
+  }
+
+  function saveLecture() {
+    // If the app cannot load, the dialog says so.
+    lectureExport.save(lecture.whole(), 'html', lectureTheme, () => {}).catch(() => openLecture(0));
   }
 
   /**
@@ -107,7 +114,9 @@
     Object.assign(part('.ends input'), { checked: whole.hasEnds });
     const offer = { ...lecture.offerOfAll(whole), title: document.querySelector('#my-lecture b')?.textContent ?? '' };
     const onTheme = (/** @type {string} */ theme) => { lectureTheme = theme; };
-    shareDialog.open({ offer, about: lecture.summary(), focusesMain, onTheme, save: lectureExport.save.bind(null, whole) });
+    // The dialog covers the page's own notice.
+    const about = lecture.isUnsaved() ? document.querySelector('#not-stored span')?.textContent ?? '' : lecture.summary();
+    shareDialog.open({ offer, about, focusesMain, onTheme, save: lectureExport.save.bind(null, whole) });
     choose(Math.min(chosen, cards.length - 1));
   }
 

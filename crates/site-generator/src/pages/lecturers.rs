@@ -151,7 +151,15 @@ fn lecture_bar(words: &Words) -> Markup {
         }
     };
     html! {
-        section.lecture.live data-replace=(text("replace")) data-count=(text("count")) data-minutes=(text("minutes")) data-estimate=(text("estimate")) {
+        section.lecture.live data-replace=(text("replace")) data-count=(text("count")) data-minutes=(text("short-minutes")) data-estimate=(text("estimate")) {
+            p #not-stored role="alert" hidden {
+                span { (text("not-stored")) }
+                button.btn type="button" { (text("save-file")) }
+            }
+            p #removed role="status" hidden {
+                span { (text("removed")) " " q {} }
+                button.btn type="button" { (words.text("button.undo")) }
+            }
             b data-short=(text("short-lecture")) { span { (text("lecture")) } }
             @for lecture in lectures::READY {
                 @let args = args([("minutes", plain(lecture.minutes))]);
