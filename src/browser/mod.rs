@@ -33,7 +33,7 @@ pub fn local_storage() -> Option<Storage> {
 }
 
 /// The same for the storage that lasts as long as the tab.
-fn session_storage() -> Option<Storage> {
+pub fn session_storage() -> Option<Storage> {
     window().session_storage().ok().flatten()
 }
 

@@ -37,17 +37,17 @@ pub fn LiveRun(store: Store, shared: ExportedRun, choices: RwSignal<Choices>) ->
         _ => None,
     };
     let at_moment = Memo::new(move |_| switch().is_none_or(|switch| switch.get()));
-    let share = shared.share.clone();
-    let offer = Memo::new(move |_| Offer {
-        title: document().title(),
-        query: query(
-            store,
-            share.as_deref().filter(|_| at_moment.get()),
-            destination.get() == Destination::Code,
-        ),
-        is_too_long: !fits_link,
-        resumes: store.page() == Page::Sandbox,
-        ..Offer::default()
+    let run = shared.clone();
+    let offer = Memo::new(move |_| {
+        let is_code = destination.get() == Destination::Code;
+        let share = store.player.read_value().share_string(&run, is_code, at_moment.get());
+        Offer {
+            title: document().title(),
+            query: query(store, share.as_deref(), is_code),
+            is_too_long: !fits_link,
+            resumes: store.page() == Page::Sandbox,
+            ..Offer::default()
+        }
     });
     let form =
         Form::new(store.words, offer.into(), choices, move |form, what| export(store, &shared, form, what));
@@ -79,7 +79,7 @@ pub fn LiveRun(store: Store, shared: ExportedRun, choices: RwSignal<Choices>) ->
     }
 }
 
-/// Without a share string, the run starts from its beginning.
+/// Without a share string, the page prepares the run.
 fn query(store: Store, share: Option<&str>, is_embedded: bool) -> String {
     let mut pairs = if share.is_none() { set_up_parameters(store, is_embedded) } else { Vec::new() };
     let view = store.view.get_untracked();

@@ -138,8 +138,8 @@ fn bursts_that_end_and_busy_runs_still_open_and_play() {
         format!("world seed=7 servers=3 heartbeat-ms=10 election-ms=1000 latency-ms=1\n{ELECTED}\n{backlog}"),
         format!("world seed=7 {crowded}\npass ms=2000"),
     ] {
-        let (run, _) =
-            Script::read(&format!("{script}\npass ms=3000")).unwrap().checked_run().expect(&script);
+        let run =
+            Script::read(&format!("{script}\npass ms=3000")).unwrap().checked_run().expect(&script).start;
         assert_eq!(before_last_action(&script).ask(ToWorker::Seek { at: run.at }).refused, None, "{script}");
     }
 }

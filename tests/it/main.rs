@@ -26,6 +26,7 @@ mod home;
 mod home_pictures;
 mod host;
 mod hunt;
+mod keeping;
 mod keys;
 mod layers;
 mod leases;

@@ -140,8 +140,21 @@ fn a_run_says_at_once_which_of_its_actions_cannot_be_played() {
     let share = share::save(&SharedRun { engine: ENGINE - 1, start });
     for page in ["sandbox?", "sandbox?embed=1&view=raft&presses=3&"] {
         let notice = Screen::at(&format!("{page}s={share}")).notice.expect(page);
-        assert!(notice.text.starts_with("2 actions") && notice.text.contains("at 5"), "{}", notice.text);
+        assert!(
+            notice.text.starts_with("2 actions")
+                && notice.text.ends_with("5.000 s: crash server=A (already-down)"),
+            "{}",
+            notice.text
+        );
     }
+}
+
+#[test]
+fn a_script_opens_and_names_the_line_that_cannot_be_played() {
+    let screen =
+        after("sandbox", [drop_file("world servers=3\npass ms=100\ncrash server=E\ncrash server=A")]);
+    assert_eq!(screen.driver.commands().len(), 1);
+    assert!(screen.notice.unwrap().text.ends_with("line 3: crash server=E (no-such-server)"));
 }
 
 #[test]

@@ -1,11 +1,12 @@
 //! The limits on the work that it takes to play a link, a saved run or a script. Reaching those on events
 //! and lines takes many seconds, so both are extrapolated from the start of the run. A budget stops a flood before them.
 
-use model::command::Timed;
+use model::command::{Command, Refusal, Timed};
 use model::time::{Span, Time};
-use model::wire::PRESSES_MAX;
+use model::wire::{PRESSES_MAX, Start};
 
 use crate::observed_run::{COMMANDS_MAX, Run};
+use crate::script;
 use lessons::Setup;
 use raft::Note;
 use simulation::share::{FILE_DURATION_MAX, FILE_EVENTS_MAX, FILE_LINES_MAX, SharedRun, Unreadable};
@@ -52,8 +53,10 @@ pub(crate) fn check(mut sim: Sim, mut commands: &[Timed], end: Time) -> Result<(
     Ok(())
 }
 
-/// The times of the commands that `sim` refuses or has no room for. It looks only as far as the limits allow.
-pub(crate) fn skipped_commands(mut sim: Sim, commands: &[Timed]) -> Vec<Time> {
+/// A line for each command of a run that cannot be played, with its time. It looks only as far as the limits allow.
+pub fn skipped_commands(start: &Start) -> Vec<String> {
+    let mut sim = Run::new(&Setup::of(start), start).sim;
+    let commands = &start.commands;
     let (played, surplus) = commands.split_at(commands.len().min(COMMANDS_MAX));
     let mut limit = WorkLimit::shared_by(LOOK_AHEAD_SHARE);
     let mut skipped = Vec::new();
@@ -67,11 +70,15 @@ pub(crate) fn skipped_commands(mut sim: Sim, commands: &[Timed]) -> Vec<Time> {
         sim.advance_to(*at);
         match sim.execute(command) {
             Ok(event) => limit.see(&sim, &event, false),
-            Err(_) => skipped.push(*at),
+            Err(refusal) => skipped.push(describe(*at, command, refusal)),
         }
     }
-    skipped.extend(surplus.iter().map(|timed| timed.at));
+    skipped.extend(surplus.iter().map(|timed| describe(timed.at, &timed.command, Refusal::TooMany)));
     skipped
+}
+
+fn describe(at: Time, command: &Command, refusal: Refusal) -> String {
+    format!("{at}: {} ({})", script::command::write(command).unwrap_or_default(), refusal.code())
 }
 
 /// Whether a slide would exceed the limits if each of its presses took this much work.

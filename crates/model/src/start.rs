@@ -7,11 +7,12 @@ use crate::ids::{ClientId, ServerId};
 use crate::lesson::LessonId;
 use crate::rules::{PAPER, PreVote, Rule};
 use crate::shop::Item;
+use crate::stable_hash::stable_hash;
 use crate::time::Time;
 
 /// Everything that determines a run. The same `Start` gives the same run in every browser, as long as
 /// the simulation version is the same.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Start {
     /// Absent on the home page and in the sandbox.
     pub lesson: Option<LessonId>,
@@ -36,7 +37,7 @@ pub struct Start {
 
 /// The separately configured parts of a lesson. Share strings store the variant index, so add new
 /// variants at the end.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Part {
     /// The guided game with which the lesson opens.
     #[default]
@@ -67,6 +68,11 @@ impl Start {
     /// The same run at its very beginning, before anybody has acted.
     pub fn without_commands(&self) -> Start {
         Start { commands: Vec::new(), at: Time::ZERO, ..self.clone() }
+    }
+
+    /// A hash of the run without its opening time.
+    pub fn identity(&self) -> u64 {
+        stable_hash(&Start { at: Time::ZERO, chapter: 0, ..self.clone() })
     }
 
     /// A new run with the same seed, rules and options, in which A leads this many servers and has sold one

@@ -1,12 +1,11 @@
 //! "Things to try". Only the user turns the steps. The player keeps their position so that a bookmark includes it.
 
-use model::wire::{SavedRun, Start, ToWorker};
+use model::wire::Start;
 use serde::{Deserialize, Serialize};
 
 use crate::host::url_params::StageView;
-use crate::task::Task;
-use crate::worker::Purpose;
-use crate::{Action, Effect, Player, Source};
+use crate::replacing::Offer;
+use crate::{Action, Player, Source};
 
 /// Every experiment begins paused with this seed, so that the same presses give everybody the same split vote.
 pub(crate) const SEED: u32 = 1;
@@ -47,19 +46,11 @@ impl Player {
 
     pub(crate) fn start_experiment(&mut self, number: u8) {
         self.pause();
-        self.then_send(ToWorker::Save, Purpose::Experiment(number));
-    }
-
-    pub(crate) fn open_experiment(&mut self, number: u8, before: SavedRun) {
-        let is_set_up = self.replaced.is_some() && self.experiment.is_none();
-        if is_set_up || self.is_touched(&before) {
-            self.replace_with_undo(Start::paper(SEED), before);
-        } else {
-            let before = Box::new(self.bookmark(before));
-            self.emit(Effect::Notice(None));
-            self.then(Task::Open(Source::Prepared(Start::paper(SEED))));
-            self.then(Task::KeepForUndo(before));
-        }
+        let is_set_up = !self.replaced.is_empty() && self.experiment.is_none();
+        self.replace_run(
+            Source::Prepared(Start::paper(SEED)),
+            if is_set_up { Offer::Always } else { Offer::IfTouched },
+        );
         self.then_do(Action::ShowView(StageView::Raft));
         self.then_do(Action::ShowExperiment(Some(ExperimentPage::first(number))));
     }

@@ -26,6 +26,7 @@ pub mod pacer;
 mod page;
 mod question;
 mod repetitions;
+mod replacing;
 pub mod rule_note;
 mod situation;
 mod slide;
@@ -52,6 +53,7 @@ pub use notice::{Notice, NoticeKind};
 pub use opening::{Source, TextFile};
 pub use page::{Animation, ClassQuestion, Early, EarlyButton, PageData, Session, Visit};
 pub use question::{Question, QuestionStep};
+use replacing::Leaving;
 pub use situation::Situation;
 pub use slide::press_request;
 use task::Task;
@@ -119,8 +121,10 @@ pub struct Player {
     has_acted_in_experiment: bool,
     /// Whether the presenter has acted since a slide showed its last press.
     is_what_if: bool,
-    /// The run that a new set-up has replaced. Undo brings it back.
-    replaced: Option<Box<Bookmark>>,
+    /// The runs that the user has replaced by others, the latest last. Undo brings them back.
+    replaced: Vec<Bookmark>,
+    /// The run that is being replaced, until the next one has opened.
+    leaving: Option<Leaving>,
     /// The newest frame. It is empty until the first run is open.
     frame: Frame,
     clock: Clock,
@@ -142,7 +146,8 @@ impl Player {
             opening: visit.start(),
             mode: visit.mode(),
             hold: None,
-            replaced: None,
+            replaced: Vec::new(),
+            leaving: None,
             view: visit.settings.view,
             experiment: visit.settings.experiment.map(ExperimentPage::first),
             has_acted_in_experiment: false,

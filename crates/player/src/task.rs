@@ -5,7 +5,7 @@ use model::wire::ToWorker;
 use scene::text::episode::EpisodeView;
 
 use crate::worker::Purpose;
-use crate::{Action, Bookmark, Effect, Hold, Notice, Player, Source};
+use crate::{Action, Effect, Hold, Notice, Player, Source};
 
 pub(crate) enum Task {
     Do(Action),
@@ -26,7 +26,6 @@ pub(crate) enum Task {
         plays: bool,
     },
     Notify(Notice),
-    KeepForUndo(Box<Bookmark>),
     /// Answers the host's command, if there is one.
     Answer,
     OfferKeptRun,
@@ -86,7 +85,6 @@ impl Player {
             Task::PlayUnlessWaiting => self.play_unless_waiting(),
             Task::FollowCommand { plays } => self.follow_command(plays),
             Task::Notify(notice) => self.notify(notice),
-            Task::KeepForUndo(before) => self.replaced = Some(before),
             Task::Answer => self.ask_for_answer(),
             Task::OfferKeptRun => self.emit(Effect::OfferKeptRun),
             Task::Ready => self.emit(Effect::Ready),

@@ -17,7 +17,7 @@ use simulation::share::{self, SharedRun};
 use simulation::sim::ENGINE;
 
 use crate::english_texts::english;
-use crate::report::{Source, frame_of, past_limits, read};
+use crate::report::{Source, frame_of, past_limits, read, report_skipped};
 use crate::{Outcome, picture, print, print_stderr};
 
 /// The most events and messages in an SVG file. Each takes several kilobytes of memory while it is drawn.
@@ -55,14 +55,18 @@ pub fn print_as(form: ExportFormat, sources: &[String], has_limits: bool) -> Res
         picture_as(form, timeline, words).context("a recording can be printed as svg, mermaid or shiviz")
     };
     let shared = match read(sources, has_limits)? {
-        Source::Run(shared) => shared,
+        Source::Run(shared) => {
+            report_skipped(&driver::limits::skipped_commands(&shared.start));
+            shared
+        }
         // A script is exported as the run that it plays.
         Source::Script(script) => {
-            let (start, _) = script.checked_run().map_err(|why| match why {
+            let run = script.checked_run().map_err(|why| match why {
                 Unplayable::TooLong(why, _) => past_limits(&sources[0], why),
                 Unplayable::TooManyActions(why) => anyhow!("{}: {why}", sources[0]),
             })?;
-            SharedRun { engine: ENGINE, start }
+            report_skipped(&run.skipped);
+            SharedRun { engine: ENGINE, start: run.start }
         }
         Source::Recording(mut recording) => {
             check_size(recording.marks_min())?;

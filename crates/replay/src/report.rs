@@ -44,11 +44,20 @@ fn print_script(script: &Script, file: &str) -> Result<Outcome> {
     let outcome = if played.failures.is_empty() { Outcome::Kept } else { Outcome::Broken };
     print(&played.text, outcome)?;
     // Failures go to standard error, so that standard output can be diffed against the script.
+    report_skipped(&played.skipped);
     played.failures.iter().for_each(|failure| print_stderr(failure));
     Ok(outcome)
 }
 
+/// An impossible action does not change the exit code, because a script may be meant to show its refusal.
+pub fn report_skipped(skipped: &[String]) {
+    for action in skipped {
+        print_stderr(&format!("replay: not played: {action}"));
+    }
+}
+
 fn print_run(shared: &SharedRun) -> Result<Outcome> {
+    report_skipped(&driver::limits::skipped_commands(&shared.start));
     let words = english()?;
     let mut driver = Driver::new();
     let (lines, last) = play(&mut driver, shared.start.clone())?;

@@ -406,3 +406,21 @@ fn a_file_that_begins_with_the_word_logs_need_not_be_a_script() {
         assert!(found == Some(code) && output.contains(expected), "{output}");
     }
 }
+
+#[test]
+fn an_action_that_is_not_played_is_named_in_every_output() {
+    let script = temporary_file("refused.txt", "world servers=3\ncrash server=E\ndrop kind=snapshot\n");
+    let commands = tests::timed(&[(5, Command::CrashLeader)]);
+    let link = share::save(&SharedRun { engine: ENGINE, start: Start { commands, ..Start::default() } });
+    for format in [&[][..], &["--as", "run"], &["--as", "mermaid"]] {
+        let (code, output) = replay(&[&[script.as_str()], format].concat());
+        assert_eq!(code, Some(0), "{output}");
+        assert!(
+            output.contains("not played: line 2: crash") && output.contains("not played: line 3: drop"),
+            "{output}"
+        );
+
+        let (_, output) = replay(&[&[link.as_str()], format].concat());
+        assert!(output.contains("not played: 0.005 s: crash-leader (no-leader)"), "{output}");
+    }
+}

@@ -3,6 +3,7 @@
 
 mod editor;
 mod export;
+mod kept_draft;
 
 use leptos::html;
 use leptos::prelude::*;
@@ -19,37 +20,35 @@ use player::host::offer::{Choices, Export, Offer};
 use scene::panels::slide_draft::Draft;
 
 #[component]
-pub fn SlideTab(
-    store: Store,
-    shared: ExportedRun,
-    /// The dialog owns the draft, which therefore outlasts a visit to another tab.
-    draft: StoredValue<Option<ArcRwSignal<Draft>>>,
-    choices: RwSignal<Choices>,
-) -> impl IntoView {
-    if draft.read_value().is_none() {
-        store.slide_steps.set(None);
-        // A counterexample is listed whole, however far it has played.
-        match store.counterexample.get_untracked() {
-            Some(found) => store.ask(ToWorker::ShareCounterexample(found), move |reply| {
-                list_steps(store, reply.into_shared().file)
-            }),
-            None => list_steps(store, shared.file),
-        }
+pub fn SlideTab(store: Store, shared: ExportedRun, choices: RwSignal<Choices>) -> impl IntoView {
+    store.slide_steps.set(None);
+    // A counterexample is listed whole, however far it has played.
+    match store.counterexample.get_untracked() {
+        Some(found) => store.ask(ToWorker::ShareCounterexample(found), move |reply| {
+            list_steps(store, reply.into_shared().so_far)
+        }),
+        None => list_steps(store, shared.so_far),
     }
     let refusal = if shared.share.is_some() { "make-slide.no-steps" } else { "share.too-much" };
     let (panels, lesson) = store.settings.with_value(|settings| (settings.panels, settings.lesson));
     move || {
-        let listed = store.slide_steps.get()?;
-        if draft.read_value().is_none() {
-            draft.set_value(
-                Draft::new(listed, stride_of_new_slide(store), panels, lesson).map(ArcRwSignal::new),
-            );
-        }
-        Some(match draft.get_value() {
-            Some(draft) => view! { <NewSlide store draft=RwSignal::from(draft) choices/> }.into_any(),
+        let draft = Draft::new(store.slide_steps.get()?, stride_of_new_slide(store), panels, lesson);
+        Some(match draft {
+            Some(draft) => view! { <NewSlide store draft=kept(draft, shared.identity) choices/> }.into_any(),
             None => view! { <p>{store.text(refusal)}</p> }.into_any(),
         })
     }
+}
+
+/// Gives a draft the earlier edits of this run, and keeps each further one.
+fn kept(mut draft: Draft, run: u64) -> RwSignal<Draft> {
+    if let Some(edits) = kept_draft::read(run) {
+        draft.resume(edits);
+    }
+    let draft = RwSignal::new(draft);
+    let edits = Memo::new(move |_| draft.read().edits());
+    Effect::watch(move || edits.get(), move |edits, _, _| kept_draft::write(run, edits.clone()), false);
+    draft
 }
 
 fn list_steps(store: Store, file: String) {

@@ -50,7 +50,7 @@ pub(super) fn command(action: &str, fields: &Fields) -> Result<Command> {
 
 /// Formats a command as a script line. Returns `None` if the line would not parse back to the same
 /// command. That can happen for an invalid command from an untrusted link, which has no effect anyway.
-pub(super) fn write(command: &Command) -> Option<String> {
+pub(crate) fn write(command: &Command) -> Option<String> {
     let fields = command.fields().into_iter().filter_map(|(name, value)| Some((name, value?)));
     let text = fields.fold(command.name().to_string(), |text, (name, value)| {
         format!("{text} {name}={}", format_value(&value))

@@ -5,7 +5,7 @@
 //! which must print the same text when it is played again. [`Script::run`] converts a script to an
 //! ordinary run, and [`write()`] does the reverse.
 
-mod command;
+pub(crate) mod command;
 mod expectation;
 mod lines;
 mod player;
@@ -72,8 +72,20 @@ pub struct Played {
     pub text: String,
     /// The expectations that did not hold, and the promises that were broken.
     pub failures: Vec<String>,
+    /// The lines that were not played, because their action was impossible.
+    pub skipped: Vec<String>,
     /// The error if the script exceeds the limit on time or events. The rest was then not played.
     pub overrun: Option<String>,
+}
+
+/// A user's script as a run.
+#[derive(Debug)]
+pub struct CheckedRun {
+    pub start: Start,
+    /// A message for each expectation that does not hold.
+    pub failures: Vec<String>,
+    /// A message for each line that the run lacks, because its action was impossible.
+    pub skipped: Vec<String>,
 }
 
 impl Script {
@@ -206,13 +218,12 @@ impl Script {
         unmet
     }
 
-    /// Like [`Script::run`], for a user's script. Also returns a message for each expectation that does not
-    /// hold.
+    /// Like [`Script::run`], for a user's script.
     ///
     /// # Errors
     ///
     /// If the script lasts too long, or has more actions than a run can hold.
-    pub fn checked_run(&self) -> std::result::Result<(Start, Vec<String>), Unplayable> {
+    pub fn checked_run(&self) -> std::result::Result<CheckedRun, Unplayable> {
         let mut player = Player::new(self, &[], true);
         for (line, step) in self.blocks.iter().flat_map(|block| &block.lines) {
             // A refused command has no effect, and the script goes on.
@@ -232,10 +243,8 @@ impl Script {
                 } else {
                     Player::new(self, &[], false).play().failures
                 };
-                Ok((
-                    self.run_of(player),
-                    failures.iter().map(|(line, found)| line.error_message(found)).collect(),
-                ))
+                let failures = failures.iter().map(|(line, found)| line.error_message(found)).collect();
+                Ok(CheckedRun { failures, skipped: player.skipped(), start: self.run_of(player) })
             }
         }
     }

@@ -36,6 +36,8 @@ pub(super) struct Player<'a> {
     pub commands: Vec<Timed>,
     /// The expectations that did not hold, with the actual value.
     pub failures: Vec<(&'a Line, String)>,
+    /// The lines whose action was refused, or whose message was never sent.
+    pub refused: Vec<(&'a Line, Refusal)>,
     /// The latest time and the most work that the script may reach.
     limits: Option<(Time, WorkLimit)>,
     is_past_limits: bool,
@@ -57,6 +59,7 @@ impl<'a> Player<'a> {
             line_counts: BTreeMap::new(),
             commands: Vec::new(),
             failures: Vec::new(),
+            refused: Vec::new(),
             limits: script.limits(),
             is_past_limits: false,
             overrun: script.declared_overrun().map(|line| (line, Unreadable::Endless)),
@@ -94,6 +97,7 @@ impl<'a> Player<'a> {
             return Ok(());
         }
         let result = self.perform(line, step);
+        self.refused.extend(result.err().map(|refusal| (line, refusal)));
         self.check_limits(self.run.sim.now());
         if self.is_past_limits {
             self.overrun = self.limits.as_ref().map(|(_, work)| (line, work.cause()));
@@ -232,6 +236,13 @@ impl<'a> Player<'a> {
         let flights = flights.map(|(id, flight)| (id, (!flight.is_held()).then_some(flight.due)));
         let mut flights = flights.filter(|(_, arrives)| arrives.is_none_or(|arrives| arrives >= time));
         flights.nth(pattern.nth.saturating_sub(1))
+    }
+
+    /// A message for each line that was not played.
+    pub(super) fn skipped(&self) -> Vec<String> {
+        let message =
+            |(line, refusal): &(&Line, Refusal)| line.error_message(&format!("{line} ({})", refusal.code()));
+        self.refused.iter().map(message).collect()
     }
 
     /// Describes the broken promises, earliest first.

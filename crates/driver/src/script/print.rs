@@ -30,6 +30,7 @@ pub(super) fn print(script: &Script, words: &Words) -> Played {
     Played {
         text: texts.join("\n"),
         failures: missed.chain(player.broken()).collect(),
+        skipped: player.skipped(),
         overrun: player.overrun.as_ref().map(|overrun| script.overrun_message(overrun)),
     }
 }

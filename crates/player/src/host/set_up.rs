@@ -1,16 +1,40 @@
-//! Writes the sandbox's set-up as URL parameters. It is the inverse of [`crate::Visit::start`].
+//! Chooses how a link names its run: by a share string, or by URL parameters, as the inverse of [`crate::Visit::start`].
 
 use model::rules::{CheckQuorum, PreVote, Rule};
-use model::wire::Start;
+use model::wire::{ExportedRun, Start};
 
 use super::embed_code::percent_encoded;
 use super::url_params::Page;
-use crate::Player;
+use crate::{Player, Source};
 
 /// The extensions that `paper=1` switches off.
 const EXTENSIONS: [Rule; 2] = [Rule::PreVote(PreVote::On), Rule::CheckQuorum(CheckQuorum::On)];
 
 impl Player {
+    /// The share string for a link or for embed code. `None` if the page's parameters give that run, or if it is too long.
+    pub fn share_string(&self, run: &ExportedRun, is_code: bool, is_at_moment: bool) -> Option<String> {
+        let at_moment = run.share.clone()?;
+        // In the code for a story, the audience presses the buttons.
+        let is_for_audience = is_code && matches!(self.page(), Page::Home | Page::Lesson(_));
+        match (is_for_audience, is_at_moment) {
+            (true, true) => Some(run.so_far.clone()),
+            (true, false) => None,
+            (false, true) => Some(at_moment),
+            (false, false) if self.is_as_prepared(run) => None,
+            (false, false) => run.share_from_beginning.clone(),
+        }
+    }
+
+    /// Whether nobody has acted on a run that the page has prepared. A game's opening has no commands here to compare.
+    fn is_as_prepared(&self, run: &ExportedRun) -> bool {
+        let is_untouched = if self.frame.game.is_some() {
+            !self.frame.can_undo
+        } else {
+            run.identity == self.opening.identity()
+        };
+        is_untouched && matches!(self.source, Source::Prepared(_))
+    }
+
     /// The parameters that start a new run with this run's servers, rules and options. `None` if the page's own URL
     /// does that, which a shared run or "Set-up" can change.
     pub fn set_up_parameters(&self) -> Option<Vec<String>> {

@@ -10,6 +10,7 @@ use model::frame::{Frame, Stride};
 use model::lesson::LessonId;
 use model::wire::{PRESSES_MAX, SlideSteps};
 use model::words::Words;
+use serde::{Deserialize, Serialize};
 
 use crate::ring_and_logs;
 use crate::text::episode::EpisodeView;
@@ -37,6 +38,16 @@ pub struct Draft {
     pub point: String,
 }
 
+/// What the lecturer has chosen and typed. It outlasts the dialog, while the run plays on and lists other steps.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Edits {
+    /// The event counts of the ticked steps. Empty if the ticks are those with which the dialog opened.
+    steps: Vec<u64>,
+    panels: String,
+    title: Option<String>,
+    point: String,
+}
+
 impl Draft {
     /// `None` if there are no steps.
     pub fn new(
@@ -50,6 +61,32 @@ impl Draft {
         // The dialog has no switch for the roles.
         let panels = Panels { figure: None, ..panels };
         Some(Draft { listed, stride, lesson, ticks, shown, panels, own_title: None, point: String::new() })
+    }
+
+    pub fn edits(&self) -> Edits {
+        let mut steps = Vec::new();
+        if !self.ticks.iter().eq(&self.listed.chosen) {
+            steps.extend(self.ticks.iter().map(|nth| self.listed.steps[*nth].frame.event_count));
+        }
+        Edits {
+            steps,
+            panels: self.panels.to_string(),
+            title: self.own_title.clone(),
+            point: self.point.clone(),
+        }
+    }
+
+    /// Takes over the edits of an earlier draft of the same run.
+    pub fn resume(&mut self, edits: Edits) {
+        let is_ticked = |nth: &usize| edits.steps.contains(&self.listed.steps[*nth].frame.event_count);
+        let ticks: BTreeSet<usize> = (0..self.listed.steps.len()).filter(is_ticked).collect();
+        if let Some(first) = ticks.first() {
+            self.shown = Shown::Step(*first);
+            self.ticks = ticks;
+        }
+        self.panels = Panels::parse(&edits.panels).unwrap_or(self.panels);
+        self.own_title = edits.title;
+        self.point = edits.point;
     }
 
     pub fn sentences(&self, words: &Words) -> Vec<String> {

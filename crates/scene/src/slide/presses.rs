@@ -67,7 +67,7 @@ impl Presses {
         // The order in which a script names its settings makes no difference.
         let rules = run.rules.iter().map(stable_hash);
         let settings = rules.chain(run.options.iter().map(stable_hash)).fold(0, u64::wrapping_add);
-        let set_up = (run.lesson, run.part as u8, run.seed, run.servers, settings);
+        let set_up = (run.lesson, run.part, run.seed, run.servers, settings);
         stable_hash(&(set_up, &run.commands, run.at, self.count, self.stride.into_str(), &self.stops))
     }
 

@@ -1,0 +1,73 @@
+// A lecturer's own slide is not lost: neither its draft, nor by "Remove", nor in a storage that is full.
+import { Playground } from '../support/page.mjs';
+import { download, makeSlide, pressInDialog } from '../support/slides.mjs';
+import { test, expect } from '../support/test.mjs';
+
+const RUN = 'v4EAAABwAAAAMABQDQDxB7AAAA0A8C_qPoA0kG';
+const add = (page, presses) => page.goto(`en/lecturers/?slide=${presses}.${RUN}.raft&title=Slide+${presses}`);
+const stored = page => page.evaluate(() => ({ ...localStorage }));
+
+test('a draft outlasts its dialog and the other language', async ({ page }) => {
+  const playground = await Playground.open(page, 'en/sandbox/');
+  await playground.button('crashLeader').click();
+  await makeSlide(page, 'My title');
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'Make a slide' }).click();
+  await expect(page.locator('dialog .preview')).toBeVisible();
+  await pressInDialog(page, 'Edit steps and title');
+  await expect(page.getByLabel('Title')).toHaveValue('My title');
+
+  await page.keyboard.press('Escape');
+  await page.getByRole('link', { name: '한국어' }).click();
+  await page.getByRole('button', { name: '슬라이드 만들기' }).click();
+  await page.locator('dialog .edit').click();
+  await expect(page.locator('dialog .labelled input')).toHaveValue('My title');
+});
+
+test('"Remove" can be undone, and only the first slide asks for a lasting storage', async ({ page }) => {
+  await page.addInitScript(() => { navigator.storage.persist = async () => { sessionStorage.asked = `${sessionStorage.asked ?? ''}x`; }; });
+  for (const presses of [1, 2, 3]) {
+    await add(page, presses);
+    await expect(page.locator('.own')).toHaveCount(presses);
+  }
+  expect(await page.evaluate(() => sessionStorage.asked)).toBe('x');
+  const before = await stored(page);
+
+  for (const name of ['Slide 2', 'Slide 1']) {
+    await page.getByRole('link', { name }).click();
+    await pressInDialog(page, 'Remove');
+    await expect(page.locator('#removed')).toContainText(name);
+  }
+  await expect(page.locator('.own b')).toHaveText(['Slide 3']);
+  for (const count of [2, 3]) {
+    await page.getByRole('button', { name: 'Undo' }).click();
+    await expect(page.locator('.own')).toHaveCount(count);
+  }
+  expect(await stored(page)).toEqual(before);
+  await expect(page.locator('#removed')).toBeHidden();
+});
+
+test('a slide that the storage refuses is announced, offered as a file, and named by no stored lecture', async ({ page, browserName }) => {
+  await add(page, 1);
+  await expect(page.locator('.own')).toHaveCount(1);
+  const before = await stored(page);
+  await page.addInitScript(() => {
+    const { setItem } = Storage.prototype;
+    Storage.prototype.setItem = function (key, value) {
+      if (key === 'playground.own-slides' && !window.hasRoom) throw new DOMException('', 'QuotaExceededError');
+      setItem.call(this, key, value);
+    };
+  });
+
+  await add(page, 2);
+  await expect(page.getByRole('alert')).toContainText('cannot store your lecture');
+  await page.locator('#heartbeat').getByLabel('Add to my lecture').check();
+  expect(await stored(page)).toEqual(before);
+  // Playwright does not see downloads in Firefox.
+  if (browserName !== 'firefox') await download(page, page.getByRole('button', { name: 'Save as a file' }), 'lecture.html');
+
+  await page.evaluate(() => { window.hasRoom = true; });
+  await page.locator('#boss').getByLabel('Add to my lecture').check();
+  await expect(page.getByRole('alert')).toBeHidden();
+  expect(JSON.parse((await stored(page))['playground.own-slides'])).toHaveLength(2);
+});
