@@ -8,7 +8,6 @@
    * @typedef {{label: string, mark: string, is_mistake: boolean}} Choice
    * @typedef {object} Screen
    * @property {string} [mistake] The input is invalid, and no other field is present.
-   * @property {string | null} [warning] What was read as a log may mean something else.
    * @property {string} heading The question.
    * @property {string} task How to answer an exercise.
    * @property {string} question The question's name in the URL.
@@ -36,6 +35,12 @@
   /** Safari refuses to change the URL more than ten times a second. */
   const URL_DELAY_MS = 150;
 
+  /** Many servers refuse a URL of more than 8,190 characters. */
+  const QUERY_MAX = 7_000;
+
+  /** The key in `sessionStorage` of a text that the URL does not hold. */
+  const DRAFT = 'playground.exercise-draft';
+
   /** The room beside an exercise for its checkboxes, as in `exercises.css`. */
   const CHOICES_PX = 56;
 
@@ -50,6 +55,7 @@
   let isSolving = false;
   let isStale = false;
   let urlTimer = 0;
+  let hasChanged = false;
 
   addEventListener('DOMContentLoaded', async () => {
     // The single file unpacks its page after this event.
@@ -62,6 +68,8 @@
     for (const name of ['question', 'answer']) {
       if (!['winners', 'safe', 'occur'].includes(query.get(name) ?? '')) query.delete(name);
     }
+    const draft = query.has('logs') || query.has('seed') ? null : readDraft();
+    if (draft !== null) query.set('logs', draft);
     setLogs(query.get('logs') ?? field().value);
     field().addEventListener('beforeinput', breakIntoLines);
     field().addEventListener('input', () => change({ logs: oneLine(field().value, '/'), question: null }));
@@ -192,10 +200,56 @@
     round = given = undefined;
     byId('choices').replaceChildren();
     if (field() === document.activeElement) Reflect.set(byId('examples'), 'value', '');
+    hasChanged = true;
+    update();
+  }
+
+  /**
+   * The URL that the browser shows. It leaves out logs that are refused or too long for a link.
+   * @param {Screen} screen
+   */
+  function address(screen) {
+    const whole = url({});
+    const isRefused = Boolean(screen.mistake) && !('is_unreachable' in screen) && !isAsking();
+    if (isRefused || whole.search.length > QUERY_MAX) whole.searchParams.delete('logs');
+    return whole;
+  }
+
+  /** @param {URL} next */
+  function keepInput(next) {
+    const isLeftOut = query.has('logs') && !query.has('seed') && !next.searchParams.has('logs');
+    writeDraft(isLeftOut ? field().value : null);
+    if (!hasChanged) return;
     clearTimeout(urlTimer);
     // A sandboxed frame may not change its URL.
-    urlTimer = window.setTimeout(() => window.origin !== 'null' && history.replaceState(null, '', url({})), URL_DELAY_MS);
-    update();
+    urlTimer = window.setTimeout(() => window.origin !== 'null' && history.replaceState(null, '', next), URL_DELAY_MS);
+  }
+
+  /** The frames of a deck share one storage, so each follows only its URL. */
+  function readDraft() {
+    try {
+      return window.parent === window ? sessionStorage.getItem(DRAFT) : null;
+    } catch {
+      return null;
+    }
+  }
+
+  /** @param {string | null} text `null` removes the draft. */
+  function writeDraft(text) {
+    if (window.parent !== window) return;
+    try {
+      sessionStorage.removeItem(DRAFT);
+      if (text !== null) sessionStorage.setItem(DRAFT, text);
+      removeEventListener('beforeunload', askBeforeLeaving);
+    } catch {
+      if (text) addEventListener('beforeunload', askBeforeLeaving);
+      else removeEventListener('beforeunload', askBeforeLeaving);
+    }
+  }
+
+  /** @param {BeforeUnloadEvent} event */
+  function askBeforeLeaving(event) {
+    event.preventDefault();
   }
 
   function checkAnswer() {
@@ -255,9 +309,10 @@
   /** @param {Screen} screen */
   function show(screen) {
     const main = byId('exercises');
-    setText('mistake', screen.mistake ?? screen.warning ?? '');
+    setText('mistake', screen.mistake ?? '');
     field().ariaInvalid = String(Boolean(screen.mistake) && !('is_unreachable' in screen));
     main.toggleAttribute('data-outdated', Boolean(screen.mistake));
+    keepInput(address(screen));
     showLinks(screen);
     if (screen.mistake) return;
     main.style.setProperty('--zoom', String(screen.zoom));
@@ -298,7 +353,8 @@
   }
 
   /** @param {Screen} screen */
-  function showLinks({ run, terms: count }) {
+  function showLinks(screen) {
+    const { run, terms: count } = screen;
     byId('slide').hidden = !run || !count;
     const terms = `&panels=ring-logs&stride=term&presses=${count}`;
     const title = new URLSearchParams({ title: byId('play').dataset.title ?? '' });
@@ -310,7 +366,7 @@
       else byId(id).removeAttribute('href');
     }
     const language = document.querySelector('a.language');
-    const search = new URLSearchParams(url({}).search);
+    const search = new URLSearchParams(address(screen).search);
     search.delete('page');
     language?.setAttribute('href', `${language.getAttribute('href')?.split('?')[0]}?${search}`);
   }

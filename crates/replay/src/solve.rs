@@ -49,11 +49,7 @@ pub fn solve(SolveArgs { logs, rest, form }: SolveArgs) -> Result<Outcome> {
     let words = &english()?;
     let text =
         if logs == "-" && rest.is_empty() { standard_input()? } else { format!("{logs} {}", rest.join(" ")) };
-    let (picture, warning) =
-        &Picture::read_with_warning(&text).map_err(|mistake| anyhow!("{}", mistake.text(words)))?;
-    if let Some(warning) = warning {
-        print_stderr(&format!("replay: warning: {}", warning.text(words)));
-    }
+    let picture = &Picture::read(&text).map_err(|mistake| anyhow!("{}", mistake.text(words)))?;
     let (verdict, sentences) = (picture.verdict(), Sentences { picture, words });
     let outcome = match verdict {
         Verdict::Possible(_) => Outcome::Kept,

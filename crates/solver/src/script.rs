@@ -3,6 +3,7 @@
 
 use model::words::Words;
 
+use crate::input::Ambiguity;
 use crate::sentences::Sentences;
 use crate::{Log, Picture, Round, Term, Verdict, common, joined, letter};
 
@@ -18,7 +19,8 @@ const ENTRIES_PER_APPEND: usize = 16;
 /// # Errors
 /// The mistake in the text, or why the logs have no history.
 pub fn of_text(text: &str, words: &Words) -> Result<String, String> {
-    let picture = &Picture::read(text).map_err(|mistake| mistake.text_with("solver.row", words))?;
+    let picture = &Picture::read_with(text, Ambiguity::ReadAsLogs)
+        .map_err(|mistake| mistake.text_with("solver.row", words))?;
     match picture.verdict() {
         Verdict::Possible(rounds) => Ok(write(picture, &rounds, words)),
         verdict => Err(Sentences { picture, words }.verdict(&verdict).lines().join(" ")),

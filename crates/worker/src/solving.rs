@@ -3,7 +3,7 @@
 //!
 //! | request | response |
 //! |---|---|
-//! | `{logs, question?, shown?, given?, round?, width, height}` | a `Screen` with a `warning`, or `{mistake}` |
+//! | `{logs, question?, shown?, given?, round?, width, height}` | a `Screen`, or `{mistake}` |
 //! | `{seed, question?, given?, round?, width, height}` | a `Screen` |
 //! | `{history}`, with logs | `{script}`, or `{mistake}` |
 //!
@@ -48,14 +48,10 @@ fn respond(request: &Value, words: &Words) -> Value {
     } else if let Some(seed) = request["seed"].as_u64() {
         Ok(ask(Exercise::new(seed as u32, question)))
     } else {
-        let read = Picture::read_with_warning(request["logs"].as_str().unwrap_or_default());
-        let screen = read.and_then(|(picture, warning)| {
-            let mut screen = match question {
-                Some(question) => ask(Exercise::about(picture, question)?),
-                None => json!(exercise::check(&picture, shown, round, room, words)),
-            };
-            screen["warning"] = json!(warning.map(|warning| warning.text(words)));
-            Ok(screen)
+        let read = Picture::read(request["logs"].as_str().unwrap_or_default());
+        let screen = read.and_then(|picture| match question {
+            Some(question) => Exercise::about(picture, question).map(ask),
+            None => Ok(json!(exercise::check(&picture, shown, round, room, words))),
         });
         screen.map_err(|mistake| mistake.text(words))
     };

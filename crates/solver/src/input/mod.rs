@@ -65,18 +65,22 @@ fn at(line: &Line) -> impl Fn(Mistake) -> Mistake {
     |mistake| Mistake { line: Some(line.number), ..mistake }
 }
 
+/// What becomes of rows that are valid logs, but may be a header or a last term and index.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Ambiguity {
+    Refused,
+    /// For the `logs` of a script or of the sandbox, which set up a run and ask nothing.
+    ReadAsLogs,
+}
+
 impl Picture {
     /// # Errors
     /// Returns the first mistake.
     pub fn read(text: &str) -> Result<Picture> {
-        Picture::read_with_warning(text).map(|(picture, _)| picture)
+        Picture::read_with(text, Ambiguity::Refused)
     }
 
-    /// The warning says what was read as a log, but may be a header or a last term and index.
-    ///
-    /// # Errors
-    /// Returns the first mistake.
-    pub fn read_with_warning(text: &str) -> Result<(Picture, Option<Mistake>)> {
+    pub(crate) fn read_with(text: &str, ambiguity: Ambiguity) -> Result<Picture> {
         if text.len() > BYTES_MAX {
             return mistake("too-long", BYTES_MAX);
         }
@@ -84,7 +88,7 @@ impl Picture {
         // A remark may name a server whose log comes later.
         let (remarks, lines): (Vec<_>, Vec<_>) =
             lines::read(text).into_iter().partition(|line| is_remark(&line.text));
-        let (rows, warning) = table::rows(&lines)?;
+        let rows = table::rows(&lines, ambiguity)?;
         rows.iter().try_for_each(|row| picture.add(row, &rows).map_err(at(row.line)))?;
         remarks
             .iter()
@@ -97,7 +101,7 @@ impl Picture {
             return mistake("term-zero", 0);
         }
         drop(first_entries);
-        Ok((picture, warning))
+        Ok(picture)
     }
 
     fn add(&mut self, row: &Row, all: &[Row]) -> Result<()> {

@@ -1,16 +1,15 @@
 //! Decides which lines are the logs of servers. Titles and index rows are skipped. A line that could be
-//! either is refused or gets a warning, because one server more or less changes the majority.
+//! either is refused, because one server more or less changes the majority.
 
 use super::lines::{Line, cells, words};
 use super::row::Row;
 use super::vocabulary::{
     EMPTY_SLOTS, HEADER, INDEX, SERVER, STATE, TITLE, is_keyword, is_number, is_one_of, stem,
 };
-use super::{Mistake, Result, SERVERS_MAX, SERVERS_MIN, at, mistake};
-use crate::letter;
+use super::{Ambiguity, Result, SERVERS_MAX, SERVERS_MIN, at, mistake};
+use crate::{joined, letter};
 
-/// Also returns a warning if the first row may be a header, or if the rows may be no logs at all.
-pub(super) fn rows(lines: &[Line]) -> Result<(Vec<Row<'_>>, Option<Mistake>)> {
+pub(super) fn rows(lines: &[Line], ambiguity: Ambiguity) -> Result<Vec<Row<'_>>> {
     let is_dashes =
         |line: &Line| line.text.contains('|') && words(&line.text).iter().all(|word| *word == "-");
     let second_of_table = lines.iter().filter(|line| line.text.contains('|')).nth(1).map(|line| line.number);
@@ -33,7 +32,7 @@ pub(super) fn rows(lines: &[Line]) -> Result<(Vec<Row<'_>>, Option<Mistake>)> {
             rows.push(Row::read(line).map_err(at(line))?);
         }
     }
-    let mut warning = None;
+    let mut doubt = Ok(());
     if !has_header && begins_with_indexes(&rows) {
         let top = rows.remove(0);
         check_first_index(top.entries()[0].into()).map_err(at(top.line))?;
@@ -48,11 +47,11 @@ pub(super) fn rows(lines: &[Line]) -> Result<(Vec<Row<'_>>, Option<Mistake>)> {
         if is_set_apart && has_series && rows[0].entries()[0] == 1 && rows.len() > SERVERS_MIN {
             rows.remove(0);
         } else {
-            warning = mistake::<()>("may-be-header", "").map_err(at(rows[0].line)).err();
+            doubt = mistake("may-be-header", joined(rows[0].entries(), " ")).map_err(at(rows[0].line));
         }
     }
-    if may_be_last_entries(&rows) {
-        warning = mistake::<()>("may-be-last-entries", "").err();
+    if let Some(pair) = possible_last_entry(&rows) {
+        doubt = mistake("may-be-last-entries", joined(pair.entries(), " ")).map_err(at(pair.line));
     }
     if let Some(row) = rows.get(SERVERS_MAX) {
         return mistake("too-many-servers", SERVERS_MAX).map_err(at(row.line));
@@ -61,13 +60,19 @@ pub(super) fn rows(lines: &[Line]) -> Result<(Vec<Row<'_>>, Option<Mistake>)> {
         check_unnamed(&rows, &vacant, has_header)?;
     }
     (0..rows.len()).try_for_each(|nth| check_belongs(&rows, nth).map_err(at(rows[nth].line)))?;
-    Ok((rows, warning))
+    if ambiguity == Ambiguity::Refused {
+        doubt?;
+    }
+    Ok(rows)
 }
 
 /// Some exercises give only the term and the index of each server's last entry, as in `A (3, 7)`. A row
-/// without entries fits either reading.
-fn may_be_last_entries(rows: &[Row]) -> bool {
-    rows.iter().any(|row| row.is_pair) && rows.iter().all(|row| row.is_pair || row.entries().is_empty())
+/// without entries fits either reading. Returns the first pair of such a picture.
+fn possible_last_entry<'a>(rows: &'a [Row]) -> Option<&'a Row<'a>> {
+    if rows.iter().any(|row| !row.is_pair && !row.entries().is_empty()) {
+        return None;
+    }
+    rows.iter().find(|row| row.is_pair)
 }
 
 /// Whether the first row counts up, and its name does not show that it is a server like those below it.

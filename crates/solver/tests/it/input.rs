@@ -146,27 +146,24 @@ fn a_line_that_could_mean_something_else_is_refused() {
 }
 
 #[test]
-fn a_row_that_counts_the_columns_is_never_silently_a_log_unless_its_name_is_in_the_series() {
+fn a_row_that_counts_the_columns_is_a_log_only_if_its_name_is_in_the_series() {
     let series = [["A", "B", "C", "D"], ["S1", "S2", "S3", "S4"], ["Node A", "Node B", "Node C", "Node D"]];
     for [own, b, c, d] in series {
         for top in [own, "i", "k", "Follower", "Server role", "City", "순서"] {
-            let read = |text: String| {
-                Picture::read_with_warning(&text)
-                    .map(|(picture, warning)| (picture.servers.len(), warning.is_some()))
-            };
+            let read = |text: String| Picture::read(&text).map(|picture| picture.servers.len());
             for rule in ["|---|---|---|", "|-|-|-|"] {
                 let table = read(format!("|{top}|1|2|\n{rule}\n|{b}|1|1|\n|{c}|1|1|\n|{d}|1||"));
-                assert_eq!(table, Ok((if top == own { 4 } else { 3 }, false)), "{top} above {b}");
+                assert_eq!(table, Ok(if top == own { 4 } else { 3 }), "{top} above {b}");
             }
             let plain = read(format!("{top}: 1 2\n{b}: 1 1\n{c}: 1 1\n{d}: 1"));
-            assert_eq!(plain == Ok((4, false)), top == own, "{top} above {b}");
+            assert_eq!(plain.ok(), (top == own).then_some(4), "{top} above {b}");
         }
     }
 }
 
 #[test]
-fn rows_that_are_all_pairs_in_parentheses_get_a_warning() {
-    for (text, warns) in [
+fn rows_that_are_all_pairs_in_parentheses_are_refused() {
+    for (text, is_refused) in [
         ("A (3, 7) / B (2, 9) / C (3, 5) / D (3, 7) / E (1, 4)", true),
         ("(1,2) / (1,3) / (1,1) / (1,1)", true),
         ("S1: (3, 7) leader 3 / S2: (2 9) down / S3: ?", true),
@@ -177,7 +174,28 @@ fn rows_that_are_all_pairs_in_parentheses_get_a_warning() {
         ("(a) 3 7 / (b) 2 9 / (c) 3 5", false),
         ("- / - / -", false),
     ] {
-        let (_, warning) = Picture::read_with_warning(text).expect(text);
-        assert_eq!(warning.map(|warning| warning.name), warns.then_some("may-be-last-entries"), "{text}");
+        let mistake = Picture::read(text).err().map(|mistake| mistake.name);
+        assert_eq!(mistake, is_refused.then_some("may-be-last-entries"), "{text}");
     }
+}
+
+#[test]
+fn an_ambiguous_table_suggests_spellings_that_are_accepted() {
+    let below = "A: 1 1 1 / B: 1 1 2 / C: 1 1";
+    for (text, spelling, respelled) in [
+        (format!("i: 1 2 3 / {below}"), "index: 1 2 3", format!("index: 1 2 3 / {below}")),
+        ("1 2 3 / 1 / 1 / 1".into(), "S1: 1 2 3", "S1: 1 2 3 / S2: 1 / S3: 1 / S4: 1".into()),
+        ("A (3, 7) / B (4, 5) / C (4, 6)".into(), "3 7", "A 3 7 / B 4 5 / C 4 6".into()),
+    ] {
+        let message = Picture::read(&text).unwrap_err().text(&words("en"));
+        assert!(message.starts_with("Line 1: ") && message.contains(&format!("“{spelling}”")), "{message}");
+        assert!(Picture::read(&respelled).is_ok(), "{respelled}");
+    }
+}
+
+/// The page passes logs to the sandbox without their names.
+#[test]
+fn the_logs_of_a_script_are_read_as_they_stand() {
+    let script = solver::script::of_text("1 2 3 / 1 2 / 1 2 / 1 2", &words("en")).unwrap();
+    assert!(script.starts_with("world servers=4 "), "{script}");
 }
