@@ -28,17 +28,11 @@
    */
   let chosen;
 
-  /** The boxes that are ticked at first are only a suggestion for the link, and do not limit the grading. */
-  let hasChangedTasks = false;
-
   /** The verdict on each source that has been tested. */
   const verdictOf = new Map();
 
   addEventListener('change', ({ target }) => {
-    if (target instanceof Element && target.closest('.functions')) {
-      hasChangedTasks = true;
-      if (chosen) grade(chosen);
-    }
+    if (target instanceof Element && target.closest('.functions') && chosen) grade(chosen);
     if (!(target instanceof HTMLInputElement) || !target.closest('#class-drop') || !target.files?.length) return;
     grade([...target.files].map(file => [file.webkitRelativePath || file.name, file]));
     target.value = ''; // so that the same file can be chosen again
@@ -94,13 +88,13 @@
     const { signal } = current;
     words = JSON.parse(byId('grading-words').textContent ?? '');
     byId('grades').hidden = true;
+    const tasks = [...document.querySelectorAll('.functions :checked')].map(box => box.getAttribute('value'));
+    if (!tasks.length) return showStatus(text('no-tasks'), 'failed');
     showStatus(text('reading'), 'busy');
     try {
       const [program, files] = await Promise.all([load(), entries]);
       signal.throwIfAborted();
       const grader = startGrader(program, signal);
-      const boxes = hasChangedTasks ? [...document.querySelectorAll('.functions :checked')] : [];
-      const tasks = boxes.map(box => box.getAttribute('value'));
       const { sources, refusal } = await grader('read', [tasks, files]);
       if (refusal) return showStatus(refusal, 'failed');
       const count = Math.min(sources.length, navigator.hardwareConcurrency || 2, WORKERS_MAX);
@@ -109,7 +103,7 @@
       const { table, csv, summary } = await grader('table', JSON.stringify(verdicts));
       showTable(table, csv);
       if (isNewClass) byId('grades').scrollIntoView({ block: 'nearest' });
-      showStatus(tasks.length ? summary : `${summary} ${text('all-submitted')}`, 'done');
+      showStatus(summary, 'done');
     } catch (error) {
       if (!signal.aborted) showStatus(text('failed', { error: String(error) }), 'failed');
     } finally {

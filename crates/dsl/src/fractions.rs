@@ -53,13 +53,6 @@ pub(crate) fn lost(checker: &Checker, has_fractions: bool) -> Lint {
     Some(Diagnostic::new("written.whole", range_of(checker, cell)))
 }
 
-/// Finds Java's `Math.ceil(servers / 2)`, which rounds a quotient that has already lost its fraction.
-/// Here it would round up.
-pub(crate) fn rounded_too_late(head: Head, checker: &Checker) -> Lint {
-    let (cell, _) = steps(checker).find(|(_, step)| matches!(step, Instruction::DivideUp(..)))?;
-    (head.style == Style::Typed).then(|| Diagnostic::new("written.whole", range_of(checker, cell)))
-}
-
 /// Whether the cell is a quotient whose divisor is not a literal, possibly with something added.
 fn has_variable_divisor(checker: &Checker, cell: Cell) -> bool {
     let is_ratio = |cell| matches!(checker.step_of(cell), Some(Instruction::Divide(_, b)) if literal(checker, b).is_none());

@@ -182,7 +182,6 @@ fn function<'a>(
         &checker,
     );
     let lint = swapped.or_else(|| lint::in_body(&checker, has_fractions));
-    let lint = lint.or_else(|| fractions::rounded_too_late(head, &checker).filter(|_| !has_fractions));
     let has_braces = cursor.tokens[cursor.next - 1].is("}");
     let body = if has_braces { TextRange { begin: open.end, end: close.begin } } else { open.to(close) };
     let range = first.range.to(close);

@@ -8,6 +8,7 @@ use model::decisions::{Decision, SIGNATURES};
 use crate::encoding::decode_text;
 use crate::file::{File, without_ignored};
 use crate::formats::{self, HEAD_BYTES, Package};
+use crate::namesakes::chosen_namesake;
 use crate::problem::{Problem, Reason};
 use crate::submission::Submission;
 use crate::{limits, platforms};
@@ -33,10 +34,15 @@ impl Class {
     /// their paths, or the students' files themselves.
     ///
     /// # Errors
-    /// Fails if the class's own zip file cannot be opened, or if there are too many files.
+    /// Fails if the class's own zip file cannot be opened, if there are too many files, or if two of the chosen
+    /// files have one name.
     pub fn read(files: Vec<File>) -> Result<Class, Problem> {
         if let Some(file) = files.get(limits::CLASS_FILES) {
             return Err(file.problem(Reason::TooManyFiles(limits::CLASS_FILES)));
+        }
+        let files = without_ignored(files);
+        if let Some(problem) = chosen_namesake(&files) {
+            return Err(problem);
         }
         let students = students(unwrap(level(files))?);
         let submissions: Vec<Submission> =
@@ -56,6 +62,14 @@ impl Class {
     pub fn unassigned(&self) -> Vec<&'static str> {
         submitted(&self.submissions)
             .difference(&self.tasks)
+            .map(|function| SIGNATURES[*function].name)
+            .collect()
+    }
+
+    /// The names of the tasks that nobody has submitted.
+    pub fn unanswered(&self) -> Vec<&'static str> {
+        self.tasks
+            .difference(&submitted(&self.submissions))
             .map(|function| SIGNATURES[*function].name)
             .collect()
     }

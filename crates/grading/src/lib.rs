@@ -17,6 +17,7 @@ mod file;
 mod formats;
 pub mod limits;
 mod links;
+mod namesakes;
 mod platforms;
 mod problem;
 mod submission;

@@ -22,6 +22,8 @@ pub enum Reason {
         function: &'static str,
         other: String,
     },
+    /// Another file has the same path.
+    SameName,
     Encrypted,
     Compression,
     Damaged,
@@ -60,6 +62,7 @@ impl Problem {
                 return fill(words, "grading.conflict", &args);
             }
             Reason::Io(error) => return format!("{}: {error}", self.file_name()),
+            Reason::SameName => ("same-name", 0),
             Reason::Encrypted => ("encrypted", 0),
             Reason::Compression => ("compression", 0),
             Reason::Damaged => ("damaged", 0),

@@ -4,7 +4,9 @@
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-use dsl::{CheckedSource, Definition, Diagnostic, OuterNames, bare_code, find_definitions};
+use dsl::{
+    CheckedSource, Definition, Diagnostic, OuterNames, bare_code, find_definitions, without_integer_ceil,
+};
 use model::decisions::SIGNATURES;
 
 use crate::cleaning::clean;
@@ -12,6 +14,7 @@ use crate::file::File;
 use crate::formats::Document;
 use crate::limits;
 use crate::links::LinkReader;
+use crate::namesakes::different_namesake;
 use crate::problem::{Problem, Reason};
 use crate::unpack::for_each_document;
 
@@ -48,6 +51,13 @@ struct Version {
     has_parameters: bool,
 }
 
+/// The code in a link is part of a stored run, and keeps the meaning that it has there.
+#[derive(Clone, Copy)]
+enum Origin {
+    File,
+    Link,
+}
+
 #[derive(Default)]
 struct Collector {
     from_files: Vec<Version>,
@@ -60,6 +70,7 @@ struct Collector {
 impl Submission {
     pub(crate) fn read(name: String, files: Vec<File>) -> Submission {
         let mut collector = Collector::default();
+        collector.problems.extend(different_namesake(&files));
         let unreadable = for_each_document(files, &mut |path, document| collector.add(path, document));
         let Collector { from_files: mut versions, from_links, mut problems, .. } = collector;
         problems.extend(unreadable);
@@ -144,12 +155,14 @@ impl Collector {
         links.extend(self.links.read(&document.source));
         let is_empty = document.text.trim().is_empty() && document.source.is_empty();
         let mut reasons = vec![if is_empty { Reason::Empty } else { Reason::NoFunction }];
-        match self.find_versions(path, &document) {
+        match self.find_versions(path, &document, Origin::File) {
             Ok(versions) => self.from_files.extend(versions),
             Err(reason) => reasons.push(reason),
         }
         for code in links {
-            match code.and_then(|code| self.find_versions(path, &Document::plain(code.to_string()))) {
+            match code
+                .and_then(|code| self.find_versions(path, &Document::plain(code.to_string()), Origin::Link))
+            {
                 Ok(versions) => self.from_links.extend(versions),
                 Err(reason) => reasons.push(reason),
             }
@@ -157,14 +170,22 @@ impl Collector {
         self.problems.extend(reasons.into_iter().map(|reason| Problem { file: path.to_string(), reason }));
     }
 
-    fn find_versions(&mut self, path: &str, document: &Document) -> Result<Vec<Version>, Reason> {
+    fn find_versions(
+        &mut self,
+        path: &str,
+        document: &Document,
+        origin: Origin,
+    ) -> Result<Vec<Version>, Reason> {
         if self.text_bytes + document.text.len() as u64 > limits::TEXT_BYTES {
             // A long log or data file is no loss.
             let may_have_code = SIGNATURES.iter().any(|signature| document.text.contains(signature.name));
             return if may_have_code { Err(Reason::TextTooLong) } else { Ok(Vec::new()) };
         }
         self.text_bytes += document.text.len() as u64;
-        let text = clean(document);
+        let text = match origin {
+            Origin::File => without_integer_ceil(&clean(document), &SIGNATURES),
+            Origin::Link => clean(document),
+        };
         let definitions = find_definitions(&text, &SIGNATURES);
         if self.from_files.len() + self.from_links.len() + definitions.len() > limits::FUNCTIONS {
             return Err(Reason::TooManyFunctions);

@@ -11,7 +11,7 @@ use dsl::Type::{Flag, List, Number, Word};
 use dsl::{Program, Signature};
 use serde::{Deserialize, Serialize};
 
-pub use dsl::{ParameterType, Type, find_definitions};
+pub use dsl::{ParameterType, Type, find_definitions, without_integer_ceil};
 
 /// Identifies a decision function. The variants are in the same order as [`SIGNATURES`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

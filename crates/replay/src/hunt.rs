@@ -12,7 +12,10 @@ use std::thread::available_parallelism;
 
 use anyhow::{Context, Result, anyhow, bail, ensure};
 use clap::Args;
-use dsl::{CheckedSource, Diagnostic, Program, SOURCE_MAX, find_definitions, normalize_line_breaks};
+use dsl::{
+    CheckedSource, Diagnostic, Program, SOURCE_MAX, find_definitions, normalize_line_breaks,
+    without_integer_ceil,
+};
 use grading::Verdict;
 
 use driver::counterexample;
@@ -232,7 +235,8 @@ fn code(file: &str) -> Result<Rule> {
     let mut bytes = Vec::new();
     let read = File::open(file).and_then(|file| file.take(4 * SOURCE_MAX as u64).read_to_end(&mut bytes));
     read.with_context(|| file.to_string())?;
-    compile(file, &normalize_line_breaks(&grading::decode(&bytes, grading::Language::Unknown)))
+    let text = normalize_line_breaks(&grading::decode(&bytes, grading::Language::Unknown));
+    compile(file, &without_integer_ceil(&text, &SIGNATURES))
 }
 
 /// A lint is the likely cause if its function fails, so it is then an error. Otherwise it is printed as a

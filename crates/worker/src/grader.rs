@@ -72,9 +72,12 @@ impl Grader {
         let table = Table::new(class, &class.sources().into_iter().zip(verdicts).collect(), &self.words);
         let fill = |key, name: &str, value| self.words.fill(key, &[(name.to_string(), value)].into());
         let mut summary = fill("grading.done", "count", plain(table.rows.len()));
-        if !class.unassigned().is_empty() {
-            summary =
-                summary + " " + &fill("grading.unassigned", "names", plain(class.unassigned().join(", ")));
+        for (key, names) in
+            [("grading.unassigned", class.unassigned()), ("grading.unanswered", class.unanswered())]
+        {
+            if !names.is_empty() {
+                summary = summary + " " + &fill(key, "names", plain(names.join(", ")));
+            }
         }
         json!({ "csv": table.csv_file(), "table": table, "summary": summary })
     }

@@ -2,7 +2,7 @@
 //! like the reference in `right.txt`, also after suggested fixes are applied. Election timeouts may
 //! differ from the reference, so `tests/it/user_code.rs` checks them with a search.
 
-use dsl::{Argument, Program, find_definitions};
+use dsl::{Argument, Program, find_definitions, without_integer_ceil};
 
 use crate::rng::Rng;
 use crate::signatures::SIGNATURES;
@@ -37,6 +37,7 @@ fn correct_code_keeps_its_meaning_or_gets_a_diagnostic() {
     let mut wrong = String::new();
     for variant in include_str!("../variants.txt").split("\n--- ").skip(1) {
         let (heading, source) = variant.split_once('\n').expect("a heading");
+        let source = &without_integer_ceil(source, &SIGNATURES);
         let expected = heading.split_once(' ').map(|(_, key)| format!("written.{key}"));
         let email = format!("Hi, here's my code (it's in src/*.txt):\n\n{source}\n\nThanks: Kim\n");
         let [definition] = &find_definitions(&email, &SIGNATURES)[..] else {

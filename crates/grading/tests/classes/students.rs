@@ -1,7 +1,7 @@
 //! Every student gets exactly one row, under their own name.
 
 use encoding_rs::{EUC_KR, SHIFT_JIS, WINDOWS_1252};
-use grading::{Class, File, Language};
+use grading::{Class, File, Language, Reason};
 
 use crate::{COMMIT, HALF, MAJORITY, assert_rows, file, folder, zip, zipped};
 
@@ -280,4 +280,18 @@ fn quotation_marks_and_line_numbers_are_not_taken_for_code() {
     let quoted = lines.map(|line| format!("> {line}\n")).concat();
     let listing: String = (1..).zip(lines).map(|(number, line)| format!("{number:>4}  {line}\n")).collect();
     assert_rows(&folder(&[("kim.txt", quoted), ("lee.txt", listing)]), &["kim 1", "lee 1"]);
+}
+
+#[test]
+fn two_files_of_one_name_are_never_combined_in_silence() {
+    for second in [MAJORITY, HALF, COMMIT] {
+        let chosen = Class::read(vec![file("hw.txt", MAJORITY), file("hw.txt", second)]);
+        assert_eq!(chosen.err().map(|problem| problem.reason), Some(Reason::SameName));
+    }
+
+    let path = "Kim_101_assignsubmission_file/a.txt";
+    let sections = [("one.zip", zip(&[(path, MAJORITY)])), ("two.zip", zip(&[(path, COMMIT)]))];
+    assert_rows(&zipped(&sections), &["Kim_101 2 a.txt: Two files have this name"]);
+    let spellings = [("kim/a.txt", MAJORITY), ("kim\\a.txt", COMMIT), ("lee/a.txt", MAJORITY)];
+    assert_rows(&zipped(&spellings), &["kim 2 a.txt: Two files have this name", "lee 1"]);
 }

@@ -1,7 +1,8 @@
 //! Verdicts, and the table and CSV that show them.
 
+use dsl::{Argument, Program};
 use grading::{Cell, Class, Table, Verdict, judge};
-use model::decisions::Decision;
+use model::decisions::{Decision, SIGNATURES};
 use simulation::share;
 
 use crate::{COMMIT, HALF, LANGUAGES, MAJORITY, folder, unjudged};
@@ -44,6 +45,22 @@ fn a_lint_is_an_error_only_if_the_function_fails() {
     assert!(table.rows[0].reason.starts_with("2:21: is_majority: `//` begins a comment."));
     assert!(matches!(table.rows[0].cells[..], [Cell::Missing]));
     assert_eq!((table.rows[1].passed, table.rows[1].reason.as_str()), (1, ""));
+}
+
+/// Rounding up would accept the second function, which takes 2 of 4 servers for a majority.
+#[test]
+fn java_drops_the_fraction_before_it_rounds_up() {
+    let java = |test: &str| format!("boolean isMajority(int count, int servers) {{ return {test}; }}");
+    for (test, needed) in
+        [("count > Math.ceil(servers / 2)", [3, 3]), ("count >= Math.ceil((servers + 1) / 2)", [2, 3])]
+    {
+        let class = folder(&[("a.java", java(test))]);
+        let code = Program::compile(class.sources()[0], &SIGNATURES).unwrap();
+        let is_majority = |count, servers| {
+            code.call(Decision::IsMajority as usize, &[count, servers].map(Argument::Number)) == Some(1)
+        };
+        assert_eq!([4, 5].map(|servers| (1..).find(|count| is_majority(*count, servers)).unwrap()), needed);
+    }
 }
 
 #[test]

@@ -3,7 +3,7 @@
 //! function bodies and a source file. The tasks' texts are in `locales/*/write.toml`.
 
 use model::clause::Clause;
-use model::decisions::{Decision, SIGNATURES, find_definitions};
+use model::decisions::{Decision, SIGNATURES, find_definitions, without_integer_ceil};
 use model::lesson::LessonId;
 use model::promise::PromiseId;
 
@@ -69,7 +69,7 @@ impl Task {
     pub fn body_of(&self, text: &str) -> Option<String> {
         let [definition] = &find_definitions(text, &SIGNATURES)[..] else { return None };
         let around = (text[..definition.range.start].trim(), text[definition.body.end..].trim());
-        let (decision, body) = bodies(text).pop()?;
+        let (decision, body) = bodies_of_file(text).pop()?;
         (decision == self.decision && around == ("", "}")).then_some(body)
     }
 
@@ -107,6 +107,11 @@ pub fn bodies(text: &str) -> Vec<(Decision, String)> {
         Some((decision, without_indent(body.trim_matches('\n').trim_end())))
     };
     Decision::ALL.into_iter().filter_map(body).collect()
+}
+
+/// The same for a file that the user opens or pastes, which may be written in another language.
+pub fn bodies_of_file(text: &str) -> Vec<(Decision, String)> {
+    bodies(&without_integer_ceil(text, &SIGNATURES))
 }
 
 /// All tasks in order of difficulty, from changing one operator to the boss level.
