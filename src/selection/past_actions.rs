@@ -7,12 +7,10 @@ use crate::store::Store;
 use crate::widgets::{Icon, frame_memo};
 use player::Action;
 use scene::sandbox::past_actions::listed;
-use scene::selection::focus_target;
 
 #[component]
 pub fn PastActions(store: Store) -> impl IntoView {
-    let servers = frame_memo(store, focus_target::ids);
-    let all = Memo::new(move |_| listed(&store.marks.read().actions, &servers.get(), &store.words()));
+    let all = Memo::new(move |_| listed(&store.marks.read().actions, &store.words()));
     let action = move |(event_number, text): (u64, String)| {
         let is_ahead = frame_memo(store, move |frame| frame.event_count < event_number);
         view! {

@@ -2,7 +2,6 @@
 
 use model::command::Command;
 use model::frame::{Frame, MessageKind, PACKETS_MAX, Role};
-use model::ids::ServerId;
 use model::wire::{FromWorker, ToWorker};
 use player::Action;
 use player::host::incoming::Request;
@@ -211,7 +210,7 @@ fn time_waits_without_pausing_and_the_host_is_still_obeyed() {
 fn your_actions_leave_out_the_opening_survive_a_seek_and_follow_undo() {
     let actions = |screen: &mut Screen| {
         let FromWorker::Marks(track) = screen.driver.receive(ToWorker::Marks) else { panic!("no marks") };
-        listed(&track.actions, &Vec::from_iter(ServerId::all(5)), &WORDS)
+        listed(&track.actions, &WORDS)
     };
     let mut screen = Screen::free_play(1);
     screen
@@ -230,4 +229,14 @@ fn your_actions_leave_out_the_opening_survive_a_seek_and_follow_undo() {
     assert_eq!((actions(&mut screen), screen.frame.links.len()), (all.clone(), 0));
     screen.press(Action::Undo);
     assert_eq!(actions(&mut screen), all[..3]);
+}
+
+#[test]
+fn a_server_that_joins_later_is_no_part_of_an_earlier_split() {
+    let mut screen = Screen::free_play(1);
+    screen.on('E', "Cut off").unwrap();
+    screen.press(Action::Commands(vec![Command::HealAll, Command::AddServer]));
+    assert_eq!(screen.frame.servers.len(), 6);
+    let FromWorker::Marks(track) = screen.driver.receive(ToWorker::Marks) else { panic!("no marks") };
+    assert_eq!(listed(&track.actions, &WORDS)[0].1, "split ABCD | E");
 }

@@ -196,7 +196,7 @@ impl Run {
         EventOutput {
             line,
             marks: narration::marks(event, &before, &self.status),
-            action: narration::past_action(event),
+            action: narration::past_action(&self.sim, event),
             cost: work::cost(&self.sim, event),
         }
     }

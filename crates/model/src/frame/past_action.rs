@@ -13,9 +13,16 @@ pub struct PastAction {
 }
 
 /// What a command has acted on, where the command itself does not say.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ActionObject {
     Server(ServerId),
-    Message { from: Endpoint, to: Endpoint },
-    Request { number: u64 },
+    Message {
+        from: Endpoint,
+        to: Endpoint,
+    },
+    Request {
+        number: u64,
+    },
+    /// The sides of a partition, among the servers of that moment.
+    Sides(Vec<Vec<ServerId>>),
 }

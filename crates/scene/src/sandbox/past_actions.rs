@@ -1,21 +1,20 @@
 //! "Your actions": the user's commands, each in two or three words.
 
-use model::command::{Command, format_sides, partition_sides};
+use model::command::{Command, format_sides};
 use model::frame::{ActionObject, PastAction};
-use model::ids::ServerId;
 use model::wire::Start;
 use model::words::{Words, plain};
 
 use crate::text::labels::{self, args};
 
 /// Each action after the sandbox's opening, with the number of its event. Equal ones in a row are counted.
-pub fn listed(actions: &[PastAction], servers: &[ServerId], words: &Words) -> Vec<(u64, String)> {
+pub fn listed(actions: &[PastAction], words: &Words) -> Vec<(u64, String)> {
     let shared = |opening: Start| {
         actions.iter().zip(&opening.commands).take_while(|(it, own)| it.timed == **own).count()
     };
     let own = &actions[shared(Start::sandbox(0)).max(shared(Start::home(0)))..];
     let named: Vec<(u64, String)> =
-        own.iter().map(|action| (action.event_number, name(action, servers, words))).collect();
+        own.iter().map(|action| (action.event_number, name(action, words))).collect();
     let counted = |equal: &[(u64, String)]| match equal {
         [only] => only.clone(),
         _ => (equal[0].0, format!("{} ×{}", equal[0].1, equal.len())),
@@ -23,15 +22,16 @@ pub fn listed(actions: &[PastAction], servers: &[ServerId], words: &Words) -> Ve
     named.chunk_by(|one, next| one.1 == next.1).map(counted).collect()
 }
 
-fn name(action: &PastAction, servers: &[ServerId], words: &Words) -> String {
+fn name(action: &PastAction, words: &Words) -> String {
     use Command::*;
     let command = &action.timed.command;
-    let object = match action.object {
+    let object = match &action.object {
         Some(ActionObject::Server(id)) => id.to_string(),
         Some(ActionObject::Message { from, to }) => {
-            format!("{} → {}", labels::place(from, words), labels::place(to, words))
+            format!("{} → {}", labels::place(*from, words), labels::place(*to, words))
         }
         Some(ActionObject::Request { number }) => format!("#{number}"),
+        Some(ActionObject::Sides(sides)) => format_sides(sides),
         None => String::new(),
     };
     let (key, object) = match command {
@@ -55,7 +55,6 @@ fn name(action: &PastAction, servers: &[ServerId], words: &Words) -> String {
         Cut { from, to, .. } | Heal { from, to, .. } | Hold { from, to } | Release { from, to } => {
             (command.name(), format!("{from} → {to}"))
         }
-        Partition { groups, .. } => (command.name(), format_sides(&partition_sides(groups, servers))),
         Buy { .. }
         | Sell { .. }
         | Retry { .. }
@@ -66,6 +65,7 @@ fn name(action: &PastAction, servers: &[ServerId], words: &Words) -> String {
         | Drop { .. }
         | Delay { .. }
         | Duplicate { .. }
+        | Partition { .. }
         | HealAll
         | AddServer => (command.name(), object),
         Rule(_) | Network { .. } | Pace { .. } | Option { .. } => ("option", object),
