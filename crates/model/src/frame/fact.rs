@@ -33,8 +33,8 @@ pub enum Fact {
     SendsInTerm { leader: ServerId, term: u64 },
     /// The leader has committed the purchase at `index`, and counts `have` copies on `of` servers: those of the
     /// `holders`. Under a wrong rule, that is not safe, and fewer may be saved on disk. The purchase is `named` if
-    /// the lines before this one are not about it.
-    Commits { leader: ServerId, index: u64, have: u8, of: u8, holders: Vec<ServerId>, is_saved: bool, is_safe: bool, named: Option<(ClientId, (Item, u32))> },
+    /// the lines before this one are not about it. It `is_premature` if the leader has applied it without counting any copies.
+    Commits { leader: ServerId, index: u64, have: u8, of: u8, holders: Vec<ServerId>, is_saved: bool, is_safe: bool, is_premature: bool, named: Option<(ClientId, (Item, u32))> },
     /// The followers hear that this many purchases are committed.
     AnnouncesMark { leader: ServerId, purchases: u64 },
     /// A read in the lesson that asks only whether the account has a sword.

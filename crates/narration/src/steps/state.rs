@@ -4,6 +4,7 @@
 
 use model::frame::{Fact, MessageKind, Obstacle, Reach, Stuck};
 use model::ids::{ClientId, Endpoint, Index, ServerId, Term};
+use model::rules::CommitIndexRule;
 use model::rules::{Bug, PreVote, Rule};
 use raft::{Entry, Node, Reply, Role};
 use simulation::sim::{self, Content, Sim};
@@ -157,6 +158,7 @@ pub(crate) fn sale(sim: &Sim, leader: ServerId, index: Index) -> Option<Fact> {
         holders: node.servers_with(index).iter().collect(),
         is_saved,
         is_safe: is_saved && is_on_majority && sim.rules().are_correct(),
+        is_premature: sim.rules().has(CommitIndexRule::ApplyOnAppend),
         named: None,
     })
 }

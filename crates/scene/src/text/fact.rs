@@ -52,6 +52,8 @@ pub(super) fn text_name(fact: &Fact) -> &'static str {
         Fact::Redirects { leader: None, .. } => "turns-away",
         Fact::Copies { reach: Reach::Enough, .. } => "copies-to-some",
         Fact::Copies { reach: Reach::TooFew, .. } => "cannot-copy",
+        Fact::Commits { is_premature: true, named: Some(_), .. } => "applies-named-early",
+        Fact::Commits { is_premature: true, .. } => "applies-early",
         Fact::Commits { is_saved: false, named: Some(_), .. } => "commits-named-unsaved",
         Fact::Commits { is_safe: true, named: Some(_), .. } => "commits-named-safely",
         Fact::Commits { named: Some(_), .. } => "commits-named",

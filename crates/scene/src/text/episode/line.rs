@@ -39,7 +39,9 @@ fn with_orders(line: &EpisodeLine, episode: &Episode, detail: Detail, words: &Wo
             values.extend(args([("index", plain(trades[0].index)), ("copies", plain(copies))]));
             if detail == Detail::Entries { "overwrites-entry" } else { "overwrites-order" }
         }
-        Fact::Commits { leader, is_saved: true, .. } if has_taken_over(leader, line, episode) => {
+        Fact::Commits { leader, is_saved: true, is_premature: false, .. }
+            if has_taken_over(leader, line, episode) =>
+        {
             "new-leader-commits"
         }
         _ => text_name(&line.fact),
