@@ -48,6 +48,7 @@ struct History {
     truncated: Vec<EntryId>,
     has_leader_truncated: bool,
     last_commit: Time,
+    longest_queue: u32,
 }
 
 impl History {
@@ -63,6 +64,7 @@ impl History {
             truncated: Vec::new(),
             has_leader_truncated: false,
             last_commit: Time::ZERO,
+            longest_queue: 0,
         };
         let mut commands = &plan.commands[..];
         while let Some(event) = history.sim.play(&mut commands, until) {
@@ -91,6 +93,7 @@ impl History {
                 self.appended
                     .extend((first.0..=last.0).filter_map(|index| Some((entry(index - 1), entry(index)?))));
             }
+            Note::Queues { waiting, .. } => self.longest_queue = self.longest_queue.max(waiting),
             Note::Leads { term, .. } => self.leaders.push((term, server)),
             Note::TakesSnapshot { upto, state } | Note::InstallsSnapshot { upto, state } => {
                 self.snapshots.push((upto.index, state))
@@ -238,6 +241,8 @@ fn is_true(headline: &str, found: &Shrunk) -> bool {
             run.sim.lease_left(id).is_some() && run.leaders.iter().any(|(term, _)| *term > node.term())
         }),
 
+        "The queue grew beyond its limit." => run.longest_queue > run.sim.options().queue_limit,
+
         "A confirmed purchase is lost." => {
             run.has_lost(|trade, is_done| is_done && matches!(trade, Trade::Buy(_)))
         }
@@ -322,6 +327,15 @@ fn one_promise_gets_different_verdicts_for_different_harm() {
         (may_buy("customer.money > price && shop.stock > 0"), "An order was wrongly refused."),
     ] {
         assert_eq!(checked_headline(rule, 1).as_deref(), Some(expected));
+    }
+}
+
+#[test]
+fn code_that_ignores_the_limit_of_the_queue_fails() {
+    for condition in ["true", "queue.waiting <= queue.limit", "queue.waiting < 100"] {
+        let code = format!(r#"fn on_request(queue) {{ if {condition} {{ "wait" }} else {{ "busy" }} }}"#);
+        let headline = checked_headline(Rule::written(&code), 1);
+        assert_eq!(headline.as_deref(), Some("The queue grew beyond its limit."), "{condition}");
     }
 }
 

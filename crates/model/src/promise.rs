@@ -48,6 +48,8 @@ pub enum PromiseId {
     /// No customer waits much longer than under the right rules. Checked only in hunts, because it needs
     /// a second run for comparison.
     WaitsLonger,
+    /// The leader accepts no request while its queue is full. Only user code can break this.
+    QueueIsBounded,
 }
 
 /// Why a promise has no verdict at the moment. Its text key has the form `not-checked.too-slow`.
@@ -96,6 +98,7 @@ impl PromiseId {
             | PromiseId::LatestIsLatest
             | PromiseId::ServersKeepCommitted
             | PromiseId::LeaseIsExclusive
+            | PromiseId::QueueIsBounded
             | PromiseId::OneVotePerTerm
             | PromiseId::CommitIndexNeverFalls
             | PromiseId::OldLeadersAreRefused
@@ -121,6 +124,7 @@ impl PromiseId {
             | PromiseId::SameOrder
             | PromiseId::ServersKeepCommitted
             | PromiseId::LeaseIsExclusive
+            | PromiseId::QueueIsBounded
             | PromiseId::OneVotePerTerm
             | PromiseId::CommitIndexNeverFalls
             | PromiseId::OldLeadersAreRefused

@@ -398,5 +398,6 @@ pub(crate) fn verdicts(sim: &Sim, promises: &Promises) -> Vec<Promise> {
             not_checked: promises.not_checked(sim, name),
         }
     };
-    promises.verdicts().into_iter().map(promise).collect()
+    let can_break = |name| name != PromiseId::QueueIsBounded || sim.rules().written.is_some();
+    promises.verdicts().into_iter().filter(|(name, _)| can_break(*name)).map(promise).collect()
 }

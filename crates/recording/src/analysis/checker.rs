@@ -566,6 +566,7 @@ impl Checker {
             | PromiseId::ServesAgain
             | PromiseId::ServersKeepCommitted
             | PromiseId::LeaseIsExclusive
+            | PromiseId::QueueIsBounded
             | PromiseId::CommitIndexNeverFalls
             | PromiseId::WaitsLonger => !self.commits.is_empty(),
         };

@@ -181,6 +181,7 @@ fn prevented(promise: PromiseId) -> &'static str {
         SameAccounts => "comparison.same-accounts",
         LatestIsLatest | LeaseIsExclusive => "comparison.nothing-stale",
         ServesAgain => "comparison.stays-open",
+        QueueIsBounded => "comparison.queue-bounded",
         WaitsLonger => "comparison.faster",
     }
 }

@@ -147,6 +147,7 @@ impl Concept {
             PromiseId::ServesAgain => Concept::Availability,
             PromiseId::ServersKeepCommitted => Concept::LogReplication,
             PromiseId::LeaseIsExclusive => Concept::Lease,
+            PromiseId::QueueIsBounded => Concept::UpdateQueue,
             PromiseId::OneVotePerTerm => Concept::Vote,
             PromiseId::CommitIndexNeverFalls => Concept::HighWaterMark,
             PromiseId::OldLeadersAreRefused => Concept::Term,

@@ -19,6 +19,10 @@ pub const FIGURE_3: [PromiseId; 5] = [
     PromiseId::SameOrder,
 ];
 
+/// The other safety promises that only the servers notice.
+const OF_SERVERS: [PromiseId; 3] =
+    [PromiseId::ServersKeepCommitted, PromiseId::LeaseIsExclusive, PromiseId::QueueIsBounded];
+
 /// Classifies a promise as a safety, liveness or latency property.
 pub const fn kind(promise: PromiseId) -> Concept {
     match promise.kind() {
@@ -71,9 +75,7 @@ pub fn abandoned(runs: u32, words: &Words) -> Option<String> {
 pub fn group_key(promise: PromiseId) -> String {
     match kind(promise) {
         _ if FIGURE_3.contains(&promise) => "invariants.figure-3".to_string(),
-        _ if matches!(promise, PromiseId::ServersKeepCommitted | PromiseId::LeaseIsExclusive) => {
-            "invariants.of-servers".to_string()
-        }
+        _ if OF_SERVERS.contains(&promise) => "invariants.of-servers".to_string(),
         Concept::Safety => "invariants.for-customers".to_string(),
         other => other.key(),
     }

@@ -21,6 +21,7 @@ mod lease_is_exclusive;
 mod logs_match;
 mod money_and_goods;
 mod one_leader_per_term;
+mod queue_is_bounded;
 mod same_accounts;
 mod same_order;
 mod servers_keep_committed;
@@ -44,6 +45,7 @@ use lease_is_exclusive::LeaseIsExclusive;
 use logs_match::LogsMatch;
 use money_and_goods::MoneyAndGoods;
 use one_leader_per_term::OneLeaderPerTerm;
+use queue_is_bounded::QueueIsBounded;
 use same_accounts::SameAccounts;
 use same_order::SameOrder;
 use servers_keep_committed::ServersKeepCommitted;
@@ -182,6 +184,7 @@ promises! {
     serves_again: ServesAgain,
     servers_keep_committed: ServersKeepCommitted,
     lease_is_exclusive: LeaseIsExclusive,
+    queue_is_bounded: QueueIsBounded,
 }
 
 impl Promises {
