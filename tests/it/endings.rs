@@ -1,28 +1,33 @@
-//! Crashes each server at each stop of a lesson, follows the main button from there, and checks the words and the
-//! buttons against the run.
+//! Chooses each item of each server's menu at each stop of a lesson, follows the main button from there, and checks the
+//! words and the buttons against the run.
 
 use driver::Driver;
 use lessons::Lesson;
 use model::command::Command;
-use model::frame::{Answer, Fact, Frame, MainButton};
-use model::ids::ServerId;
+use model::frame::{Answer, Entry, Fact, Frame, MainButton, Role, Server};
+use model::ids::{Endpoint, ServerId};
 use model::lesson::LessonId;
 use model::words::Words;
 use player::Action;
 use scene::lesson_prompt::prompt;
-use scene::selection::focus_target;
+use scene::selection::{Selection, focus_target};
 use search::{Rng, parallel_for_each};
-use tests::{World, sample_size, words};
+use tests::{CHEOLSU, World, sample_size, words};
 
-use crate::support::hands::id;
+use crate::support::hands::{id, offered};
 use crate::support::screen::Screen;
 
 /// No chapter has more stops.
 const STOPS_MAX: usize = 10;
 
+/// The label and the commands of each possible item in a server's menu.
+fn menu(frame: &Frame, server: ServerId) -> Vec<(String, Vec<Command>)> {
+    offered(frame, Selection::Server(server))
+}
+
 /// The frame at each further stop of the chapter.
-fn stops_after_crash(mut screen: Screen, server: ServerId) -> Vec<Frame> {
-    screen.press(Action::Commands(vec![Command::Crash { server }]));
+fn stops_after(mut screen: Screen, commands: Vec<Command>) -> Vec<Frame> {
+    screen.press(Action::Commands(commands));
     screen.press(Action::Pause);
     let mut stops = vec![screen.frame.clone()];
     while let Some(press @ (Action::MakeMove(_) | Action::Play | Action::Step)) = screen.main_press()
@@ -31,9 +36,6 @@ fn stops_after_crash(mut screen: Screen, server: ServerId) -> Vec<Frame> {
         screen.press(if press == Action::Step { Action::Play } else { press });
         screen.press(Action::SkipToStop);
         stops.push(screen.frame.clone());
-        if screen.frame.game.as_ref().is_some_and(|game| game.main_button.is_none()) {
-            break;
-        }
     }
     stops
 }
@@ -46,11 +48,21 @@ fn told(frame: &Frame, words: &Words) -> String {
 fn claims(frame: &Frame) -> Vec<(String, bool)> {
     let facts = || frame.episode.iter().flat_map(|episode| &episode.lines).map(|line| &line.fact);
     let down = frame.server_ids().filter(|id| frame.is_down(*id)).count();
+    // A server that has just restarted has not heard of the new term yet.
+    let restarts = frame
+        .servers
+        .iter()
+        .filter(|it| {
+            [id('A'), id('B')].contains(&it.id)
+                && it.role != Role::Down
+                && it.term < frame.leader().map_or(0, |leader| leader.term)
+        })
+        .count();
     let refusers: usize = facts()
         .map(|fact| if let Fact::RefusesOldTerm { servers, .. } = fact { servers.len() } else { 0 })
         .sum();
     let mut claims = vec![
-        ("survived two crashes".to_string(), down >= 2),
+        ("survived two crashes".to_string(), down + restarts >= 2),
         ("told everyone".to_string(), down == 0),
         ("in its reply cache".to_string(), facts().any(|fact| matches!(fact, Fact::FindsInCache { .. }))),
         (" is the new leader".to_string(), frame.leader().is_some()),
@@ -105,28 +117,90 @@ fn claims(frame: &Frame) -> Vec<(String, bool)> {
     claims
 }
 
+/// The phrases of endings about logs, accounts and links.
+fn claims_about_logs(frame: &Frame) -> Vec<(String, bool)> {
+    let [a, b] = ['A', 'B'].map(id);
+    let order = |server: &Server, number| -> Option<Entry> {
+        server.log.iter().find(|entry| (entry.client, entry.number) == (Some(CHEOLSU), Some(number))).cloned()
+    };
+    let at_leader = |number| order(frame.leader()?, number);
+    let is_only_on_rack = frame.servers.iter().all(|it| [a, b].contains(&it.id) || order(it, 3).is_none());
+    let hears = |one: ServerId, other: ServerId| {
+        let ends = (Endpoint::Server(one), Endpoint::Server(other));
+        !frame.is_down(other) && !frame.links.iter().any(|link| link.cut && (link.from, link.to) == ends)
+    };
+    let voters = || frame.servers.iter().filter(|server| server.has_vote);
+    let reach = |server: ServerId| voters().filter(|other| hears(server, other.id)).count();
+    let widest_reach = voters().filter(|it| it.role != Role::Down).map(|it| reach(it.id)).max().unwrap_or(0);
+    let majority = voters().count() / 2 + 1;
+    let copies: Vec<_> = frame.accounts.iter().filter(|copy| copy.owner == "Cheolsu").collect();
+    let orders = frame.client(CHEOLSU).map_or(0, |client| client.requests.len());
+    let follows_b = frame.server(a).is_some_and(|server| server.leader == Some(b));
+    let has_applied_mark = |server: &Server| {
+        server.applied
+            >= server.log.iter().filter(|it| it.number.is_some()).take(4).last().map_or(0, |it| it.index)
+    };
+
+    let claims = [
+        ("Only A and B had it", is_only_on_rack),
+        ("only A and B had stored it", is_only_on_rack),
+        ("a sword that was never committed", is_only_on_rack),
+        ("Each follower applies", frame.servers.iter().all(has_applied_mark)),
+        ("Only B can sell", frame.leader().is_some_and(|it| it.id == b) && reach(b) >= majority),
+        ("A follows B", follows_b),
+        ("disagree about the balance", copies.windows(2).any(|pair| pair[0].money != pair[1].money)),
+        ("Now the servers disagree", copies.windows(2).any(|pair| pair[0].items != pair[1].items)),
+        ("The purchase survived two", at_leader(1).is_some()),
+        ("The purchase survived, but", at_leader(1).is_some()),
+        ("has never heard of it", at_leader(1).is_none()),
+        ("The purchase survived.", at_leader(2).is_some_and(|entry| entry.term == 1)),
+        ("A confirmed purchase was overwritten", at_leader(2).is_none()),
+        ("Cheolsu retried and got his sword", at_leader(2).is_some_and(|entry| entry.term > 1)),
+        ("can even survive a crash", widest_reach > majority),
+        ("The shop is open, but", widest_reach == majority),
+        ("The shop managed", frame.clients.iter().all(|client| client.requests.len() == 1)),
+        ("paid twice for one order", orders == 1),
+        ("paid only once", orders == 1),
+        ("Both orders", orders == 2),
+        ("is ₩10,000 in debt", frame.client(CHEOLSU).is_some_and(|it| it.account.money == -10_000)),
+        (
+            "The purchase is on 3 of 5",
+            frame.servers.iter().filter(|it| order(it, 2).is_some_and(|entry| entry.term == 1)).count() >= 3,
+        ),
+    ];
+    claims.map(|(claim, is_true)| (claim.to_string(), is_true)).into()
+}
+
 fn check(frame: &Frame, words: &Words, case: &str) {
     let game = frame.game.as_ref().expect("a game");
     let labels = game.moves.iter().filter_map(|name| words.get(&game.text_key(&format!("move-{name}"))));
     let mut shown: Vec<String> = labels.map(str::to_string).collect();
     shown.push(told(frame, words));
-    for (claim, is_true) in claims(frame) {
+    for (claim, is_true) in claims(frame).into_iter().chain(claims_about_logs(frame)) {
         assert!(is_true || !shown.iter().any(|text| text.contains(&claim)), "{case}: “{claim}” in {shown:?}");
     }
 }
 
 #[test]
-fn no_crash_makes_a_prompt_an_ending_or_a_button_false() {
-    let few = [LessonId::LeaderAndFollowers, LessonId::GenerationClock, LessonId::MajorityQuorum];
+fn no_item_of_a_menu_makes_a_prompt_an_ending_or_a_button_false() {
+    let few = [LessonId::LeaderAndFollowers, LessonId::GenerationClock, LessonId::HighWaterMark];
     let lessons = sample_size(&few[..], LessonId::ALL);
     let words = words("en");
     parallel_for_each(0..lessons.len() as u32, |nth| {
         let lesson = lessons[nth as usize];
         for (stop, screen) in (0..).map_while(|stop| Screen::at_stop(lesson, stop)).enumerate() {
             for server in focus_target::ids(&screen.frame) {
-                let again = Screen::at_stop(lesson, stop).expect("the same stop");
-                for frame in stops_after_crash(again, server) {
-                    check(&frame, &words, &format!("{lesson}, {server} crashed at stop {stop}"));
+                for (item, commands) in menu(&screen.frame, server) {
+                    let case = format!("{lesson}, “{item}” on {server} at stop {stop}");
+                    let stops = stops_after(Screen::at_stop(lesson, stop).expect("the same stop"), commands);
+                    stops.iter().for_each(|frame| check(frame, &words, &case));
+                    let has_button = |frame: &Frame| {
+                        frame.game.as_ref().is_some_and(|it| it.main_button.is_some() || !it.moves.is_empty())
+                    };
+                    assert!(
+                        stops.len() < STOPS_MAX || stops[1..].iter().any(has_button),
+                        "{case} leaves the lesson without an answer"
+                    );
                 }
             }
         }
@@ -136,7 +210,10 @@ fn no_crash_makes_a_prompt_an_ending_or_a_button_false() {
 #[test]
 fn an_ending_names_the_servers_of_the_run_or_offers_another_try() {
     let after_crash = |lesson: LessonId, server: &str| {
-        let stops = stops_after_crash(Screen::at(lesson.name()), server.parse().expect("a server"));
+        let stops = stops_after(
+            Screen::at(lesson.name()),
+            vec![Command::Crash { server: server.parse().expect("a server") }],
+        );
         stops.last().expect("a stop").clone()
     };
     let words = words("en");

@@ -9,8 +9,8 @@ use model::promise::PromiseId;
 use model::rules::{Commit, Rule, Rules};
 use model::shop::Item;
 use model::time::Span;
-use raft::Payload;
 use raft::shop::Trade;
+use raft::{Entry, Payload};
 use simulation::sim::{Options, Sim};
 
 use super::game::{breaks, good_ending};
@@ -109,8 +109,24 @@ pub(crate) const LESSON: Lesson = Lesson {
 };
 
 /// Without A and B, E can win the election.
-const CUES: &[Cue] =
-    &[Cue::press("crash-a", |_| true), Cue::press("crash-b", |_| true), Cue::press("wake-e", |_| true)];
+const CUES: &[Cue] = &[
+    Cue::press("crash-a", is_at_stake),
+    Cue::press("crash-b", is_at_stake),
+    Cue::press("wake-e", is_at_stake),
+];
+
+/// Whether three servers, running or not, still have the purchase of term 1, as the prompts say. A slide's steps
+/// depend on its cues, so there they are always due.
+fn is_at_stake(now: &Situation) -> bool {
+    let is_purchase = |entry: &Entry| {
+        entry.id.term.0 == 1 && matches!(entry.payload, Payload::Request { trade: Trade::Buy(_), .. })
+    };
+    let holders = now
+        .sim
+        .servers()
+        .filter(|(_, server)| server.disk.stored().records.iter().any(|record| is_purchase(&record.entry)));
+    !now.may_end_early || holders.count() >= 3
+}
 
 const fn decision(
     name: &'static str,

@@ -5,19 +5,35 @@
 //!
 //! If a text would be false, or the next move lacks a server that it needs, the game is *off course*: its words are
 //! neutral, and the main button offers another try. A game that only lacks a majority says so, and goes on after a
-//! restart. `tests/it/endings.rs` crashes each server at each stop.
+//! restart. A game that can no longer reach any ending is off course too. `tests/it/endings.rs` chooses each item of each
+//! server's menu at each stop.
 
-use model::command::Command;
-use model::frame::{self, EpisodeLine, Fact};
+use model::command::{Command, Timed};
+use model::frame::{self, EpisodeLine, Fact, OrderVerdict};
 use model::ids::{RequestNumber, ServerId};
 use model::lesson::LessonId;
 use model::promise::PromiseId;
 use model::shop::Item;
 use raft::shop::Outcome;
-use simulation::sim::Answer;
+use simulation::sim::{Answer, Request};
 
+use super::cluster_state::{
+    are_running_members_connected, can_commit, do_accounts_differ, down, follows, holders, order_at_leader,
+};
 use super::helpers::{A, B, CHEOLSU};
 use super::{Situation, high_water_mark};
+
+/// No game waits this long for its next move or its ending while the cluster has a leader.
+const STALL_MS: u64 = 6_000;
+
+/// Several votes may split before there is one.
+const STALL_WITHOUT_LEADER_MS: u64 = 30_000;
+
+/// The numbers of the orders of Cheolsu that the lessons are about. Before his sword, he buys two shields in the lesson on
+/// the high-water mark, and tries to sell one item in the boss level.
+const FIRST_ORDER: RequestNumber = RequestNumber(1);
+const BOSS_ORDER: RequestNumber = RequestNumber(2);
+const MARK_ORDER: RequestNumber = RequestNumber(3);
 
 /// The servers for each placeholder of the texts.
 pub type Names = Vec<(&'static str, Vec<ServerId>)>;
@@ -25,12 +41,27 @@ pub type Names = Vec<(&'static str, Vec<ServerId>)>;
 /// `None` if the ending's texts are not true of this run.
 pub fn check(lesson: LessonId, ending: &str, now: &Situation, lines: &[EpisodeLine]) -> Option<Names> {
     match (lesson, ending) {
+        _ if !is_true(lesson, ending, now, lines) => None,
         (LessonId::LeaderAndFollowers, _) => deciders(ending, lines),
-        (LessonId::GenerationClock, "two-truths") if is_true(lesson, ending, now, lines) => misled(lines),
+        (LessonId::GenerationClock, "two-truths") => misled(lines),
         (LessonId::MajorityQuorum, "too-early") => lost_copies(now),
         (LessonId::MajorityQuorum, "forever") => missing_copy(now),
-        _ => is_true(lesson, ending, now, lines).then(Names::new),
+        _ => Some(Names::new()),
     }
+}
+
+/// Whether a game without an ending and without a move will not get either.
+pub fn is_stalled(lesson: LessonId, now: &Situation) -> bool {
+    if !now.later.is_empty() {
+        return false;
+    }
+    // Its question is about both orders, and every move sends both.
+    if lesson == LessonId::LeaderAndFollowers && ![0, 2].contains(&now.requests(CHEOLSU).len()) {
+        return true;
+    }
+    let waits = now.sim.clients().iter().any(|client| now.answers(client.id).is_none());
+    let patience = if now.sim.leader().is_some() { STALL_MS } else { STALL_WITHOUT_LEADER_MS };
+    !waits && now.idle_for(patience)
 }
 
 /// Names the texts that say more about this run than the ending's general ones.
@@ -80,35 +111,59 @@ fn is_true(lesson: LessonId, ending: &str, now: &Situation, lines: &[EpisodeLine
                 && now.sim.machines().is_some_and(|all| web_servers().any(|id| all.is_up(id)))
         }
         (WriteAheadLog, _) => now.requests(CHEOLSU).len() == 1,
+        (LeaderAndFollowers, "two-sold") => do_accounts_differ(now),
         // A has led term 1, and the split vote was that of term 2.
-        (Heartbeat, "second-round") => now.sim.leaders().any(|(_, leader)| leader.term().0 > 2),
+        (Heartbeat, "second-round") => {
+            now.sim.leaders().any(|(_, leader)| leader.term().0 > 2) && !has_helped_one_candidate(now)
+        }
         (GenerationClock, _) if has_crashed(A) || has_crashed(B) => false,
-        (GenerationClock, "two-truths") => now.did(|command| *command == Command::HealAll),
-        (GenerationClock, "stepped-down") => now.leads(B),
-        (MajorityQuorum, _) => has_rack_failed,
-        (HighWaterMark, "told") => down(now).is_empty(),
-        (HighWaterMark, "shown") => has_crashed(A),
+        (GenerationClock, "two-truths") => {
+            now.did(|command| *command == Command::HealAll) && do_accounts_differ(now)
+        }
+        (GenerationClock, "lucky") => has_ordered_before_healing(now),
+        (GenerationClock, "stepped-down") => can_commit(now, B) && follows(now, A, B),
+        (MajorityQuorum, _) if now.requests(CHEOLSU).len() != 1 => false,
+        (MajorityQuorum, "lucky" | "safe") => has_rack_failed && order_at_leader(now, FIRST_ORDER).is_some(),
+        (HighWaterMark, "told") => high_water_mark::has_told_everybody(now),
+        (HighWaterMark, "shown") => has_crashed(A) && has_b_shown_sword(lines) && is_sword_only_on_rack(now),
+        (HighWaterMark, "too-far" | "impatient") => has_rack_failed && is_sword_only_on_rack(now),
         (HighWaterMark, _) => has_rack_failed,
         (UpdateQueue, "too-slow" | "one-line") => {
             let in_turn = [Outcome::Done, Outcome::NotEnoughMoney].map(|it| Some(Answer::Outcome(it)));
             now.answers(CHEOLSU).is_some_and(|answers| answers == in_turn)
         }
-        // Otherwise the figures measure an election.
-        (UpdateQueue, "one-by-one" | "batched") => now.leads(A) && !has_crashed(A),
+        // Otherwise the figures measure an election, or other orders.
+        (UpdateQueue, "one-by-one" | "batched") => {
+            let is_served = |requests: &[Request]| matches!(requests, [only] if is_done(only));
+            now.leads(A) && !has_crashed(A) && now.sim.clients().iter().all(|it| is_served(&it.requests))
+        }
+        (UpdateQueue, "queue-lost") => now.sim.clients().iter().all(|client| client.requests.len() == 1),
+        (IdempotentReceiver, _) if now.requests(CHEOLSU).len() != 1 => false,
         (IdempotentReceiver, "remembered") => cache_hit == Some(A),
         (IdempotentReceiver, "receipt") => cache_hit.is_some(),
         (IdempotentReceiver, "twice") => now.is_broken(PromiseId::AtMostOnce),
         (Boss, "still") => {
-            !lines.iter().any(|line| matches!(&line.fact, Fact::Deletes { trades, .. } if !trades.is_empty()))
+            let has_deleted =
+                |line: &EpisodeLine| matches!(&line.fact, Fact::Deletes { trades, .. } if !trades.is_empty());
+            is_boss_purchase_kept(now) && !lines.iter().any(has_deleted)
         }
+        (Boss, "overwritten") => order_at_leader(now, BOSS_ORDER).is_none(),
+        (Boss, "nobody-lied") => !is_boss_purchase_kept(now) && order_at_leader(now, BOSS_ORDER).is_some(),
         (NewMachines, "closed") => down(now).into_iter().all(|server| is_scrapped(now, server)),
+        (NewMachines, _) => are_running_members_connected(now),
+        (StaleReads, "stale" | "slow-clock") => is_explained(now) == Some(false),
+        (StaleReads, "overlap") => is_explained(now) == Some(true),
         (StaleReads, "lucky") => {
             !now.did(|command| matches!(command, Command::ViewStock { server: Some(A), .. }))
         }
-        (StaleReads, "confirmed" | "expired") => !has_crashed(A),
+        (StaleReads, "confirmed") => !has_crashed(A) && is_explained(now) == Some(true),
+        // Once A hears of the new leader, it steps down whatever its lease says.
+        (StaleReads, "expired") => {
+            !has_crashed(A) && !has_healed_before_read(now) && !now.is_broken(PromiseId::LeaseIsExclusive)
+        }
         // The condition of any other ending is all that its texts say.
         (SingleServer | StatelessWebServers | LeaderAndFollowers | Heartbeat | GenerationClock, _)
-        | (UpdateQueue | IdempotentReceiver | Boss | NewMachines | StaleReads, _)
+        | (MajorityQuorum | UpdateQueue | IdempotentReceiver | Boss | StaleReads, _)
         | (Cloudflare2020 | GitHub2018 | Zeebe5356 | KafkaKip101 | Etcd35, _)
         | (MongoDbW1 | RobustIrc2022 | NuRaft185 | Raft2015, _) => true,
     }
@@ -137,7 +192,7 @@ fn deciders(ending: &str, lines: &[EpisodeLine]) -> Option<Names> {
 
 /// The servers that had the purchase, if all of them are down.
 fn lost_copies(now: &Situation) -> Option<Names> {
-    let mut holders = holders(now);
+    let mut holders = holders(now, FIRST_ORDER);
     // Before any disk has the purchase, it is in the leader's memory.
     if holders.is_empty() {
         holders.push(A);
@@ -149,22 +204,49 @@ fn lost_copies(now: &Situation) -> Option<Names> {
 /// The follower that is down, if only its copy was missing.
 fn missing_copy(now: &Situation) -> Option<Names> {
     let [missing] = down(now)[..] else { return None };
-    let holders = holders(now);
+    let holders = holders(now, FIRST_ORDER);
     let is_true = missing != A && now.sim.nodes().all(|(id, _)| holders.contains(&id));
     is_true.then(|| vec![("down", vec![missing])])
 }
 
-/// The servers that have Cheolsu's first order on disk, running or not.
-fn holders(now: &Situation) -> Vec<ServerId> {
-    let order = Some((CHEOLSU, RequestNumber(1)));
-    let holders = now.sim.servers().filter(|(_, server)| {
-        server.disk.stored().records.iter().any(|record| record.entry.payload.request() == order)
-    });
-    holders.map(|(id, _)| id).collect()
+fn is_sword_only_on_rack(now: &Situation) -> bool {
+    holders(now, MARK_ORDER).iter().all(|server| [A, B].contains(server))
 }
 
-fn down(now: &Situation) -> Vec<ServerId> {
-    now.sim.members().iter().filter(|server| !now.is_up(*server)).collect()
+fn has_b_shown_sword(lines: &[EpisodeLine]) -> bool {
+    lines.iter().any(|line| matches!(line.fact, Fact::ShowsSword { server: B, has_sword: true, .. }))
+}
+
+/// Whether the leader has the entry that A appended in term 1.
+fn is_boss_purchase_kept(now: &Situation) -> bool {
+    order_at_leader(now, BOSS_ORDER).is_some_and(|entry| entry.id.term.0 == 1)
+}
+
+/// Whether some sequence of events explains the two replies of the timeline. `None` if it has no purchase.
+fn is_explained(now: &Situation) -> Option<bool> {
+    Some(now.ledger.last_operations(now.sim)?.orders?.contains(&OrderVerdict::Fits))
+}
+
+fn is_done(request: &Request) -> bool {
+    request.answer == Some(Answer::Outcome(Outcome::Done))
+}
+
+/// Whether the newest forced timeout came alone, and so gave its server a head start.
+fn has_helped_one_candidate(now: &Situation) -> bool {
+    let mut forced = now.done.iter().rev().filter(|timed| matches!(timed.command, Command::TimeOut { .. }));
+    forced.next().map(|timed| timed.at) != forced.next().map(|timed| timed.at)
+}
+
+fn has_ordered_before_healing(now: &Situation) -> bool {
+    before_healing(now).any(|command| matches!(command, Command::Buy { count: Some(2), .. }))
+}
+
+fn has_healed_before_read(now: &Situation) -> bool {
+    !before_healing(now).any(|command| matches!(command, Command::ViewStock { .. }))
+}
+
+fn before_healing<'a>(now: &Situation<'a>) -> impl Iterator<Item = &'a Command> + use<'a> {
+    now.done.iter().map(|Timed { command, .. }| command).take_while(|command| **command != Command::HealAll)
 }
 
 fn is_scrapped(now: &Situation, server: ServerId) -> bool {

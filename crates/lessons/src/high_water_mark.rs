@@ -10,10 +10,12 @@ use model::rules::{CommitIndexRule, Quorum, Rule, Rules};
 use model::shop::Item;
 use model::sorted::{SortedMap, SortedSet};
 use model::time::Span;
+use raft::Node;
 use raft::Note;
 use raft::shop::Outcome;
 use simulation::sim::{Answer, Detail, Options, Sim, TraceEvent};
 
+use super::cluster_state::can_talk;
 use super::game::{bad_ending, breaks, good_ending};
 use super::goal::task;
 use super::helpers::{A, B, C, CHEOLSU, D, E, YEONGHUI, buy, client_got_reply, heartbeat_fired, rack_fails};
@@ -191,6 +193,15 @@ fn only_a_knows(now: &Situation) -> bool {
     };
     let has_healed = now.did(|command| *command == Command::HealAll) && !has_declared(now);
     now.may_end_early && has_healed && a.commit_index() == fourth && b.commit_index() < fourth
+}
+
+/// Whether each follower hears A, and has applied what it has of the four purchases that A has announced.
+pub(super) fn has_told_everybody(now: &Situation) -> bool {
+    let Some(fourth) = sale(now.sim, A, 4).filter(|_| now.leads(A)) else { return false };
+    [B, C, D, E].into_iter().all(|server| {
+        let has_applied = |node: &Node| node.last_applied() >= fourth.min(node.log().last().index);
+        can_talk(now, A, server) && now.sim.node(server).is_some_and(has_applied)
+    })
 }
 
 /// Whether Cheolsu's sword has yet to reach a majority.

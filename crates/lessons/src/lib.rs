@@ -10,6 +10,7 @@ mod boss;
 mod busy_shop;
 mod chapter;
 pub mod claims;
+mod cluster_state;
 mod crash_challenge;
 mod first_release;
 mod game;

@@ -132,7 +132,10 @@ fn has_ordered(now: &Situation) -> bool {
 /// write is the payment or, with a log, the whole entry.
 fn is_first_write_durable(now: &Situation) -> bool {
     let options = now.sim.options();
-    let durable = Time::from_ms(ORDER_MS) + options.latency + options.sync;
+    let Some(order) = now.done.iter().find(|timed| matches!(timed.command, Command::Buy { .. })) else {
+        return false;
+    };
+    let durable = order.at + options.latency + options.sync;
     !has_crashed(now) && (durable..durable + options.sync_report).contains(&now.sim.now())
 }
 

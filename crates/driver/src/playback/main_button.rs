@@ -1,6 +1,6 @@
 //! Determines what a lesson's main button does now, from the game's chapters and the state of the run.
 
-use lessons::{Chapter, Cue, Game, Lesson, Offer};
+use lessons::{Chapter, Cue, Game, Lesson, Offer, claims};
 use model::frame::MainButton;
 use model::wire::{Part, Start};
 
@@ -59,7 +59,16 @@ impl Driver {
         if self.ending().is_some() {
             return self.names_of_ending().is_none();
         }
-        self.lacks_its_servers() && !self.waits_for_majority()
+        (self.lacks_its_servers() || self.is_stalled()) && !self.waits_for_majority()
+    }
+
+    /// Whether the game has nothing left to offer or to wait for. An incident takes no commands.
+    fn is_stalled(&self) -> bool {
+        let (Some(game), Some(lesson)) = (self.game(), self.start.lesson) else { return false };
+        let now = self.situation();
+        let has_offer =
+            self.planned_button().is_some() || self.offered_moves().any(|one| (one.has_its_servers)(&now));
+        !game.moves.is_empty() && !has_offer && claims::is_stalled(lesson, &now)
     }
 
     /// Whether nothing can happen until the user restarts a server. A move that is due may well do that.
