@@ -8,7 +8,12 @@ use model::lesson::LessonId;
 use model::shop::Item;
 use model::time::Span;
 use model::wire::{Start, ToWorker};
+use player::Action;
+use search::Rng;
 use tests::{CHEOLSU, World, rule};
+
+use crate::support::home_presses::Button::{Back, Buy, Crash, Retry};
+use crate::support::screen::Screen;
 
 /// Returns the money and the number of swords that Cheolsu's client shows.
 fn account(world: &World) -> (i64, i64) {
@@ -80,5 +85,26 @@ fn a_customer_joins_when_an_action_names_them() {
         assert_eq!(shared.hash(), world.hash());
         let before = ToWorker::Seek { at: now - Span::from_ms(1) };
         assert_eq!(world.ask(before.clone()).frame.servers, without.ask(before).frame.servers);
+    }
+}
+
+/// The leader crashes while its reply is on its way, so Cheolsu has the sword before any running server has applied it.
+#[test]
+fn no_line_gives_cheolsu_an_order_that_he_has_already() {
+    for seed in 0..20 {
+        let mut rng = Rng::new(seed, 1);
+        let mut screen = Screen::at("home");
+        screen.frame_ms = 100.0;
+        screen.press(Action::Autoplay);
+        for (button, least_ticks) in [(Retry, 0), (Crash, 15), (Buy, 250), (Crash, 5), (Back, 5), (Crash, 5)]
+        {
+            (0..least_ticks + rng.below(20)).for_each(|_| _ = screen.tick());
+            screen.press(button.action());
+        }
+        (0..300).for_each(|_| _ = screen.tick());
+
+        let lines = &screen.frame.episode.as_ref().expect("an episode").lines;
+        assert!(lines.iter().any(|line| line.is_about(CHEOLSU, 2)), "seed {seed}");
+        assert!(!lines.iter().any(|line| line.is_about(CHEOLSU, 1)), "seed {seed}");
     }
 }

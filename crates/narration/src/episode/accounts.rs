@@ -45,10 +45,17 @@ impl Accounts {
                 continue;
             }
 
-            now.sales = applied_sales(sim, ledger, client);
-            let before = std::mem::replace(shown, now.clone());
-            now.sales.retain(|number| before.sales.binary_search(number).is_err());
-            return Some(Totals { money: now.money - before.money, items: now.items - before.items, ..now });
+            let items = now.items - shown.items;
+            let is_new = |number: &u64| shown.sales.binary_search(number).is_err();
+            now.sales = known_sales(sim, ledger, client);
+            // While no server can be asked, a reply adds only its own order to the account.
+            if now.sales.iter().filter(|number| is_new(number)).count() as i64 > items.max(1) {
+                now.sales.retain(|number| !is_new(number) || is_confirmed(ledger, client, *number));
+            }
+            let sales = now.sales.iter().copied().filter(is_new).collect();
+            let difference = Totals { client, money: now.money - shown.money, items, sales };
+            *shown = now;
+            return Some(difference);
         }
         None
     }
@@ -145,10 +152,17 @@ fn confirmed_trade(event: &TraceEvent, customer: ClientId) -> Option<(RequestNum
     })
 }
 
-/// The account comes from a running server. After a crash, that may not have applied the newest sale yet.
-fn applied_sales(sim: &Sim, ledger: &Ledger, client: ClientId) -> Vec<u64> {
+/// The sales that a running server has applied, or that a reply has confirmed. After a crash, no server may have applied
+/// the newest sale yet.
+fn known_sales(sim: &Sim, ledger: &Ledger, client: ClientId) -> Vec<u64> {
     let applied = sim.nodes().map(|(_, node)| node.last_applied()).max();
-    let is_applied =
-        |number| sale(ledger, (client, number)).is_some_and(|entry| Some(entry.index) <= applied);
-    requests(sim, client).iter().filter(|it| is_applied(it.number)).map(|it| it.number.0).collect()
+    let is_known = |number: &u64| {
+        let sale = sale(ledger, (client, RequestNumber(*number)));
+        sale.is_some_and(|entry| Some(entry.index) <= applied || is_confirmed(ledger, client, *number))
+    };
+    requests(sim, client).iter().map(|request| request.number.0).filter(is_known).collect()
+}
+
+fn is_confirmed(ledger: &Ledger, client: ClientId, number: u64) -> bool {
+    ledger.order((client, RequestNumber(number))).is_some_and(|order| order.is_acknowledged)
 }
