@@ -69,8 +69,11 @@
       if (!['winners', 'safe', 'occur'].includes(query.get(name) ?? '')) query.delete(name);
     }
     const draft = query.has('logs') || query.has('seed') ? null : readDraft();
-    if (draft !== null) query.set('logs', draft);
     setLogs(query.get('logs') ?? field().value);
+    if (draft !== null) {
+      field().value = draft;
+      query.set('logs', oneLine(draft, '/'));
+    }
     field().addEventListener('beforeinput', breakIntoLines);
     field().addEventListener('input', () => change({ logs: oneLine(field().value, '/'), question: null }));
     onChoice('examples', logs => {
