@@ -164,7 +164,11 @@ fn Takeaway(store: Store, is_changed: bool) -> impl IntoView {
         if is_changed || !store.is_compared.get() {
             return None;
         }
-        comparison::kept(&store.comparison.read(), &store.frame.read(), broken.get()?, &store.words())
+        let (correct, clause, words) = (store.comparison.read(), broken.get()?, store.words());
+        match comparison::kept(&correct, &store.frame.read(), clause, &words) {
+            None if !store.playing.get() => comparison::kept_so_far(&correct, clause, &words),
+            kept => kept,
+        }
     });
     let text = Memo::new(move |_| {
         if is_changed {

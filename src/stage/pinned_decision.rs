@@ -8,9 +8,11 @@ use super::ring_and_logs::rule_line::reason;
 use crate::store::Store;
 use crate::store::types::Speaker;
 use crate::widgets::announcer::speak;
-use crate::widgets::frame_memo;
+use crate::widgets::{clock_memo, frame_memo};
 use model::frame::Frame;
+use scene::playback::counterexample::is_violation_shown;
 use scene::text::announcement::Sentence;
+use scene::text::comparison::kept;
 use scene::text::harm::cause_or_risk;
 use scene::text::turning_point::{Decision, Side, decision};
 
@@ -30,8 +32,15 @@ pub fn PinnedDecision(store: Store, is_changed: bool) -> impl IntoView {
 
     // A phone has one place for these and the lines. The decision has it while it is news, and both have it at the end.
     let is_news = frame_memo(store, |frame| !has_later_line(frame));
+    // With both verdicts on the screen, the comparison looks finished, although playback goes on for a moment.
+    let looks_over = clock_memo(store, move |frame| {
+        let (Some(clause), Some(found)) = (broken.get(), &*store.counterexample.read()) else { return false };
+        let correct = store.comparison.read();
+        kept(&correct, frame, clause, &store.words()).is_some()
+            && !is_violation_shown(found, frame.at, Some(&correct))
+    });
     let is_foremost = move || {
-        let is_over = broken.get().is_some() && !store.playing.get();
+        let is_over = (broken.get().is_some() && !store.playing.get()) || looks_over.get();
         (decided.read().is_some() && (is_news.get() || is_over)) || (cause.read().is_some() && is_over)
     };
 

@@ -107,3 +107,18 @@ fn playback_holds_at_the_decision_until_a_rewind_or_an_action_takes_it_away() {
     screen.press(Action::Seek(later));
     assert_eq!(pinned(&screen, Side::Changed), None);
 }
+
+/// "Story" leaves the last stop of "Why?" at that instant, before Raft's side has served its customer.
+#[test]
+fn a_paused_comparison_has_a_verdict_on_both_sides() {
+    let words = words("en");
+    let mut screen = opened(tests::rule("quorum:all"));
+    let found = screen.player.counterexample().unwrap().clone();
+    screen.press(Action::Seek(found.at + found.clause.promise().display_delay()));
+
+    let correct = screen.frame.comparison.as_deref().unwrap();
+    assert_eq!(comparison::kept(correct, &screen.frame, found.clause, &words), None);
+    let kept = comparison::kept_so_far(correct, found.clause, &words).unwrap();
+    assert_eq!(kept.verdict.as_deref(), Some("Availability holds."));
+    assert_eq!(comparison::kept_so_far(&screen.frame, found.clause, &words), None);
+}

@@ -64,6 +64,7 @@ mod time_travel;
 mod timeline;
 mod transcripts;
 mod user_code;
+mod variants;
 mod verdicts;
 mod vocabulary;
 mod watching;

@@ -164,7 +164,12 @@ impl Plan {
 
     /// The delay that a customer has at `until`, with this plan's own seed.
     pub fn delay(&self, until: Time) -> Option<Delay> {
-        delay(&self.sim_at(until)?, &self.reference().sim_at(until - DELAY_THRESHOLD)?)
+        self.delay_of(&self.sim_at(until)?, until)
+    }
+
+    /// The same for another run of the plan's commands, which has been played through `until`.
+    pub fn delay_of(&self, run: &Sim, until: Time) -> Option<Delay> {
+        delay(run, &self.reference().sim_at(until - DELAY_THRESHOLD)?)
     }
 
     fn sim_at(&self, until: Time) -> Option<Sim> {

@@ -8,6 +8,7 @@ use raft::decisions::{TracedCall, trace_calls};
 use model::decisions::Decision;
 use model::frame::Evaluation;
 use model::promise::PromiseKind;
+use model::rules::Rules;
 use model::time::Span;
 use simulation::promise::Promises;
 use simulation::work::Budget;
@@ -43,12 +44,22 @@ pub(super) fn blamed_event(run: &Shrunk) -> Option<u64> {
 /// Usually this is the last one from which switching to the correct rules still prevents the violation. The
 /// same mistake may appear harmlessly earlier and be repeated later. For liveness promises, that would only
 /// find the last decision before the deadline, so we pick the first one whose correction alone restores
-/// service. If no correction helps, the first event is blamed.
+/// service. Any correction shifts the timers, and may shorten a delay by luck. So a delay is blamed on the event after
+/// which switching fails for the first time. If no correction helps, the first event is blamed.
 fn culprit(run: &Shrunk, events: &[u64]) -> Option<usize> {
+    let helps_to_switch = |event: &u64| holds_if_corrected(run, *event..u64::MAX);
     let found = match run.promise.kind() {
-        PromiseKind::Safety => events.iter().rposition(|event| holds_if_corrected(run, *event..u64::MAX)),
-        _ => events.iter().position(|event| holds_if_corrected(run, *event..*event + 1)),
+        PromiseKind::Safety => events.iter().rposition(helps_to_switch),
+        PromiseKind::Liveness => events.iter().position(|event| holds_if_corrected(run, *event..*event + 1)),
+        PromiseKind::Latency => {
+            events.iter().take_while(|event| helps_to_switch(event)).count().checked_sub(1)
+        }
     };
+    // If correcting a mistake does not end a delay, a correct variant beside it is the cause.
+    let has_variant = run.plan.corrected_rules() != Rules::default();
+    if run.promise.kind() == PromiseKind::Latency && has_variant {
+        return found;
+    }
     found.or(events.first().map(|_| 0))
 }
 
@@ -106,5 +117,8 @@ fn holds_if_corrected(run: &Shrunk, corrected_events: Range<u64>) -> bool {
         let Some(event) = budget.play(&mut sim, &mut commands, run.at + grace) else { break };
         promises.see(&sim, &event);
     }
-    promises.broken_at(run.promise).is_none()
+    match run.promise.kind() {
+        PromiseKind::Latency => run.plan.delay_of(&sim, run.at).is_none(),
+        PromiseKind::Safety | PromiseKind::Liveness => promises.broken_at(run.promise).is_none(),
+    }
 }

@@ -315,8 +315,12 @@ fn telling_steps(mut replay: Replay, run: &Shrunk, blamed: ServerId) -> Vec<u64>
     let [of_any, of_blamed, of_outage] = TELLING;
     let is_safety = run.promise.kind() == PromiseKind::Safety;
     let breaking = steps.iter().find(|line| is_safety && Some(line.event_number) == violation);
+    // A delay often begins when a healthy leader gives way.
+    let is_delay = run.promise.kind() == PromiseKind::Latency;
+    let deposing = steps.iter().find(|line| is_delay && line.kind == EventKind::StepsDown && is_early(line));
     let lines = breaking
         .into_iter()
+        .chain(deposing)
         .chain(of_any.iter().filter_map(|kind| latest(kind, None)))
         .chain(of_blamed.iter().filter_map(|kind| latest(kind, Some(blamed))).filter(|_| is_safety))
         .chain(of_outage.iter().filter_map(|kind| latest(kind, None)).filter(|_| !is_safety));

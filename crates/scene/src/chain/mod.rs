@@ -12,6 +12,7 @@ use model::words::{Words, plain};
 
 use crate::queries::partition_groups;
 use crate::ring_and_logs::{self, Focus, Viewport};
+use crate::rulebook::note::is_cost;
 use crate::selection::message::rpc_name;
 use crate::text::Wording;
 use crate::text::explanation::{RuleLine, pins, rule_line};
@@ -21,6 +22,11 @@ use crate::text::labels::{self, args};
 use crate::text::promises::violation;
 use crate::text::turning_point::{Decision, Side, decision};
 pub use receipt::{Receipt, receipt};
+
+/// Whether the chain is about a correct variant, and shows no failure.
+pub fn has_only_cost(chain: &Chain) -> bool {
+    is_cost(&chain.stops[0].wrong.rules, chain.clause)
+}
 
 /// The short name of a stop, for its button.
 pub fn label(chain: &Chain, nth: usize, words: &Words) -> String {
@@ -41,7 +47,8 @@ pub fn heading(chain: &Chain, nth: usize, words: &Words) -> Wording {
     let Stop { wrong: frame, correct } = &chain.stops[nth];
     let server = ("server", plain(chain.point.server));
     let (title, lead) = if nth == 0 {
-        (words.fill("chain.heading", &args([server])), Some(input(chain, words)))
+        let key = if has_only_cost(chain) { "chain.heading-cost" } else { "chain.heading" };
+        (words.fill(key, &args([server])), Some(input(chain, words)))
     } else if nth + 1 == chain.stops.len() {
         let text = violation(chain.clause, words);
         let cause = certain_cause(&frame.rules, chain.clause, words);

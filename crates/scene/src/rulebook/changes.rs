@@ -1,11 +1,12 @@
 //! The sentences in which a run's rules differ from Raft's. A changed word means nothing without its sentence.
 
-use model::frame::Frame;
-use model::rules::{Rule, Rules, WebState};
-use model::words::{Words, particle_after};
+use model::frame::{Frame, Server};
+use model::rules::{Reads, Rule, Rules, WebState};
+use model::words::{Words, particle_after, plain};
 
 use super::note::mistakes;
 use super::{Change, RulebookState, SLOTS, Segment, book_of, named_bugs};
+use crate::text::labels::args;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Changes {
@@ -27,7 +28,17 @@ pub enum Piece {
 impl Changes {
     pub fn of_frame(frame: &Frame, words: &Words) -> Changes {
         let servers = frame.servers.iter().filter(|server| server.has_vote).count();
-        Changes::of(&frame.rules, servers, &frame.function_names, words)
+        let mut changes = Changes::of(&frame.rules, servers, &frame.function_names, words);
+
+        // Without this condition, a lease would look simply wrong.
+        let breaks_lease =
+            |server: &&Server| frame.rules.has(Reads::Lease) && !server.clock_rate.is_within_bound();
+        for server in frame.servers.iter().filter(breaks_lease) {
+            let values =
+                args([("server", plain(server.id)), ("percent", plain(server.clock_rate.percent()))]);
+            changes.pieces.push(Piece::Text(format!(" {}", words.fill("comparison.clock", &values))));
+        }
+        changes
     }
 
     /// `code` names the user's code, if there is any. A variant is left out beside a mistake, which it would bury.

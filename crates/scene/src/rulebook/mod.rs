@@ -3,6 +3,7 @@
 //! holds the user's choices and converts them to text, a URL query or the start of a run.
 
 pub mod changes;
+pub mod finding;
 pub mod home_rule;
 pub mod invitation;
 pub mod note;
@@ -49,6 +50,9 @@ pub const CONCEPTS: [&[Concept]; 13] = [
 
 /// The number of sentences in the rulebook.
 pub const SENTENCES: usize = CONCEPTS.len();
+
+/// Many servers refuse a URL of more than 8,190 characters.
+const QUERY_MAX: usize = 7_000;
 
 /// The rules and simulation options that the user has chosen.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -101,6 +105,17 @@ impl RulebookState {
             _ => format!("option={name}:{value}"),
         });
         rules.chain(environment).collect::<Vec<_>>().join("&")
+    }
+
+    /// The same for the page's own URL. It leaves out code that is too long for a reload. The editor still has that code.
+    pub fn query_for_address(&self) -> String {
+        let query = self.query();
+        if query.len() <= QUERY_MAX {
+            return query;
+        }
+        let mut without_code = self.clone();
+        without_code.rules.set(Rule::Written(None));
+        without_code.query()
     }
 
     fn is_active(&self, choice: &Choice) -> bool {
@@ -408,6 +423,15 @@ mod tests {
         assert_eq!(current(&book), ["1 of 5", "grants_vote(…)"]);
         book.choose(vote, vote.choices[0].name);
         assert_eq!(book.rules.non_default(), [Rule::Quorum(Quorum::One)]);
+    }
+
+    #[test]
+    fn long_code_stays_out_of_the_address() {
+        let mut book = RulebookState { rules: Rule::Dedupe(Dedupe::Off).into(), ..RulebookState::default() };
+        book.set_user_code(Decision::GrantsVote, Some("true"));
+        assert_eq!(book.query_for_address(), book.query());
+        book.set_user_code(Decision::GrantsVote, Some(&format!("// {}\ntrue", "표".repeat(1_000))));
+        assert_eq!(book.query_for_address(), "rule=dedupe:off");
     }
 
     #[test]

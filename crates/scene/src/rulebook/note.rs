@@ -1,9 +1,10 @@
 //! The note that tells the viewer that a run does not use the default rules. A wrong rule gets a warning. A
 //! correct variant, such as Raft as in the paper, gets a neutral label.
 
+use model::clause::Clause;
 use model::frame::{Frame, Verdict};
 use model::lesson::LessonId;
-use model::promise::PromiseId;
+use model::promise::{PromiseId, PromiseKind};
 use model::rules::{CheckQuorum, PAPER, PreVote, Reads, Rule, Rules};
 use model::words::{Words, plain};
 
@@ -37,6 +38,11 @@ impl RuleNote {
 /// The rules in force that are neither a default nor a correct variant.
 pub fn mistakes(rules: &Rules) -> Vec<Rule> {
     rules.non_default().into_iter().filter(|rule| !rule.is_variant()).collect()
+}
+
+/// Whether this is what a correct variant costs, and no failure. Leases break safety if a clock drifts too far.
+pub fn is_cost(rules: &Rules, clause: Clause) -> bool {
+    mistakes(rules).is_empty() && clause.promise().kind() != PromiseKind::Safety
 }
 
 /// The name of a correct setting. `None` for the default rules, and if any rule is wrong.

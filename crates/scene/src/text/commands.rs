@@ -93,13 +93,13 @@ fn is_partitioned(steps: &[CommandGroup]) -> bool {
         .is_some_and(|kind| kind != Kind::Heal)
 }
 
-/// Describes the non-default options of a run in a sentence, or returns `None` if there are none. If
-/// `asked` has other values for these options, the sentence adds that the search found nothing with
-/// those.
+/// Describes the conditions of a run in a sentence, or returns `None` if there are none. They are those that the user
+/// has `asked` for, and the `options` that the search has changed. If it has changed one that was asked for, the
+/// sentence adds that it found nothing with that value.
 pub fn describe_options(options: &[(String, u32)], asked: &[(String, u32)], words: &Words) -> Option<String> {
     let is_other = |(name, _): &&(String, u32)| options.iter().any(|(other, _)| other == name);
     let missed = list(asked.iter().filter(is_other), words);
-    let list = list(options.iter(), words);
+    let list = list(asked.iter().filter(|option| !is_other(option)).chain(options), words);
     let key = if missed.is_empty() { "condition.intro" } else { "condition.elsewhere" };
     let args = labels::args([("list", plain(&list)), ("missed", plain(missed))]);
     (!list.is_empty()).then(|| words.fill(key, &args))

@@ -116,6 +116,16 @@ pub struct Kept {
     pub verdict: Option<String>,
 }
 
+impl Kept {
+    fn new(key: &str, clause: Clause, words: &Words) -> Kept {
+        let property = violation(clause, words).property;
+        let verdict = (property != PromiseId::WaitsLonger).then(|| {
+            words.fill("comparison.kept", &args([("property", word(Concept::of_promise(property).key()))]))
+        });
+        Kept { sentence: words.text(key).to_string(), verdict }
+    }
+}
+
 /// The takeaway of the correct run, where the changed rule has broken a promise. `None` while its customer still waits,
 /// and if it has broken the promise too.
 pub fn kept(correct: &Frame, changed: &Frame, clause: Clause, words: &Words) -> Option<Kept> {
@@ -124,8 +134,7 @@ pub fn kept(correct: &Frame, changed: &Frame, clause: Clause, words: &Words) -> 
     let [here, there] =
         [correct, changed].map(|frame| frame.clients.iter().find(|it| shown.contains(&it.id)));
     let waits = here.is_some_and(|client| client.requests.iter().any(|request| request.waiting));
-    let is_broken = correct.promises.iter().any(|it| it.name == broken && it.verdict == Verdict::Broken);
-    if is_broken || waits && !broken.needs_cluster() {
+    if has_broken(correct, broken) || waits && !broken.needs_cluster() {
         return None;
     }
     let has_sword = |client: Option<&Client>| {
@@ -148,11 +157,21 @@ pub fn kept(correct: &Frame, changed: &Frame, clause: Clause, words: &Words) -> 
         _ if broken == PromiseId::DoneIsKept && has_given_up => "comparison.nothing-promised",
         _ => prevented(broken),
     };
-    let property = violation(clause, words).property;
-    let verdict = (property != PromiseId::WaitsLonger).then(|| {
-        words.fill("comparison.kept", &args([("property", word(Concept::of_promise(property).key()))]))
-    });
-    Some(Kept { sentence: words.text(key).to_string(), verdict })
+    Some(Kept::new(key, clause, words))
+}
+
+/// The takeaway of a correct run that is paused while its customer still waits. It claims nothing about that order.
+pub fn kept_so_far(correct: &Frame, clause: Clause, words: &Words) -> Option<Kept> {
+    let key = match clause.promise() {
+        broken if has_broken(correct, broken) => return None,
+        PromiseId::ServesAgain => "comparison.can-commit",
+        broken => prevented(broken),
+    };
+    Some(Kept::new(key, clause, words))
+}
+
+fn has_broken(frame: &Frame, promise: PromiseId) -> bool {
+    frame.promises.iter().any(|it| it.name == promise && it.verdict == Verdict::Broken)
 }
 
 fn has_sold_since_decision(correct: &Frame, changed: &Frame) -> bool {
