@@ -140,6 +140,8 @@
 
   /** Asks the question on the screen. Logs that have no answer to it can still be asked whether they occur. */
   function hideAnswer() {
+    // The page names the mistake beside the field.
+    if (field().ariaInvalid === 'true') return field().focus();
     change({ logs: oneLine(field().value, '/'), question: shown?.short_answers[shown.question] ? shown.question : 'occur' });
     byId('figure').focus({ preventScroll: true });
   }
@@ -317,6 +319,7 @@
     main.toggleAttribute('data-outdated', Boolean(screen.mistake));
     keepInput(address(screen));
     showLinks(screen);
+    if (!('is_unreachable' in screen)) document.documentElement.dataset.ready = '';
     if (screen.mistake) return;
     main.style.setProperty('--zoom', String(screen.zoom));
     main.style.setProperty('--left', `${screen.zoom * screen.columns[0]}px`);
@@ -352,7 +355,6 @@
       setText('announced', screen.is_bad ? byId('rounds').innerText : '');
     }
     shown = screen;
-    document.documentElement.dataset.ready = '';
   }
 
   /** @param {Screen} screen */
