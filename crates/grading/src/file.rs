@@ -2,6 +2,7 @@
 //! time nor memory.
 
 use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::io::{self, Cursor, Read, Seek};
 use std::rc::Rc;
 
@@ -128,15 +129,24 @@ impl File {
             _ => Box::new(Cursor::new(self.read(self.size)?)),
         };
         // Count the entries first, because `ZipArchive` loads all of them.
-        if ZipIterable::try_new(&mut reader, Config::default()).map_err(zip_reason)?.len() > entries_max {
+        let mut listing = ZipIterable::try_new(&mut reader, Config::default()).map_err(zip_reason)?;
+        if listing.len() > entries_max {
             return Err(Reason::TooManyFiles(entries_max));
         }
+        // `ZipArchive` keeps only the last entry of each name.
+        let mut counts = BTreeMap::<Vec<u8>, usize>::new();
+        for entry in listing.files().map_err(zip_reason)? {
+            *counts.entry(entry.map_err(zip_reason)?.name_raw().to_vec()).or_default() += 1;
+        }
+        drop(listing);
         let archive = Rc::new(RefCell::new(ZipArchive::new(reader).map_err(zip_reason)?));
         let entries = archive.borrow();
         let file = |index| {
             let entry = entries.by_index_data(index).map_err(zip_reason)?;
             let source = if entry.is_dir() {
                 Source::Folder
+            } else if counts.get(entry.name_raw()).is_some_and(|count| *count > 1) {
+                Source::Unreadable(Reason::SameName)
             } else if entry.is_symlink() {
                 Source::Unreadable(Reason::NotRegular)
             } else if entry.encrypted() {

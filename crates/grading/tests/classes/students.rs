@@ -295,3 +295,14 @@ fn two_files_of_one_name_are_never_combined_in_silence() {
     let spellings = [("kim/a.txt", MAJORITY), ("kim\\a.txt", COMMIT), ("lee/a.txt", MAJORITY)];
     assert_rows(&zipped(&spellings), &["kim 2 a.txt: Two files have this name", "lee 1"]);
 }
+
+/// Writers refuse to make such a file, so the test renames an entry in its bytes.
+#[test]
+fn a_name_that_a_zip_file_lists_twice_is_not_graded() {
+    let mut bytes = zip(&[("kim.txt", HALF), ("KIM.txt", MAJORITY), ("lee.txt", MAJORITY)]);
+    while let Some(at) = bytes.windows(3).position(|name| name == b"KIM") {
+        bytes[at..at + 3].copy_from_slice(b"kim");
+    }
+    let class = Class::read(vec![file("class.zip", bytes)]).unwrap();
+    assert_rows(&class, &["kim 0 kim.txt: Two files have this name", "lee 1"]);
+}
