@@ -138,7 +138,6 @@ impl File {
         for entry in listing.files().map_err(zip_reason)? {
             *counts.entry(entry.map_err(zip_reason)?.name_raw().to_vec()).or_default() += 1;
         }
-        drop(listing);
         let archive = Rc::new(RefCell::new(ZipArchive::new(reader).map_err(zip_reason)?));
         let entries = archive.borrow();
         let file = |index| {

@@ -32,6 +32,7 @@ mod report;
 mod report_lines;
 mod solve;
 mod terminal;
+mod text_input;
 
 use std::process::ExitCode;
 

@@ -78,5 +78,5 @@ fn standard_input() -> Result<String> {
         .take(4 * solver::BYTES_MAX as u64)
         .read_to_end(&mut bytes)
         .context("cannot read standard input")?;
-    Ok(grading::decode(&bytes, grading::Language::Korean).into_owned())
+    crate::text_input::decode(&bytes, grading::Language::Korean)
 }

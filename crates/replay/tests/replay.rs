@@ -424,3 +424,13 @@ fn an_action_that_is_not_played_is_named_in_every_output() {
         assert!(output.contains("not played: 0.005 s: crash-leader (no-leader)"), "{output}");
     }
 }
+
+#[test]
+fn utf_16_without_a_byte_order_mark_is_refused_with_the_remedy() {
+    let text: String = "world\n".chars().flat_map(|letter| [letter, '\0']).collect();
+    temporary_file("utf-16.txt", &text);
+    for arguments in ["utf-16.txt", "solve - < utf-16.txt", "hunt --code utf-16.txt"] {
+        let (code, output) = replay_in(env!("CARGO_TARGET_TMPDIR"), &Vec::from_iter(arguments.split(' ')));
+        assert!(code == Some(2) && output.contains("save it as UTF-8"), "{output}");
+    }
+}
