@@ -12,6 +12,8 @@ mod colours;
 mod comparison;
 mod completeness;
 mod disks;
+mod editing;
+mod editing_at_random;
 mod endings;
 mod episodes;
 mod evidence;

@@ -8,12 +8,15 @@
 //!
 //! Plain functions of the frame and the [`Situation`] choose what the page says and offers: [`lesson_buttons`],
 //! [`episode`] and [`rule_note`]. The page, the transcripts, the still pictures and the films all call them.
+//!
+//! [`editor`] is a second state machine, for the page "Write it yourself".
 
 mod action;
 mod bookmark;
 mod clock;
 mod counterexample;
 mod earlier_session;
+pub mod editor;
 pub mod episode;
 mod experiment;
 pub mod host;

@@ -9,6 +9,7 @@ use leptos::web_sys::{HtmlTextAreaElement, KeyboardEvent};
 
 use super::{EditorState, Outcome};
 use model::frame::Evaluation;
+use player::editor::Edit;
 use scene::editor::annotations::{Annotation, Placement, annotations};
 
 const INDENT: &str = "  ";
@@ -58,7 +59,7 @@ pub fn CodeInput(editor: EditorState, evaluation: Memo<Option<Evaluation>>) -> i
                 aria-label=editor.store.text("write.code")
                 aria-describedby="evaluation"
                 prop:value=editor.body
-                on:input:target=move |event| editor.on_input(event.target().value())
+                on:input=move |_| editor.on_typing()
                 on:keydown=move |event| if let Some(textarea) = textarea.get_untracked() { on_key(editor, &textarea, &event) }
             ></textarea>
             <pre aria-hidden="true">{move || value_overlay(editor, &marks.get())}</pre>
@@ -143,7 +144,7 @@ fn operator_overlay(editor: EditorState) -> AnyView {
     };
     let nth = task.snippets.iter().position(|known| *known == snippet).unwrap_or(0);
     let next = task.snippets[(nth + 1) % task.snippets.len()];
-    let press = move |_| editor.replace_body(task.body_with(next));
+    let press = move |_| editor.edit(Edit::Replace(task.body_with(next)));
     let hint = move || {
         let has_violation = editor.outcome.with(|outcome| matches!(outcome, Outcome::Violated(..)));
         has_violation.then(
@@ -164,8 +165,8 @@ fn on_key(editor: EditorState, textarea: &HtmlTextAreaElement, event: &KeyboardE
         "Enter" if command => return,
         "Escape" => drop(textarea.blur()),
         "Tab" if !command => indent(editor, textarea, event.shift_key()),
-        "z" | "Z" if command && !event.shift_key() => editor.undo(),
-        "z" | "Z" | "y" if command => editor.redo(),
+        "z" | "Z" if command && !event.shift_key() => editor.edit(Edit::Undo),
+        "z" | "Z" | "y" if command => editor.edit(Edit::Redo),
         _ => return event.stop_propagation(),
     }
     event.prevent_default();
@@ -185,6 +186,6 @@ fn indent(editor: EditorState, textarea: &HtmlTextAreaElement, is_back: bool) {
         false => (INDENT, line),
     };
     if textarea.set_range_text_with_start_and_end_and_mode(added, line, end, "preserve").is_ok() {
-        editor.on_input(textarea.value());
+        editor.on_typing();
     }
 }

@@ -8,6 +8,7 @@ use leptos::prelude::*;
 
 use super::code_input::{CodeInput, body_range};
 use super::text::{question_text, with_code};
+use super::workspace_bar::WorkspaceBar;
 use super::{EditorState, Outcome};
 use crate::store::types::Speaker;
 use crate::widgets::Icon;
@@ -16,6 +17,7 @@ use crate::widgets::concept::VerdictTag;
 use model::decisions::Type;
 use model::frame::Evaluation;
 use model::words::plain;
+use player::editor::{Edit, Editor};
 use scene::editor::annotations::error_message;
 use scene::editor::reference::{Input, signature, type_name};
 use scene::text::announcement::Sentence;
@@ -66,6 +68,7 @@ pub fn CodePanel(editor: EditorState, evaluation: Memo<Option<Evaluation>>) -> i
                 <ErrorMessage editor/>
             </div>
             <Feedback editor/>
+            <WorkspaceBar editor/>
             <Variables editor evaluation=last_evaluation/>
         </section>
     }
@@ -82,9 +85,9 @@ fn Feedback(editor: EditorState) -> impl IntoView {
         }
         _ => None,
     };
-    let hint = move || {
-        editor.has_hint.get().then(|| store.text(&format!("write.hints.{}", editor.task.get().name())))
-    };
+    let has_hint = editor.watch(Editor::has_hint);
+    let hint =
+        move || has_hint.get().then(|| store.text(&format!("write.hints.{}", editor.task.get().name())));
     speak(store, Speaker::Headline, move || {
         violation().map(|(_, reasons)| reasons).into_iter().chain(hint()).map(Sentence::plain).collect()
     });
@@ -116,14 +119,15 @@ fn Undo(editor: EditorState) -> impl IntoView {
         was_long_press.set_value(false);
         let reset = move || {
             was_long_press.set_value(true);
-            editor.reset_to_starter();
+            editor.edit(Edit::ResetToStarter);
         };
         press_timer.set_value(set_timeout_with_handle(reset, LONG_PRESS).ok());
     };
+    let can_undo = editor.watch(Editor::can_undo);
     let name = editor.store.text("write.undo");
     let title = editor.store.text("write.undo-more");
     view! {
-        <Show when=move || editor.history.can_undo()>
+        <Show when=move || can_undo.get()>
             <button
                 type="button"
                 class="undo"
@@ -132,7 +136,7 @@ fn Undo(editor: EditorState) -> impl IntoView {
                 on:pointerdown=hold
                 on:pointerup=move |_| release()
                 on:pointerleave=move |_| release()
-                on:click=move |_| if !was_long_press.get_value() { editor.undo() }
+                on:click=move |_| if !was_long_press.get_value() { editor.edit(Edit::Undo) }
             >
                 <Icon name="undo"/>
             </button>
@@ -144,14 +148,15 @@ fn Undo(editor: EditorState) -> impl IntoView {
 /// applies it. A lint is only a quiet hint, unless the code has failed.
 #[component]
 fn ErrorMessage(editor: EditorState) -> impl IntoView {
+    let diagnostic = editor.watch(|it| it.diagnostic().cloned());
     let sentence = move || {
-        let code_error = editor.diagnostic()?;
+        let code_error = diagnostic.get()?;
         let [before, fix_label, after] = error_message(&code_error, &editor.store.words());
         let button = code_error.fix.map(|(span, text)| {
             let apply_fix = move |_| {
                 let body = editor.body.get_untracked();
                 if let Some(span) = fix_range(editor, &body, span) {
-                    editor.replace_body([&body[..span.start], &text, &body[span.end..]].concat());
+                    editor.edit(Edit::Replace([&body[..span.start], &text, &body[span.end..]].concat()));
                 }
             };
             view! { <button type="button" class="gold" translate="no" on:click=apply_fix>{fix_label}</button> }

@@ -4,14 +4,15 @@
 use leptos::prelude::*;
 use wasm_bindgen_futures::spawn_local;
 
-use super::EditorState;
+use super::{EditorState, Outcome};
+use crate::browser::image_export;
 use crate::browser::site;
-use crate::browser::{files, image_export};
 use crate::share::{copy_with_notice, share_or_copy};
 use crate::widgets::BigButton;
 use crate::widgets::shapes::ShapeGroup;
 use model::wire::ToWorker;
 use model::words::plain;
+use player::editor::{Editor, Input};
 use scene::cluster::layout::{Form, Layout};
 use scene::editor::share_card;
 use scene::editor::tasks::TASKS;
@@ -20,14 +21,15 @@ use scene::text::labels::{args, grouped};
 #[component]
 pub fn Completion(editor: EditorState) -> impl IntoView {
     let store = editor.store;
-    let code = editor.program();
-    let revealed = editor.progress.revealed_names();
+    let code = editor.watch(Editor::program);
+    let revealed = editor.watch(Editor::revealed_names);
+    let first_task = editor.watch(|it| it.address_of(Some(TASKS[0].decision)).to_string());
     let shapes = Signal::derive(move || {
         let card_caption = card_caption(editor);
         store.frame.with(|frame| {
             let layout = Layout::new(Form::Wide, frame.servers.len() as u8, &[]);
             let servers = scene::story_view::draw(frame, &layout).servers;
-            share_card::card(&code, &revealed, &servers, &card_caption, &store.words())
+            share_card::card(&code.read(), &revealed.read(), &servers, &card_caption, &store.words())
         })
     });
     view! {
@@ -36,32 +38,22 @@ pub fn Completion(editor: EditorState) -> impl IntoView {
                 <ShapeGroup class="my-code" shapes=shapes/>
             </svg>
             // Omit this link in homework, because the first task may not be part of the assignment.
-            {(!editor.is_homework()).then(|| view! { <a class="gold" href=format!("#{}", TASKS[0].name())>{store.text("write.back-to-tasks")}</a> })}
+            {(!editor.is_homework()).then(|| view! { <a class="gold" href=first_task>{store.text("write.back-to-tasks")}</a> })}
         </div>
     }
 }
 
 /// The card's caption, with the live number of runs that the background hunt has completed.
 fn card_caption(editor: EditorState) -> String {
-    let runs = editor.background_hunt.runs_passed(None).unwrap_or(0);
+    let runs = editor.long_hunt_runs(None).unwrap_or(0);
     editor.store.fill("write.survived", &args([("runs", plain(grouped(runs.into())))]))
-}
-
-/// Downloads all functions as a file.
-fn save(editor: EditorState) {
-    let saved = files::text_blob(&editor.program(), "text/plain")
-        .and_then(|blob| files::download("my-raft.txt", &blob));
-    if saved.is_ok() && editor.is_homework() {
-        let counts = args([("passed", plain(editor.passed_count())), ("of", plain(editor.tasks().len()))]);
-        editor.store.notify(editor.store.fill("write.saved", &counts));
-    }
 }
 
 /// In homework, this submits the code as it is, however many tasks have passed.
 #[component]
 pub fn SaveCode(editor: EditorState) -> impl IntoView {
     let name = editor.store.text(if editor.is_homework() { "write.submit" } else { "write.save" });
-    view! { <button type="button" class="link" id="save-code" on:click=move |_| save(editor)>{name}</button> }
+    view! { <button type="button" class="link" id="save-code" on:click=move |_| editor.input(Input::Download)>{name}</button> }
 }
 
 #[component]
@@ -81,10 +73,15 @@ pub fn ShareAndSubmitButtons(editor: EditorState) -> impl IntoView {
         });
     });
     let copy = move |_| {
+        // Another tab may have changed the code, which then has to pass again.
+        editor.input(Input::StorageChanged);
+        if editor.outcome.get_untracked() != Outcome::AllPassed {
+            return;
+        }
         store.ask(ToWorker::Share, move |reply| {
             let shared = reply.into_shared();
             let Some(link) = crate::share::link_to(&shared) else {
-                save(editor);
+                editor.input(Input::Download);
                 let why =
                     if shared.share.is_some() { "write.no-link-on-disk" } else { "write.too-long-for-link" };
                 return store.notify(store.text(why));
@@ -95,7 +92,7 @@ pub fn ShareAndSubmitButtons(editor: EditorState) -> impl IntoView {
     let copy = view! { <button type="button" class="link" id="copy-code" on:click=copy>{store.text("write.copy-code")}</button> };
     match editor.is_homework() {
         true => {
-            let submit = Callback::new(move |()| save(editor));
+            let submit = Callback::new(move |()| editor.input(Input::Download));
             view! { <BigButton id="submit".to_string() icon="share" name=store.text("write.submit") press=submit/>{copy} }.into_any()
         }
         false => view! {

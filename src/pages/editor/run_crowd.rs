@@ -15,6 +15,7 @@ use crate::widgets::shapes::StaticPicture;
 use model::ids::ClientId;
 use model::shop::Item;
 use model::wire::HuntStatus;
+use player::editor::Input;
 use scene::cluster::customer::face;
 use scene::editor::run_crowd::placements;
 use scene::graphics::geometry::Point;
@@ -86,7 +87,7 @@ pub fn RunCrowd(editor: EditorState) -> impl IntoView {
     };
     let reduced_motion = editor.store.settings.with_value(|settings| settings.reduced_motion);
     view! {
-        <div class="crowd" on:click=move |_| editor.open_found_counterexample()>
+        <div class="crowd" on:click=move |_| editor.input(Input::OpenFound)>
             <div class="models" node_ref=models aria-hidden="true">
                 <StaticPicture size=SIZE shapes=person(Mood::Happy, true)/>
                 <StaticPicture size=SIZE shapes=person(Mood::Calm, false)/>

@@ -4,6 +4,7 @@
 use leptos::prelude::*;
 
 use super::{EditorState, Outcome};
+use player::editor::Edit;
 
 #[component]
 pub fn Snippets(editor: EditorState) -> impl IntoView {
@@ -19,7 +20,7 @@ pub fn Snippets(editor: EditorState) -> impl IntoView {
                 <button
                     type="button"
                     aria-pressed=move || is_here().to_string()
-                    on:click=move |_| editor.replace_body(task.body_with(snippet))
+                    on:click=move |_| editor.edit(Edit::Replace(task.body_with(snippet)))
                 >
                     {snippet.split_whitespace().collect::<Vec<_>>().join(" ")}
                 </button>

@@ -9,6 +9,7 @@ use crate::widgets::Icon;
 use crate::widgets::concept::ConceptLabel;
 use crate::widgets::focus::focus;
 use model::words::plain;
+use player::editor::Input;
 use scene::editor::tasks::Task;
 use scene::text::concepts::Concept;
 use scene::text::labels::args;
@@ -39,14 +40,9 @@ impl SidePanel {
 #[component]
 pub fn TaskBar(editor: EditorState, open: RwSignal<Option<SidePanel>>) -> impl IntoView {
     let store = editor.store;
-    let passed = Memo::new(move |_| {
-        // `Progress` is not reactive, but it changes only together with one of these signals.
-        editor.outcome.track();
-        editor.body.track();
-        editor.tasks().into_iter().map(|task| editor.progress.has_passed(task)).collect::<Vec<bool>>()
-    });
+    let passed = editor.watch(|it| Vec::from_iter(it.tasks().into_iter().map(|task| it.has_passed(task))));
     let position = move || {
-        let (nth, of) = editor.task_position();
+        let (nth, of) = (task_number(editor), editor.tasks().len());
         store.fill("write.position", &args([("nth", plain(nth)), ("of", plain(of))]))
     };
     let progress = move || {
@@ -55,7 +51,7 @@ pub fn TaskBar(editor: EditorState, open: RwSignal<Option<SidePanel>>) -> impl I
         store.fill("write.progress", &args([("passed", plain(count)), ("of", plain(of))]))
     };
     let segments = move || {
-        let (current, _) = editor.task_position();
+        let current = task_number(editor);
         let segment = |(nth, passed): (usize, bool)| view! { <i class:passed=passed class:current={nth == current}></i> };
         (1..).zip(passed.get()).map(segment).collect_view()
     };
@@ -95,6 +91,12 @@ pub fn TaskBar(editor: EditorState, open: RwSignal<Option<SidePanel>>) -> impl I
     }
 }
 
+/// The one-based number of the current task.
+fn task_number(editor: EditorState) -> usize {
+    let current = editor.task.get().decision;
+    editor.tasks().iter().position(|task| task.decision == current).map_or(1, |index| index + 1)
+}
+
 /// Every task of this page, in any of which the user may continue.
 #[component]
 fn TaskList(
@@ -108,7 +110,7 @@ fn TaskList(
         let is_current = editor.task.get().decision == task.decision;
         let press = move |_| {
             SidePanel::close(open);
-            editor.open_task(task, None);
+            editor.input(Input::ChooseTask(task.decision));
         };
         view! {
             <li class:passed=has_passed>

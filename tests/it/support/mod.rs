@@ -1,6 +1,7 @@
 //! The helpers that several test files share. No test file imports from another.
 
 pub mod claims;
+pub mod editor_tab;
 pub mod frame_size;
 pub mod hands;
 pub mod home_presses;

@@ -1,0 +1,213 @@
+//! The editor of "Write it yourself": its tabs, its storage and its late replies.
+
+use model::decisions::Decision::{self, Confirmed, GrantsVote, IsMajority};
+use player::editor::{Address, Edit, HuntNews, Input, Notice, Outcome, Workspace};
+use scene::editor::tasks::Task;
+
+use crate::support::editor_tab::{Disk, Tab, file_with};
+use crate::support::screen::ONE_OF_FIVE;
+
+const HOMEWORK: [Decision; 2] = [IsMajority, GrantsVote];
+const SOLVED: &str = "count > servers / 2";
+
+fn own_body(disk: &Disk, decision: Decision) -> Option<String> {
+    player::editor::saved_body(disk, decision)
+}
+
+#[test]
+fn a_tab_that_has_heard_nothing_hands_in_the_newest_code_of_every_task() {
+    let disk = Disk::default();
+    let (mut old, mut new) = (Tab::open(&disk, &HOMEWORK), Tab::open(&disk, &HOMEWORK));
+    new.solve(SOLVED);
+    new.input(Input::NextTask);
+    new.type_text("true");
+
+    old.input(Input::Download);
+    assert_eq!(old.download, Some(file_with(&[(IsMajority, SOLVED), (GrantsVote, "true")])));
+    assert_eq!(old.notice, Some(Notice::Submitted { passed: 1, of: 2 }));
+    assert_eq!(old.editor.body(), SOLVED);
+}
+
+#[test]
+fn a_key_in_an_outdated_tab_does_not_replace_the_stored_code() {
+    let disk = Disk::default();
+    let (mut old, mut new) = (Tab::open(&disk, &HOMEWORK), Tab::open(&disk, &HOMEWORK));
+    new.type_text(SOLVED);
+    let with_space = old.editor.body() + " ";
+    old.type_text(&with_space);
+    assert_eq!(own_body(&disk, IsMajority).as_deref(), Some(SOLVED));
+    assert_eq!(old.notice, Some(Notice::ChangedElsewhere));
+
+    old.input(Input::Edit(Edit::Undo));
+    assert_eq!(old.editor.body(), with_space);
+}
+
+#[test]
+fn a_hunt_passes_only_the_code_that_it_has_tested() {
+    let disk = Disk::default();
+    let (mut testing, mut other) = (Tab::open(&disk, &HOMEWORK), Tab::open(&disk, &HOMEWORK));
+    testing.type_text(SOLVED);
+    testing.input(Input::RunTests);
+    testing.settle();
+    other.input(Input::StorageChanged);
+    other.type_text("true");
+
+    testing.end_hunt(HuntNews::Passed(9));
+    testing.settle();
+    assert_eq!(testing.editor.outcome(), &Outcome::Running);
+    assert!(!testing.editor.has_passed(Task::of(IsMajority)));
+}
+
+#[test]
+fn a_late_reply_says_nothing_about_newer_code() {
+    let mut tab = Tab::open(&Disk::default(), &HOMEWORK);
+    tab.input(Input::Edit(Edit::Replace("count >".into())));
+    tab.type_text(SOLVED);
+    tab.deliver(0);
+    assert_eq!(tab.editor.code_error(), None);
+
+    tab.input(Input::Edit(Edit::Replace("count >".into())));
+    tab.settle();
+    assert!(tab.editor.code_error().is_some());
+}
+
+#[test]
+fn a_counterexample_opens_once_and_only_in_its_own_task() {
+    let mut tab = Tab::open(&Disk::default(), &[]);
+    for _ in 0..3 {
+        assert!(!tab.editor.offers_answer());
+        tab.input(Input::RunTests);
+        tab.settle();
+        tab.end_hunt(HuntNews::Found(ONE_OF_FIVE.clone()));
+        tab.input(Input::OpenFound);
+        tab.settle();
+    }
+    assert!(tab.editor.offers_answer());
+
+    tab.input(Input::RunTests);
+    tab.settle();
+    tab.end_hunt(HuntNews::Found(ONE_OF_FIVE.clone()));
+    tab.input(Input::ChooseTask(Confirmed));
+    tab.settle();
+    assert!(!tab.editor.has_counterexample());
+}
+
+#[test]
+fn the_completion_card_and_the_long_hunt_end_when_another_tab_changes_the_code() {
+    let disk = Disk::default();
+    let (mut done, mut other) = (Tab::open(&disk, &[IsMajority]), Tab::open(&disk, &[]));
+    done.solve(SOLVED);
+    done.input(Input::NextTask);
+    done.settle();
+    assert_eq!(done.editor.outcome(), &Outcome::AllPassed);
+    let long_hunt = done.long_hunt.expect("all functions are tested together");
+
+    other.input(Input::StorageChanged);
+    other.type_text("true");
+    done.input(Input::LongHuntFound(long_hunt, ONE_OF_FIVE.clone()));
+    done.settle();
+    assert_eq!((done.editor.outcome(), done.long_hunt), (&Outcome::Running, None));
+    assert!(!done.editor.has_counterexample());
+}
+
+#[test]
+fn each_link_and_file_keeps_its_own_edits() {
+    let disk = Disk::default();
+    let link = file_with(&[(IsMajority, "count > 1")]);
+    let mut tab = Tab::open_link(&disk, &HOMEWORK, &link);
+    tab.type_text("count > 10");
+    tab.open_file(&[(IsMajority, "count > 2")]);
+    tab.type_text("count > 20");
+    tab.reload();
+    assert_eq!(tab.editor.body(), "count > 20");
+
+    let mut again = Tab::open_link(&disk, &HOMEWORK, &link);
+    assert_eq!((again.editor.body(), &again.notice), ("count > 10".into(), &Some(Notice::OpenedWithEdits)));
+    again.input(Input::Edit(Edit::Undo));
+    assert_eq!(again.editor.body(), "count > 1");
+    assert_eq!(own_body(&disk, IsMajority), None);
+}
+
+#[test]
+fn the_next_visit_leads_to_the_opened_code_that_was_edited_last() {
+    let disk = Disk::default();
+    let mut first = Tab::open(&disk, &HOMEWORK);
+    first.open_file(&[(IsMajority, "count > 2")]);
+    assert_eq!(Tab::open(&disk, &HOMEWORK).editor.other_workspace(), None);
+    first.type_text(SOLVED);
+
+    let mut next = Tab::open(&disk, &HOMEWORK);
+    next.input(Input::SwitchWorkspace);
+    assert_eq!(next.editor.body(), SOLVED);
+    next.input(Input::Adopt);
+    assert_eq!((next.notice, next.editor.other_workspace()), (Some(Notice::Adopted), None));
+}
+
+#[test]
+fn adopting_replaces_only_what_the_page_shows_and_can_be_undone() {
+    let disk = Disk::default();
+    let mut all = Tab::open(&disk, &[]);
+    for task in [IsMajority, Confirmed, GrantsVote] {
+        all.input(Input::ChooseTask(task));
+        all.type_text("mine");
+    }
+
+    let mut tab = Tab::open(&disk, &HOMEWORK);
+    let skipped = Task::of(GrantsVote).starter_code();
+    tab.open_file(&[(IsMajority, "count > 2"), (Confirmed, "0"), (GrantsVote, &skipped)]);
+    tab.solve(SOLVED);
+    assert!(tab.editor.would_replace_own_code());
+    tab.input(Input::Adopt);
+    let stored = [IsMajority, Confirmed, GrantsVote].map(|task| own_body(&disk, task).unwrap_or_default());
+    assert_eq!(stored, [SOLVED, "mine", "mine"]);
+    assert!(tab.editor.has_passed(Task::of(IsMajority)));
+
+    tab.input(Input::Edit(Edit::Undo));
+    assert_eq!(own_body(&disk, IsMajority).as_deref(), Some("mine"));
+}
+
+#[test]
+fn a_link_to_the_own_code_stays_the_own_code_after_an_edit_and_a_reload() {
+    let disk = Disk::default();
+    Tab::open(&disk, &[]).type_text(SOLVED);
+    let mut tab = Tab::open_link(&disk, &[], &file_with(&[(IsMajority, SOLVED)]));
+    tab.type_text("count > 2");
+    tab.reload();
+    assert_eq!((tab.editor.workspace(), tab.editor.body()), (Workspace::Own, "count > 2".into()));
+}
+
+#[test]
+fn an_address_from_another_browser_says_that_its_code_is_missing() {
+    let mut there = Tab::open(&Disk::default(), &[]);
+    there.open_file(&[(Confirmed, "0")]);
+    let mut here = Tab::open(&Disk::default(), &[]);
+    here.input(Input::Navigate(Address::parse(&there.setup.address.to_string())));
+    assert_eq!((here.editor.workspace(), here.notice), (Workspace::Own, Some(Notice::OpenedIsMissing)));
+}
+
+#[test]
+fn a_refused_edit_is_told_and_handed_in_and_stored_once_there_is_room() {
+    let disk = Disk::default();
+    disk.is_full.set(true);
+    let mut tab = Tab::open(&disk, &[IsMajority]);
+    tab.open_file(&[(IsMajority, "count > 2")]);
+    assert!(!tab.editor.has_unsaved_edits());
+    tab.type_text(SOLVED);
+    assert_eq!(tab.notice, Some(Notice::StorageRefused));
+    tab.input(Input::Download);
+    assert_eq!(tab.download, Some(file_with(&[(IsMajority, SOLVED)])));
+    assert!(tab.editor.has_unsaved_edits());
+
+    disk.is_full.set(false);
+    tab.input(Input::StorageChanged);
+    tab.reload();
+    assert_eq!(tab.editor.body(), SOLVED);
+}
+
+/// The keys contain a hash, so a change to it would hide the edits that users have stored.
+#[test]
+fn the_key_of_opened_code_never_changes() {
+    let disk = Disk::default();
+    Tab::open(&disk, &[]).open_file(&[(IsMajority, SOLVED)]);
+    assert_eq!(disk.keys(), ["playground.write.opened.KEY.is_majority"]);
+}
