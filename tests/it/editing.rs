@@ -209,5 +209,5 @@ fn a_refused_edit_is_told_and_handed_in_and_stored_once_there_is_room() {
 fn the_key_of_opened_code_never_changes() {
     let disk = Disk::default();
     Tab::open(&disk, &[]).open_file(&[(IsMajority, SOLVED)]);
-    assert_eq!(disk.keys(), ["playground.write.opened.KEY.is_majority"]);
+    assert_eq!(disk.keys(), ["playground.write.opened.051b61358c3b9487.is_majority"]);
 }

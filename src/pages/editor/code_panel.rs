@@ -8,7 +8,6 @@ use leptos::prelude::*;
 
 use super::code_input::{CodeInput, body_range};
 use super::text::{question_text, with_code};
-use super::workspace_bar::WorkspaceBar;
 use super::{EditorState, Outcome};
 use crate::store::types::Speaker;
 use crate::widgets::Icon;
@@ -68,7 +67,6 @@ pub fn CodePanel(editor: EditorState, evaluation: Memo<Option<Evaluation>>) -> i
                 <ErrorMessage editor/>
             </div>
             <Feedback editor/>
-            <WorkspaceBar editor/>
             <Variables editor evaluation=last_evaluation/>
         </section>
     }

@@ -18,7 +18,7 @@ mod storage;
 mod task_bar;
 mod text;
 mod url;
-mod workspace_bar;
+mod workspace_buttons;
 
 use leptos::prelude::*;
 

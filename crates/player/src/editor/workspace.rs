@@ -78,9 +78,9 @@ impl Editor {
         let opened = Workspace::Opened(OpenedId::of(&bodies));
         self.cache.watch(opened, storage);
 
-        // A link to the user's own code opens just that.
+        // A link to the user's own code opens just that, unless it has been opened as other code before.
         let is_own = |(decision, body): (&Decision, &String)| self.body_of(Task::of(*decision)) == *body;
-        if !bodies.iter().all(is_own) || self.has_edits(opened, &bodies) {
+        if !bodies.iter().all(is_own) || self.exists(opened) {
             self.import(bodies, storage);
         }
         self.link = Some(self.workspace);
@@ -117,6 +117,12 @@ impl Editor {
         }
     }
 
+    fn exists(&self, workspace: Workspace) -> bool {
+        Decision::ALL
+            .into_iter()
+            .any(|decision| self.cache.get(&key(workspace, Item::Body, decision)).is_some())
+    }
+
     fn has_edits(&self, workspace: Workspace, opened: &Bodies) -> bool {
         Decision::ALL.into_iter().any(|decision| {
             let stored = self.cache.get(&key(workspace, Item::Body, decision));
@@ -134,7 +140,7 @@ impl Editor {
         let unnamed = self.link.unwrap_or(Workspace::Own);
         let Some(named) = opened.map(Workspace::Opened) else { return self.enter(unnamed, storage) };
         self.enter(named, storage);
-        if Decision::ALL.into_iter().all(|decision| self.item(Item::Body, decision).is_none()) {
+        if !self.exists(named) {
             self.enter(unnamed, storage);
             self.notify(Notice::OpenedIsMissing);
         }

@@ -1,5 +1,4 @@
-//! The line in the code panel that tells code from a link or a file from the user's own, with the buttons to adopt it
-//! and to switch between the two.
+//! The buttons that make code from a link or a file the user's own, and that switch between the two.
 
 use leptos::prelude::*;
 
@@ -8,13 +7,12 @@ use crate::widgets::focus::focus_stage_if_lost;
 use player::editor::{Editor, Input, Workspace};
 
 #[component]
-pub fn WorkspaceBar(editor: EditorState) -> impl IntoView {
+pub fn WorkspaceButtons(editor: EditorState) -> impl IntoView {
     let store = editor.store;
     let has_other = editor.watch(|it| it.other_workspace().is_some());
     let is_opened = editor.watch(|it| it.workspace() != Workspace::Own);
     let replaces = editor.watch(Editor::would_replace_own_code);
 
-    let name = move || store.text(if is_opened.get() { "write.opened-code" } else { "write.own-code" });
     let adopt_label = move || store.text(if replaces.get() { "write.replace-mine" } else { "write.adopt" });
     let switch_label = move || store.text(if is_opened.get() { "write.to-mine" } else { "write.to-opened" });
     let adopt = move |_| {
@@ -30,13 +28,12 @@ pub fn WorkspaceBar(editor: EditorState) -> impl IntoView {
     };
     view! {
         <Show when=move || has_other.get()>
-            <p class="workspace">
-                <span prop:textContent=name></span>
+            <div class="workspace">
                 <Show when=move || is_opened.get()>
-                    <button type="button" id="adopt" on:click=adopt prop:textContent=adopt_label></button>
+                    <button type="button" class="link" id="adopt" on:click=adopt prop:textContent=adopt_label></button>
                 </Show>
-                <button type="button" id="switch-code" on:click=switch prop:textContent=switch_label></button>
-            </p>
+                <button type="button" class="link" id="switch-code" on:click=switch prop:textContent=switch_label></button>
+            </div>
         </Show>
     }
 }
