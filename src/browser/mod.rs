@@ -6,6 +6,7 @@ pub mod files;
 pub mod handover;
 pub mod history;
 pub mod image_export;
+pub mod own_code_in_url;
 pub mod page_config;
 pub mod session_state;
 pub mod site;

@@ -6,7 +6,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use web_sys::UrlSearchParams;
 
-use super::{fresh_seed, session_state, start_script};
+use super::{fresh_seed, own_code_in_url, session_state, start_script};
 use model::wire::{pack, unpack};
 use player::host::url_params::{PageContext, read, shared_run};
 use player::{Early, PageData, Visit};
@@ -37,6 +37,7 @@ pub fn read_visit(lang: &str, early: Early) -> Visit {
         random_seed: fresh_seed(),
         early,
         code: None,
+        url_may_have_own_code: own_code_in_url::is_possible(),
     }
 }
 

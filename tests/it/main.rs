@@ -59,6 +59,7 @@ mod shrink;
 mod spoken;
 mod story_moments;
 mod styles;
+mod supplied_code;
 mod support;
 mod text_keys;
 mod texts;

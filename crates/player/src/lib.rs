@@ -40,6 +40,7 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use model::frame::{Frame, Line, SliderTrack};
+use model::rules::Rule;
 use model::time::Time;
 use model::timeline::{Timeline, TimelineChange};
 use model::wire::{FromWorker, Start, ToWorker};
@@ -50,6 +51,7 @@ pub use bookmark::Bookmark;
 use clock::Clock;
 pub use experiment::ExperimentPage;
 use host::commands::{Answer, HostState};
+use host::supplied_code::SuppliedCode;
 use host::url_params::StageView;
 pub use mode::{ChangedWord, ChosenLine, Hold, Mode};
 pub use notice::{Notice, NoticeKind};
@@ -74,6 +76,13 @@ pub enum Input {
     /// An animation frame, at this real time in milliseconds. Needed while [`Player::is_animating`].
     Tick(f64),
     Visible(bool),
+    /// The editor has split the code of the page's link into its functions.
+    CodeParts {
+        whole: Rule,
+        parts: Vec<Rule>,
+    },
+    /// The editor has left that code.
+    LinkDropped,
 }
 
 #[derive(Debug)]
@@ -133,6 +142,7 @@ pub struct Player {
     clock: Clock,
     worker: WorkerState,
     host: HostState,
+    supplied_code: SuppliedCode,
     /// What remains of the current action, and the actions that wait for it.
     tasks: VecDeque<Task>,
     actions: VecDeque<Action>,
@@ -159,6 +169,7 @@ impl Player {
             clock: Clock::new(visit.settings.speed),
             worker: WorkerState::default(),
             host: HostState::default(),
+            supplied_code: SuppliedCode::new(&visit),
             tasks: VecDeque::new(),
             actions: VecDeque::new(),
             added_tasks: 0,
@@ -178,6 +189,8 @@ impl Player {
             Input::Solved(history) => self.open_history(history),
             Input::Tick(now_ms) => self.tick(now_ms),
             Input::Visible(is_visible) => self.clock.is_visible = is_visible,
+            Input::CodeParts { whole, parts } => self.supplied_code.add_parts(whole, parts),
+            Input::LinkDropped => self.supplied_code.forget_url(),
         }
         self.work();
         if was_animating && !self.is_animating() {

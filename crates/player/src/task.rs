@@ -87,7 +87,10 @@ impl Player {
             Task::Notify(notice) => self.notify(notice),
             Task::Answer => self.ask_for_answer(),
             Task::OfferKeptRun => self.emit(Effect::OfferKeptRun),
-            Task::Ready => self.emit(Effect::Ready),
+            Task::Ready => {
+                self.note_resumed_code();
+                self.emit(Effect::Ready);
+            }
             Task::Refresh => self.refresh(),
         }
     }

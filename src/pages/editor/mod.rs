@@ -35,7 +35,7 @@ pub use heading::Heading;
 pub use run_crowd::RunCrowd;
 pub use snippets::Snippets;
 pub use state::{EditorState, first_code};
-pub use storage::{saved_body, solved_line};
+pub use storage::{saved_body, saved_body_for_url, solved_line};
 
 /// Mounts the editor and installs its listeners. Called once the first frame is available.
 pub fn show(store: Store) {

@@ -42,7 +42,11 @@ pub struct EditorState {
 
 impl EditorState {
     pub fn new(store: Store) -> EditorState {
-        let machine = RwSignal::new(Editor::new(setup(store), &BrowserStorage));
+        let setup = setup(store);
+        if let Some(parts) = setup.link_parts() {
+            store.input(parts);
+        }
+        let machine = RwSignal::new(Editor::new(setup, &BrowserStorage));
         let decision = Memo::new(move |_| machine.read().task().decision);
         EditorState {
             store,
@@ -98,7 +102,10 @@ impl EditorState {
             editor::Effect::LongHunt(ticket, start) => self.long_hunt.begin(ticket, start),
             editor::Effect::CancelLongHunt => self.long_hunt.cancel(),
             editor::Effect::SetAddress(address) => url::set_address(address),
-            editor::Effect::DropLink => url::drop_shared_run(),
+            editor::Effect::DropLink => {
+                store.input(player::Input::LinkDropped);
+                url::drop_shared_run();
+            }
             editor::Effect::Download(code) => {
                 let saved =
                     files::text_blob(&code, "text/plain").and_then(|it| files::download("my-raft.txt", &it));

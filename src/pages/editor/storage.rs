@@ -1,6 +1,6 @@
 //! Gives the editor the browser's `localStorage`. The rulebook and the home page also read the user's code from here.
 
-use crate::browser::local_storage;
+use crate::browser::{local_storage, own_code_in_url};
 use model::decisions::Decision;
 use player::editor::{self, Storage};
 
@@ -18,6 +18,12 @@ impl Storage for BrowserStorage {
 
 pub fn saved_body(decision: Decision) -> Option<String> {
     editor::saved_body(&BrowserStorage, decision)
+}
+
+/// The same for a page that puts the body into its URL.
+pub fn saved_body_for_url(decision: Decision) -> Option<String> {
+    let body = saved_body(decision)?;
+    own_code_in_url::allow().then_some(body)
 }
 
 pub fn solved_line(decision: Decision) -> Option<String> {

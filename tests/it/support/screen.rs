@@ -75,7 +75,17 @@ pub fn visit_with_warnings(url: &str) -> (Visit, Vec<String>) {
     let data = PageData { page, first: Vec::new(), question, wrong_word, animations: Vec::new() };
     let code = (page == Page::Write).then(|| Rule::written(&majority(">=")));
     let early = player::Early::default();
-    (Visit { data, settings, link, session: None, random_seed: 1, early, code }, warnings)
+    let visit = Visit {
+        data,
+        settings,
+        link,
+        session: None,
+        random_seed: 1,
+        early,
+        code,
+        url_may_have_own_code: false,
+    };
+    (visit, warnings)
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -19,10 +19,11 @@ use std::time::Duration;
 
 use model::clause::Clause;
 use model::decisions::Decision;
+use model::rules::Rule;
 use model::time::Time;
 use model::wire::{CodeError, Counterexample, Start, Violation};
 use model::words::{Words, plain};
-use scene::editor::tasks::{TASKS, Task, source_file};
+use scene::editor::tasks::{TASKS, Task, bodies, source_file};
 use scene::text::labels::args;
 
 use crate::host::url_params::Settings;
@@ -60,6 +61,15 @@ impl Setup {
             address,
             ..Setup::default()
         }
+    }
+
+    /// Tells the player in which form the editor runs the link's code, which a host may thus see.
+    pub fn link_parts(&self) -> Option<crate::Input> {
+        let code = self.link.as_deref()?;
+        let function =
+            |(decision, body): (Decision, String)| Rule::written(&Task::of(decision).function(&body));
+        let parts = bodies(code).into_iter().map(function).collect();
+        Some(crate::Input::CodeParts { whole: Rule::written(code), parts })
     }
 }
 

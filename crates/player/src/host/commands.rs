@@ -85,6 +85,7 @@ impl Player {
             playing: self.is_playing(),
             speed: self.speed(),
         };
+        let result = result.map(|done| self.supplied_code.filter(done));
         let result = result.map(|done| (status(done.hash), Box::new(done.frame)));
         self.emit(Effect::Answer(Answer { reference, result }));
     }

@@ -9,4 +9,5 @@ pub mod incoming;
 pub mod offer;
 pub mod outgoing;
 mod set_up;
+pub(crate) mod supplied_code;
 pub mod url_params;
