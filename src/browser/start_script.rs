@@ -29,6 +29,10 @@ extern "C" {
     #[wasm_bindgen(js_namespace = playground, js_name = whenShown)]
     pub fn when_shown() -> js_sys::Promise;
 
+    /// Shows the theme that the visitor has chosen, and remembers it (`www/theme.js`).
+    #[wasm_bindgen(js_namespace = pageTheme, js_name = choose)]
+    pub fn choose_theme(name: &str);
+
     /// Opens a slide of the lecture, given as an item of the parameter `deck`.
     #[wasm_bindgen(js_namespace = ["loader", "lecture"], js_name = open)]
     pub fn open_slide(item: &str, position: usize, is_at_end: bool);

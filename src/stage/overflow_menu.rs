@@ -7,6 +7,7 @@ use leptos::web_sys::KeyboardEvent;
 use super::bar_items::{Clock, IconButton};
 use super::view_switch::ViewSwitch;
 use crate::browser::page_config::{attribute, set_attribute};
+use crate::browser::start_script::choose_theme;
 use crate::browser::toggle_full_screen;
 use crate::controls::dropdowns::{Customer, ItemChoice, Speed};
 use crate::controls::{AddServer, MakeSlide};
@@ -69,7 +70,6 @@ pub fn Opened(store: Store) -> impl IntoView {
         let chosen = name == theme;
         view! { <option value=name prop:selected=chosen>{store.text(&format!("view.{name}"))}</option> }
     });
-    let choose_theme = |name: &str| set_attribute("data-theme", (name != "auto").then_some(name));
     let keys = KEYS
         .into_iter()
         .filter(move |name| store.abilities().act || ["play", "step", "speed"].contains(name));

@@ -40,7 +40,7 @@ pub(crate) enum LoadedBy {
 
 /// In the order in which they run.
 pub(crate) const SCRIPTS: [Script; 13] = [
-    Script { name: "start.js", uses: &["site.js"], loaded_by: LoadedBy::EveryPage },
+    Script { name: "start.js", uses: &["site.js", "theme.js"], loaded_by: LoadedBy::EveryPage },
     Script {
         name: "launch.js",
         uses: &[
