@@ -5,6 +5,7 @@ import { HOSTS, SITE } from '../support/addresses.mjs';
 import { Host } from '../support/host.mjs';
 import { KNOWN_RUNS } from '../support/known.mjs';
 import { OPENING, Playground, overflow } from '../support/page.mjs';
+import { holdWasm } from '../support/network.mjs';
 import { test, expect } from '../support/test.mjs';
 
 test('it waits at its first picture, and answers every command', { tag: '@core' }, async ({ page }) => {
@@ -38,6 +39,23 @@ test('a command that comes before the programs is followed later', async ({ page
   const host = await Host.open(page, 'en/?seed=7', { first: 'slide:start' });
   await host.heard('ready');
   await expect.poll(() => host.at()).toBeGreaterThan(OPENING);
+});
+
+test('early commands are played in order, and each is answered', async ({ page }) => {
+  const release = await holdWasm(page);
+  const host = await Host.open(page, 'en/sandbox/?seed=7');
+  await page.evaluate(() => {
+    for (const server of ['B', 'C']) tell({ playground: 1, cmd: 'act', action: 'crash', server, ref: server });
+    for (let nth = 2; nth <= 1000; nth++) tell({ playground: 1, cmd: 'dance', ref: String(nth) });
+  });
+  expect(await host.heard('error'), 'the queue is bounded').toMatchObject({ ref: '1000', code: 'too-many' });
+  release();
+  await host.heard('ready');
+  const { servers } = await host.ask('state');
+  expect(servers.filter(({ role }) => role === 'down').map(({ id }) => id)).toEqual(['B', 'C']);
+  const answered = await page.evaluate(() => heard.filter(({ ref }) => ref).map(({ ref }) => ref));
+  expect(answered.slice(1, 5)).toEqual(['B', 'C', '2', '3']);
+  expect(answered).toHaveLength(1002);
 });
 
 test('on a large screen servers have eyes only if the slide asks', async ({ page }) => {

@@ -20,7 +20,7 @@ use crate::slides::clicker::{FocusHint, take_clicker};
 use crate::store::Store;
 use model::fields::Fields;
 use model::frame::GoalDone;
-use model::wire::VERSION;
+use model::wire::{ToWorker, VERSION};
 use player::Action;
 use player::host::commands::Answer;
 use player::host::incoming::{self, Rejection, Request, SlideSignal};
@@ -88,7 +88,7 @@ fn on_object(store: Store, message: &JsValue) {
     if let Err(rejection) = incoming::check_limits(&json) {
         let ours = js_sys::Reflect::get(message, &"playground".into()).is_ok_and(|mark| mark == 1);
         return if ours {
-            refuse(None, rejection)
+            refuse_in_turn(store, None, rejection)
         };
     }
     // After a round trip through JSON the message is plain data, whatever it was before.
@@ -110,8 +110,13 @@ fn handle_message(store: Store, message: &Fields) {
             }
             store.dispatch(Action::Host(reference, request));
         }
-        Err(rejection) => refuse(reference, rejection),
+        Err(rejection) => refuse_in_turn(store, reference, rejection),
     }
+}
+
+/// Answers after the earlier commands, because a host that sends no `ref` can match answers only by their order.
+fn refuse_in_turn(store: Store, reference: Option<String>, rejection: Rejection) {
+    store.ask(ToWorker::Marks, move |_| refuse(reference, rejection));
 }
 
 async fn post_pictures(store: Store, reference: Option<String>) {
