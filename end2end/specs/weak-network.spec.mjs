@@ -1,4 +1,6 @@
 // A failed download costs only what needs it, and is tried again on the next need.
+import { fileURLToPath } from 'node:url';
+import { serveFolder } from '../support/network.mjs';
 import { Playground } from '../support/page.mjs';
 import { lectureUrl } from '../support/slides.mjs';
 import { test, expect } from '../support/test.mjs';
@@ -85,3 +87,46 @@ for (const saveData of [false, true]) {
     expect(await modules()).toBe(saveData ? 0 : 2);
   });
 }
+
+test.describe('a stalled download', () => {
+  /** Serves the site, but sends only half of the first responses for these files, and keeps their connections open. */
+  async function serveStalling(files, times) {
+    const stalled = [];
+    const server = await serveFolder(fileURLToPath(new URL('../../dist', import.meta.url)), false, path => {
+      const stalls = files.test(path) && stalled.length < times;
+      if (stalls) stalled.push(path);
+      return stalls;
+    });
+    return { ...server, stalled };
+  }
+
+  /** Skips the waits, but lets the other downloads go on between them. */
+  async function expectAfterSilence(page, locator) {
+    await expect(async () => {
+      await page.clock.fastForward(4_000);
+      await expect(locator).toBeAttached({ timeout: 500 });
+    }).toPass({ intervals: [0] });
+  }
+
+  test.beforeEach(async ({ page, allowed }) => {
+    allowed.push(/^request: http:\/\/127\.0\.0\.1/);
+    await page.clock.install();
+  });
+
+  for (const files of [/split_write.*\.wasm/, /worker_bg\.wasm/, /page_bg\.wasm/, /page\.js/, /\/en\.json/]) {
+    test(`of ${files.source} is tried again`, async ({ page }) => {
+      const server = await serveStalling(files, 1);
+      await page.goto(`${server.url}en/write/`, { waitUntil: 'commit' });
+      await expect.poll(() => server.stalled).toHaveLength(1);
+      await expectAfterSilence(page, page.locator('html[data-ready]')).finally(server.close);
+    });
+  }
+
+  test('that stalls again ends in the card', async ({ page }) => {
+    const server = await serveStalling(/worker_bg\.wasm/, Infinity);
+    await page.goto(`${server.url}en/heartbeat/`, { waitUntil: 'commit' });
+    await expect.poll(() => server.stalled).not.toHaveLength(0);
+    await expectAfterSilence(page, page.locator('html[data-failed=missing]')).finally(server.close);
+    await expect(page.getByRole('button', { name: 'Reload' })).toBeVisible();
+  });
+});

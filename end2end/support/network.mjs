@@ -30,8 +30,9 @@ export async function holdWasm(page, files = /\.wasm/) {
  * minutes.
  * @param {string} folder
  * @param {boolean} compresses
+ * @param {(path: string) => boolean} stalls Whether to send only half of this response, and then nothing.
  */
-export async function serveFolder(folder, compresses) {
+export async function serveFolder(folder, compresses, stalls = () => false) {
   /** @type {Map<string, Buffer>} */
   const bodies = new Map();
   const server = createServer((request, response) => {
@@ -43,7 +44,8 @@ export async function serveFolder(folder, compresses) {
       if (!bodies.has(path)) bodies.set(path, isCompressed ? gzipSync(content) : content);
       if (isCompressed) response.setHeader('content-encoding', 'gzip');
       response.writeHead(200, { 'content-type': type ?? 'application/octet-stream', 'cache-control': 'max-age=600' });
-      response.end(bodies.get(path));
+      if (stalls(path)) response.write(content.subarray(0, content.length / 2));
+      else response.end(bodies.get(path));
     } catch {
       response.writeHead(404).end();
     }

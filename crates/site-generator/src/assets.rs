@@ -44,6 +44,7 @@ pub(crate) const SCRIPTS: [Script; 13] = [
     Script {
         name: "launch.js",
         uses: &[
+            "downloads.js",
             "film.js",
             "early.js",
             "early-deck.js",
