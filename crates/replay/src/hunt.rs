@@ -235,7 +235,8 @@ fn code(file: &str) -> Result<Rule> {
     let mut bytes = Vec::new();
     let read = File::open(file).and_then(|file| file.take(4 * SOURCE_MAX as u64).read_to_end(&mut bytes));
     read.with_context(|| file.to_string())?;
-    let text = crate::text_input::decode(&bytes, grading::Language::Unknown).with_context(|| file.to_string())?;
+    let text =
+        crate::text_input::decode(&bytes, grading::Language::Unknown).with_context(|| file.to_string())?;
     let text = normalize_line_breaks(&text);
     compile(file, &without_integer_ceil(&text, &SIGNATURES))
 }

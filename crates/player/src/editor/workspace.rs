@@ -6,7 +6,7 @@ use std::fmt;
 
 use model::decisions::Decision;
 use model::stable_hash::stable_hash;
-use scene::editor::tasks::{Task, bodies};
+use scene::editor::tasks::{Task, bodies, bodies_of_file};
 
 use super::storage::{Item, LAST_OPENED, Storage, key};
 use super::{Address, Editor, Effect, Notice, Outcome};
@@ -88,7 +88,7 @@ impl Editor {
     }
 
     pub(super) fn open_file(&mut self, file: TextFile, storage: &dyn Storage) {
-        let bodies = Bodies::from_iter(bodies(&file.text.unwrap_or_default()));
+        let bodies = Bodies::from_iter(bodies_of_file(&file.text.unwrap_or_default()));
         let Some(task) = self.first_task_of(&bodies) else {
             return self.notify(Notice::NoFunction { file: file.name });
         };
