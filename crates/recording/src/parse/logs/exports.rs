@@ -2,6 +2,7 @@
 //! Read as one line, it would give only its first statement, and perhaps with another statement's time.
 
 use model::frame::recording::LocalizedText;
+use serde_json::Value;
 
 use super::json_layout;
 use super::selection::truncate;
@@ -26,16 +27,13 @@ fn holds_several_records(line: &str) -> bool {
     if !line.trim_start().starts_with('{') || !line.contains('[') {
         return false;
     }
-    let elements = split_lists(line);
-    if elements.len() < 2 || json_layout::has_own_message(line) {
-        return false;
-    }
+    let Some(object) = json_layout::first_value(line).filter(json_layout::is_export) else { return false };
 
     let line_time = timestamp::find(truncate(line));
     let line_statement = super::read(truncate(line));
-    elements.into_iter().map(truncate).any(|element| match super::read(element) {
+    any_element(&object, &|element| match super::read(truncate(element)) {
         None => false,
-        Some(_) if are_apart(timestamp::find(element), line_time) => true,
+        Some(_) if are_apart(timestamp::find(truncate(element)), line_time) => true,
         Some((_, parsed)) => line_statement.as_ref().is_none_or(|(_, own)| {
             (own.role, own.term, &own.hint) != (parsed.role, parsed.term, &parsed.hint)
         }),
@@ -48,22 +46,11 @@ fn are_apart(one: Option<Timestamp>, other: Option<Timestamp>) -> bool {
     (one.resolve(Some(at), 0) - at).abs() >= SAME_RECORD_US
 }
 
-/// Splits JSON at the commas between the elements of its lists.
-fn split_lists(json: &str) -> Vec<&str> {
-    let mut brackets = Vec::new();
-    let mut is_in_string = false;
-    let mut is_escaped = false;
-    let separates_elements = |character| {
-        if character == '"' && !is_escaped {
-            is_in_string = !is_in_string;
-        }
-        is_escaped = character == '\\' && !is_escaped;
-        match character {
-            '[' | '{' if !is_in_string => brackets.push(character),
-            ']' | '}' if !is_in_string => _ = brackets.pop(),
-            _ => {}
-        }
-        character == ',' && !is_in_string && brackets.last() == Some(&'[')
-    };
-    json.split(separates_elements).collect()
+/// Whether the text of an element of any list in this value passes the test.
+fn any_element(value: &Value, test: &impl Fn(&str) -> bool) -> bool {
+    match value {
+        Value::Array(elements) => elements.iter().any(|it| test(&it.to_string()) || any_element(it, test)),
+        Value::Object(fields) => fields.values().any(|it| any_element(it, test)),
+        _ => false,
+    }
 }

@@ -2,10 +2,9 @@
 //! stays as it is, so a file may also have banners, prefixes and records that were cut off.
 
 use std::borrow::Cow;
-use std::collections::BTreeMap;
 use std::ops::Range;
 
-use serde::de::IgnoredAny;
+use serde_json::Value;
 
 /// Records are looked for inside at most this many objects that are damaged or are no records themselves.
 /// Each level reads the same text again, so the bound keeps the time linear.
@@ -35,9 +34,9 @@ impl Flattened<'_> {
 pub(super) fn flatten(file: &str) -> Flattened<'_> {
     let mut writer =
         Writer { file, text: String::new(), origins: Vec::new(), done: 0, line: 1, file_line: 1 };
-    for record in (Records { file, at: 0, enclosing_ends: Vec::new() }) {
-        writer.copy_until(record.start);
-        writer.add_record(record.end);
+    for (range, record) in (Records { file, at: 0, enclosing_ends: Vec::new() }) {
+        writer.copy_until(range.start);
+        writer.add_record(&record, range.end);
     }
     if writer.done == 0 {
         return Flattened { text: file.into(), origins: Vec::new() };
@@ -55,9 +54,9 @@ struct Records<'a> {
 }
 
 impl Iterator for Records<'_> {
-    type Item = Range<usize>;
+    type Item = (Range<usize>, Value);
 
-    fn next(&mut self) -> Option<Range<usize>> {
+    fn next(&mut self) -> Option<Self::Item> {
         while self.at < self.file.len() {
             let rest = self.file[self.at..].trim_start_matches(is_separator);
             let start = self.file.len() - rest.len();
@@ -66,10 +65,10 @@ impl Iterator for Records<'_> {
             let is_element = !begins_line || gap.contains(['[', ',']);
             if rest.starts_with('{')
                 && (is_element || !first_line(rest).trim_end().ends_with('}'))
-                && let Some(end) = self.record_end(start)
+                && let Some((record, end)) = self.record_at(start)
             {
                 self.at = end;
-                return Some(start..end);
+                return Some((start..end, record));
             }
             self.at = start + first_line(rest).len();
         }
@@ -78,17 +77,17 @@ impl Iterator for Records<'_> {
 }
 
 impl Records<'_> {
-    /// Returns `None` if no whole record begins at `start`.
-    fn record_end(&mut self, start: usize) -> Option<usize> {
+    /// The record that begins at `start`, and its end. Returns `None` if no whole record begins there.
+    fn record_at(&mut self, start: usize) -> Option<(Value, usize)> {
         self.enclosing_ends.retain(|end| *end > start);
         if self.enclosing_ends.len() == NESTING_MAX {
             return None;
         }
 
         let rest = &self.file[start..];
-        let mut objects = serde_json::Deserializer::from_str(rest).into_iter::<Fields>();
-        let fields = match objects.next()? {
-            Ok(fields) => fields,
+        let mut objects = serde_json::Deserializer::from_str(rest).into_iter::<Value>();
+        let record = match objects.next()? {
+            Ok(record) => record,
             Err(error) => {
                 let lines_before = rest.split_inclusive('\n').take(error.line().saturating_sub(1));
                 self.enclosing_ends.push(start + lines_before.map(str::len).sum::<usize>());
@@ -98,35 +97,35 @@ impl Records<'_> {
 
         let (object, after) = rest.split_at(objects.byte_offset());
         let end = start + object.len();
-        if fields.is_empty() || is_export(object, &fields) {
+        if record.as_object()?.is_empty() || is_export(&record) {
             self.enclosing_ends.push(end);
             return None;
         }
         // Text that a tool has put after a record belongs to its line.
         let after = after.trim_start_matches([' ', '\t']);
-        (after.is_empty() || after.starts_with(is_separator)).then_some(end)
+        (after.is_empty() || after.starts_with(is_separator)).then_some((record, end))
     }
 }
 
-type Fields = BTreeMap<String, IgnoredAny>;
-
-fn has_message(fields: &Fields) -> bool {
-    fields.keys().any(|key| ["msg", "message"].iter().any(|name| key.to_lowercase().ends_with(name)))
-}
-
-/// Whether a line begins with an object that has a message, and so is one record.
-pub(super) fn has_own_message(line: &str) -> bool {
-    let first = serde_json::Deserializer::from_str(line).into_iter::<Fields>().next();
-    matches!(first, Some(Ok(fields)) if has_message(&fields))
+/// The JSON value with which a text begins.
+pub(super) fn first_value(text: &str) -> Option<Value> {
+    serde_json::Deserializer::from_str(text).into_iter().next()?.ok()
 }
 
 /// Whether an object only holds a list of records or lines, as the exports of log services do.
-fn is_export(object: &str, fields: &Fields) -> bool {
-    if has_message(fields) {
-        return false;
+pub(super) fn is_export(object: &Value) -> bool {
+    let is_message = |key: &String| ["msg", "message"].iter().any(|name| key.to_lowercase().ends_with(name));
+    object.as_object().is_some_and(|fields| !fields.keys().any(is_message)) && has_list_of_records(object)
+}
+
+fn has_list_of_records(value: &Value) -> bool {
+    match value {
+        Value::Array(elements) => {
+            elements.iter().any(|it| it.is_object() || it.is_string() || has_list_of_records(it))
+        }
+        Value::Object(fields) => fields.values().any(has_list_of_records),
+        _ => false,
     }
-    let compact: String = compact(object).collect();
-    compact.contains("[{\"") || compact.contains("[\"")
 }
 
 /// Whether a character can be before, between or after the elements of an array.
@@ -136,19 +135,6 @@ fn is_separator(character: char) -> bool {
 
 fn first_line(text: &str) -> &str {
     text.split_once('\n').map_or(text, |(line, _)| line)
-}
-
-/// The characters of valid JSON, without the spaces and line breaks outside its strings.
-fn compact(json: &str) -> impl Iterator<Item = char> {
-    let mut is_in_string = false;
-    let mut is_escaped = false;
-    json.chars().filter(move |character| {
-        if *character == '"' && !is_escaped {
-            is_in_string = !is_in_string;
-        }
-        is_escaped = *character == '\\' && !is_escaped;
-        is_in_string || !character.is_ascii_whitespace()
-    })
 }
 
 struct Writer<'a> {
@@ -176,8 +162,8 @@ impl Writer<'_> {
         self.advance(end);
     }
 
-    fn add_record(&mut self, end: usize) {
-        self.add(&compact(&self.file[self.done..end]).collect::<String>());
+    fn add_record(&mut self, record: &Value, end: usize) {
+        self.add(&record.to_string());
         self.advance(end);
     }
 
