@@ -37,7 +37,7 @@ pub fn DiskAndEvents(store: Store, id: ServerId) -> impl IntoView {
 /// A button that seeks to a recent event.
 #[component]
 fn RecentEvent(store: Store, line: Line) -> impl IntoView {
-    let time = labels::time(line.at, &store.words());
+    let time = labels::moment(line.at, store.frame.with_untracked(|frame| frame.clock()), &store.words());
     let text = store.fill(&line.text, &line.args);
     view! {
         <li>

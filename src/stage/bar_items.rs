@@ -13,9 +13,10 @@ use scene::text::labels;
 #[component]
 pub fn Clock(store: Store) -> impl IntoView {
     let now = clock_memo(store, |frame| frame.at);
+    let start = clock_memo(store, |frame| frame.clock());
     let clock = move || {
-        let format_time = if store.playing.get() { labels::time_short } else { labels::time };
-        format_time(now.get(), &store.words())
+        let format_time = if store.playing.get() { labels::moment_short } else { labels::moment };
+        format_time(now.get(), start.get(), &store.words())
     };
     view! { <output class="clock" aria-hidden="true" translate="no">{clock}</output> }
 }

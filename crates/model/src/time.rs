@@ -142,6 +142,20 @@ impl fmt::Display for Time {
     }
 }
 
+/// The time on a server's clock, in microseconds since midnight.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TimeOfDay(pub i64);
+
+impl TimeOfDay {
+    /// Writes the time that is `elapsed` later, such as `11:22:13.4`, with one to six decimals.
+    pub fn after(self, elapsed: Time, decimals: usize) -> String {
+        let us = self.0 + elapsed.us();
+        let second = us.div_euclid(1_000_000).rem_euclid(86_400);
+        let fraction = format!("{:06}", us.rem_euclid(1_000_000));
+        format!("{:02}:{:02}:{:02}.{}", second / 3_600, second / 60 % 60, second % 60, &fraction[..decimals])
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

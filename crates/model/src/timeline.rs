@@ -1,12 +1,14 @@
 //! The data behind the timeline: the events at each server and customer, and the messages that connect
 //! them. The page requests it with `ToWorker::Timeline` and draws one lane per endpoint.
 
+use std::ops::Range;
+
 use serde::{Deserialize, Serialize};
 
 use crate::frame::{Line, MessageKind, Promise, Role};
 use crate::ids::Endpoint;
 use crate::shop::Item;
-use crate::time::Time;
+use crate::time::{Time, TimeOfDay};
 
 /// The most events of a simulated run that its timeline or trace holds, so that it fits into memory.
 pub const TIMELINE_EVENTS_MAX: u64 = 2_000_000;
@@ -33,6 +35,10 @@ pub struct Timeline {
     pub proof: Vec<usize>,
     /// Only in a recording: the factor by which times are stretched, the same as in its frames.
     pub slowdown: Option<u32>,
+    /// Only for ordinary server logs: the periods in which the terms prove that there was no leader.
+    pub outages: Vec<Range<Time>>,
+    /// Only for ordinary server logs: the time of day at which the run begins.
+    pub clock: Option<TimeOfDay>,
 }
 
 /// The links that are cut from an event onward.
@@ -117,7 +123,8 @@ impl Timeline {
     fn with(&self, steps: Vec<LaneStep>, messages: Vec<Message>) -> Timeline {
         let (lanes, global_events) = (self.lanes.clone(), self.global_events.clone());
         let (promises, proof) = (self.promises.clone(), self.proof.clone());
-        Timeline { lanes, steps, messages, global_events, cuts: self.cuts.clone(), promises, proof, ..*self }
+        let (cuts, outages) = (self.cuts.clone(), self.outages.clone());
+        Timeline { lanes, steps, messages, global_events, cuts, promises, proof, outages, ..*self }
     }
 
     pub fn change_since(&self, old: &Timeline) -> TimelineChange {

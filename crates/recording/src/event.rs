@@ -3,6 +3,9 @@
 
 use model::frame::{MessageKind, Role};
 
+/// Lines of one server within this time describe the same moment. Some logs have only whole seconds.
+pub(crate) const SAME_MOMENT_US: i64 = 2_000_000;
+
 /// A server, as an index into `Log::names`.
 pub(crate) type Member = u8;
 
@@ -72,6 +75,10 @@ pub(crate) struct Event {
     pub message: Option<Message>,
     pub symptom: Option<Symptom>,
     pub hint: Option<Hint>,
+    /// What a vendor log's line itself says about the role. `role` may be carried over from earlier lines.
+    pub standing: Option<Standing>,
+    /// A vendor log's line itself gives the term. Otherwise `term` is only a lower bound.
+    pub states_term: bool,
     /// The event was inferred, usually from another server's file.
     pub is_inferred: bool,
 }
@@ -97,6 +104,25 @@ impl Event {
         }
     }
 
+    /// The leader that this line shows, with its term. That is 0 if the line does not give it.
+    pub(crate) fn shown_leader(&self) -> Option<(Member, u64)> {
+        if matches!(self.standing, Some(Standing::Wins | Standing::Leads)) {
+            return Some((self.server, if self.states_term { self.term } else { 0 }));
+        }
+        let leader = self.named_leader()?;
+        Some((leader, if self.states_term && self.leader == Some(leader) { self.term } else { 0 }))
+    }
+
+    /// Whether the line says that its server gives up the lead now.
+    pub(crate) fn steps_down(&self) -> bool {
+        let shows_it = |symptom: Symptom| match symptom.kind {
+            SymptomKind::NoMajority => true,
+            SymptomKind::LosesLeader => symptom.other == Some(self.server),
+            _ => false,
+        };
+        self.hint == Some(Hint::StepsDown) || self.symptom.is_some_and(shows_it)
+    }
+
     /// Returns the candidate that this server voted for. An outgoing vote takes precedence over the
     /// state, which may have changed by the time the reply is sent.
     pub(crate) fn votes_for(&self) -> Option<Member> {
@@ -118,6 +144,17 @@ pub(crate) enum Kind {
     StateChange,
 }
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Standing {
+    /// The server becomes the leader now.
+    Wins,
+    /// Only a leader writes this line, but it may have won long before.
+    Leads,
+    DoesNotLead,
+    /// It does not lead, and an earlier line shows a start whose time is unknown.
+    HasStarted,
+}
+
 /// What a line of a vendor log says about leadership, beyond the state of its server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Hint<Server = Member> {
@@ -129,8 +166,9 @@ pub(crate) enum Hint<Server = Member> {
     NoLeader,
     /// This other server leads. Its term is known only if `Event::leader` names it too.
     Leader(Server),
-    /// The server has a leader, whose name may be an alias of any server.
-    UnknownLeader,
+    /// The server has a leader, whose name may be an alias of any server. This is the index of that name in
+    /// `LogInfo::other_names`.
+    UnknownLeader(u32),
     /// This other server is down, or is not the leader.
     NotLeader(Server),
 }
@@ -139,7 +177,7 @@ impl<Server> Hint<Server> {
     pub(crate) fn server(&self) -> Option<&Server> {
         match self {
             Hint::Leader(server) | Hint::NotLeader(server) => Some(server),
-            Hint::Campaigns | Hint::StepsDown | Hint::NoLeader | Hint::UnknownLeader => None,
+            Hint::Campaigns | Hint::StepsDown | Hint::NoLeader | Hint::UnknownLeader(_) => None,
         }
     }
 
@@ -149,7 +187,7 @@ impl<Server> Hint<Server> {
             Hint::Campaigns => Hint::Campaigns,
             Hint::StepsDown => Hint::StepsDown,
             Hint::NoLeader => Hint::NoLeader,
-            Hint::UnknownLeader => Hint::UnknownLeader,
+            Hint::UnknownLeader(name) => Hint::UnknownLeader(*name),
             Hint::Leader(_) => Hint::Leader(server?),
             Hint::NotLeader(_) => Hint::NotLeader(server?),
         })
@@ -195,6 +233,11 @@ pub(crate) enum SymptomKind {
 }
 
 impl SymptomKind {
+    /// Whether the server has lost a leader, which `Symptom::other` may name.
+    pub(crate) fn is_loss(self) -> bool {
+        matches!(self, SymptomKind::ElectionTimeout | SymptomKind::LosesLeader)
+    }
+
     /// The name used in text keys.
     pub(crate) fn name(self) -> &'static str {
         match self {

@@ -1,4 +1,4 @@
-//! Prints the report on traces or logs: the servers' names, the leader changes and outages, and each
+//! Prints the report on traces or logs: the servers' names, the leader changes, gaps and starts, and each
 //! violation. Lines begin with `file:line:` as in a compiler's messages, so that editors can jump there.
 
 use anyhow::Result;
@@ -64,7 +64,9 @@ fn position(line: &SourceLine) -> String {
 
 fn change_text(change: &LeaderChange, words: &Words) -> String {
     let position = change.proof.last().map(position).unwrap_or_default();
-    format!("{position}{}\n", sentences(&change.message, change.outage.as_ref(), words))
+    let mark =
+        if change.is_long { format!("  ◀ {}", words.text("recording.gap.long")) } else { String::new() };
+    format!("{position}{}{mark}\n", sentences(&change.message, change.detail.as_ref(), words))
 }
 
 fn finding_text(finding: &Finding, words: &Words) -> String {

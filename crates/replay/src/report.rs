@@ -129,7 +129,7 @@ pub fn read(sources: &[String], has_limits: bool) -> Result<Source> {
     match share::open(&text) {
         Ok(shared) => run(source, shared),
         Err(reason) => open_recording(sources, &files).map_err(|cause| match reason {
-            Unreadable::NoShare => anyhow!("{cause:#}\nAs a run: {reason}"),
+            Unreadable::NoShare => cause,
             _ if has_run(&text) => named(source, reason.to_string()),
             _ => cause,
         }),

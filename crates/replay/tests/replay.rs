@@ -285,8 +285,7 @@ fn a_folder_of_logs_is_read_and_an_oversized_file_is_refused() {
     }
     let (code, output) = replay(&[&folder]);
     assert_eq!(code, Some(0), "{output}");
-    for expected in
-        ["Run 2: Names in your file: A = 8", "server.log:1: 2026-03-03 10:00:01: A is the leader."]
+    for expected in ["Run 2: Names in your file: A = 8", "server.log:1: 2026-03-03 10:00:01: A wins term 1."]
     {
         assert!(output.contains(expected), "{output}");
     }

@@ -17,7 +17,8 @@ use scene::timeline::{Diagram, Related};
 const MAX_LISTED: usize = 100;
 
 fn timed_text(store: Store, line: &Line) -> String {
-    format!("{} {}", labels::time(line.at, &store.words()), store.fill(&line.text, &line.args))
+    let time = labels::moment(line.at, store.frame.with_untracked(|frame| frame.clock()), &store.words());
+    format!("{time} {}", store.fill(&line.text, &line.args))
 }
 
 /// The selected event, or else a hint.

@@ -46,6 +46,7 @@ impl Driver {
             marks: narration::thinned(&version.marks, version.end),
         });
         SliderTrack {
+            outages: None,
             run: narration::thinned(&self.marks, self.end),
             actions: self.actions[self.actions.len().saturating_sub(MARKS_MAX)..].to_vec(),
             replaced,

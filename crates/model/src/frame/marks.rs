@@ -1,6 +1,8 @@
 //! The marks on the time slider: periods of leadership and key events of the whole run. They are not
 //! part of every frame; the page requests them with `ToWorker::Marks`.
 
+use std::ops::Range;
+
 use serde::{Deserialize, Serialize};
 
 use super::PastAction;
@@ -49,6 +51,9 @@ pub struct SliderTrack {
     pub replaced: Option<Branch>,
     /// While two rules are compared: the time at which the two runs diverge.
     pub diverges_at: Option<Time>,
+    /// Only for ordinary server logs: the periods without a leader. At other times without one, it is unknown who
+    /// leads.
+    pub outages: Option<Vec<Range<Time>>>,
 }
 
 impl SliderTrack {

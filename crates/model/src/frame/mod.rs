@@ -35,7 +35,7 @@ use crate::promise::{NotChecked, PromiseId};
 use crate::rules::{Rule, Rules};
 use crate::shop::{Item, Prices, ReadTarget};
 use crate::start::Part;
-use crate::time::{Span, StoryClock, Time};
+use crate::time::{Span, StoryClock, Time, TimeOfDay};
 use crate::wire::Start;
 use crate::words::Args;
 use recording::Recorded;
@@ -190,6 +190,11 @@ impl Frame {
     pub fn known_term(&self, server: &Server) -> Option<u64> {
         let is_unknown = self.recorded.as_ref().is_some_and(|it| it.unknown_terms.contains(&server.id));
         if is_unknown { None } else { Some(server.term) }
+    }
+
+    /// The time of day at which the run begins, if it comes from server logs that give it.
+    pub fn clock(&self) -> Option<TimeOfDay> {
+        self.recorded.as_ref()?.clock
     }
 
     /// True if this server or machine is down.

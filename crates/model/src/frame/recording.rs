@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::Line;
 use crate::ids::ServerId;
 use crate::promise::PromiseId;
-use crate::time::Time;
+use crate::time::{Time, TimeOfDay};
 use crate::words::Args;
 
 /// A text key and its arguments, to be localized by the page.
@@ -36,19 +36,33 @@ pub struct Recorded {
     pub leader_changes: Vec<LeaderChange>,
     /// The servers whose current term the files do not show. Their `term` is 0 or outdated.
     pub unknown_terms: Vec<ServerId>,
+    /// Present while ordinary server logs show no leader.
+    pub missing_leader: Option<MissingLeader>,
+    /// The time of day at which the run begins, if the files are ordinary server logs with timestamps.
+    pub clock: Option<TimeOfDay>,
     /// The servers' real names, and notes on what the parser had to skip or assume.
     pub remarks: Vec<LocalizedText>,
 }
 
-/// A change of leadership: a server takes over, steps down or loses its leader.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum MissingLeader {
+    /// The terms prove that there is none.
+    Nobody,
+    /// The lines do not show who leads.
+    Unknown,
+}
+
+/// A change of leadership: a server takes over, steps down, loses its leader or starts.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LeaderChange {
     pub at: Time,
-    /// A sentence that describes the change, including its cause if the files show it.
+    /// A sentence that describes the change.
     pub message: LocalizedText,
-    /// How long there was no leader afterwards, and how many elections failed.
-    pub outage: Option<LocalizedText>,
-    /// The source lines that show the change.
+    /// What came before a new leader, or how much later the files show the next one.
+    pub detail: Option<LocalizedText>,
+    /// The files show no leader for a long time afterwards.
+    pub is_long: bool,
+    /// The source lines of the detail, and last the one of the change.
     pub proof: Vec<SourceLine>,
 }
 

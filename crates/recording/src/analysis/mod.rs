@@ -3,15 +3,17 @@
 //! replay.
 
 pub(crate) mod checker;
+pub(crate) mod gap;
 pub(crate) mod leader_changes;
 pub(crate) mod log_terms;
-pub(crate) mod outage;
-mod restarts;
 pub(crate) mod server_state;
+mod shown_roles;
+pub(crate) mod starts;
 pub(crate) mod state_change;
 pub(crate) mod story;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 use std::rc::Rc;
 
 use model::clause::Clause;
@@ -19,13 +21,14 @@ use model::frame::recording::{Finding, LeaderChange, LocalizedText, SourceLine};
 use model::frame::{Line, Mark, MarkKind, MessageKind, Promise, Role, Verdict};
 use model::ids::{SERVERS_MAX, ServerId};
 use model::promise::PromiseId;
-use model::time::{Span, Time};
+use model::time::{Span, Time, TimeOfDay};
 
 use crate::event::{Event, Kind, Member, Members, Message};
 use crate::parse::Log;
 use crate::parse::logs::Kind as LogKind;
-use crate::text::localized;
+use crate::text::{list_files, localized};
 use checker::{CHECKED, Checker, UNCHECKABLE, Violation, ViolationKind};
+use gap::{End, Gap};
 use server_state::{ServerState, StateTracker};
 use state_change::Change;
 use story::{Turn, story};
@@ -68,15 +71,6 @@ impl ShownServers {
     pub(crate) fn name(&self, member: Member) -> String {
         self.id(member).map_or_else(|| self.names[usize::from(member)].clone(), |id| id.to_string())
     }
-
-    /// Lists the servers' names in the files, such as `A = db-1:27017, B = db-2:27017`.
-    pub(crate) fn legend(&self) -> LocalizedText {
-        let pair = |(id, member): (ServerId, Member)| match &self.names[usize::from(member)] {
-            name if *name == id.to_string() => name.clone(),
-            name => format!("{id} = {name}"),
-        };
-        localized("servers", &[("names", self.members().map(pair).collect::<Vec<_>>().join(", "))])
-    }
 }
 
 pub(crate) struct Run {
@@ -94,9 +88,11 @@ pub(crate) struct Run {
     pub shown_servers: ShownServers,
     /// The median message delay.
     pub median_delay: Option<Span>,
-    /// The leader changes and outages. Only for vendor logs, because tests force leader changes on
+    /// The leader changes, gaps and starts. Only for vendor logs, because tests force leader changes on
     /// purpose.
     pub story: Vec<Turn>,
+    /// By server: the files that have its lines.
+    files: Vec<BTreeSet<u16>>,
     /// Servers that are mentioned but wrote no lines.
     silent: Vec<Member>,
     /// The first and last event that each server wrote itself.
@@ -106,6 +102,14 @@ pub(crate) struct Run {
 impl Run {
     pub(crate) fn analyze(events: Vec<Event>, files: &Log) -> Run {
         let (servers, log) = (files.names.len(), files.info.as_ref().map(|info| info.log));
+        let tell =
+            |events: &[Event]| files.info.as_ref().map_or_else(Vec::new, |it| story(events, &it.other_names));
+        let events = if log.is_some() {
+            let ends = outages(&tell(&events)).into_iter().map(|it| (it.start, events[it.end].at)).collect();
+            shown_roles::limit(events, &ends)
+        } else {
+            events
+        };
         let sent_by = senders(&events);
         let mut received_by = vec![None; events.len()];
         for (nth, sent) in sent_by.iter().enumerate().rev() {
@@ -134,8 +138,7 @@ impl Run {
             }
         }
         let (found, mut checked) = checker.finish();
-        // In HashiCorp logs only candidates log votes, and not always, so double votes can go unseen.
-        checked.retain(|promise| log != Some(LogKind::Hashicorp) || *promise != PromiseId::OneVotePerTerm);
+        checked.retain(|promise| log.is_none_or(|log| is_tested(*promise, &events, log)));
         let (median_delay, silent) = (median_message_delay(&events, &sent_by), silent(&events, servers));
         let proof = found.iter().flat_map(|found| &found.proof).map(|nth| events[*nth].server);
         let shown_servers = ShownServers::new(
@@ -144,12 +147,11 @@ impl Run {
             proof.chain(silent.iter().copied()).collect(),
         );
         let wrote = spans(&events, servers);
-        let story = files.info.as_ref().map_or_else(Vec::new, |info| {
-            let last = events.iter().rfind(|event| !event.is_inferred).unwrap_or(&events[0]);
-            let ends_at = info.end_after(&files.names[usize::from(last.server)], last.at);
-            let coverage: Vec<_> = files.names.iter().map(|name| info.coverage(name)).collect();
-            story(&events, &coverage, ends_at, info)
-        });
+        let story = tell(&events);
+        let mut own_files = vec![BTreeSet::new(); servers];
+        for event in events.iter().filter(|event| !event.is_inferred) {
+            own_files[usize::from(event.server)].insert(event.position.0);
+        }
         // A single server's vendor log may not mention its peers, so they can be missing without
         // appearing in `silent`.
         let is_alone = log.is_some() && wrote.iter().flatten().count() < 2;
@@ -165,6 +167,7 @@ impl Run {
             shown_servers,
             median_delay,
             story,
+            files: own_files,
             silent,
             wrote,
         }
@@ -204,7 +207,7 @@ impl Run {
     }
 
     /// Returns the last `limit` lines of the event list for a range of events.
-    pub(crate) fn lines(&self, events: std::ops::Range<usize>, limit: usize) -> Vec<Line> {
+    pub(crate) fn lines(&self, events: Range<usize>, limit: usize) -> Vec<Line> {
         let mut lines: Vec<Line> = events.rev().filter_map(|nth| self.line(nth)).take(limit).collect();
         lines.reverse();
         lines
@@ -278,16 +281,35 @@ impl Run {
         clock.unwrap_or_else(|| self.time(nth).to_string())
     }
 
+    /// The time of day at which the run begins, if it is a vendor log with timestamps.
+    pub(crate) fn start_of_clock(&self, log: &Log) -> Option<TimeOfDay> {
+        log.info.as_ref()?.time_of_day(self.events[0].at).map(TimeOfDay)
+    }
+
+    /// The periods in which the terms prove that there was no leader.
+    pub(crate) fn outages(&self) -> Vec<Range<Time>> {
+        outages(&self.story).into_iter().map(|it| self.time(it.start)..self.time(it.end)).collect()
+    }
+
     pub(crate) fn describe(&self, turn: &Turn, log: &Log) -> LeaderChange {
-        let (name, nth) = (|member| self.shown_servers.name(member), turn.nth());
-        let clock = self.clock(nth, log);
-        let (message, outage, shown_by) = match turn {
-            Turn::Leader(change) => (change.describe(clock, name), None, change.shown_by),
-            Turn::Outage(outage) => (outage.describe_cause(clock, name), outage.describe_length(name), None),
-            Turn::Restart(_) => (localized("loss.all-restart", &[("clock", clock)]), None, None),
+        let (events, nth) = (&self.events[..], turn.nth());
+        let name = |member| self.shown_servers.name(member);
+        let clock = |nth| self.clock(nth, log);
+        let (message, detail, other_lines) = match turn {
+            Turn::Starts(starts) => (starts.describe(events, clock, name), None, starts.0[1..].to_vec()),
+            Turn::Gap(gap) => {
+                let cause = gap.describe_cause(events, clock(nth), name);
+                (cause, gap.describe_end(events, name), Vec::from_iter(gap.last()))
+            }
+            Turn::Leader(change) => {
+                let other_names = log.info.as_ref().map_or(&[][..], |info| &info.other_names);
+                let leader = change.describe(events, clock(nth), name, other_names);
+                (leader, change.describe_symptom(events, name), Vec::from_iter(change.symptom))
+            }
         };
-        let proof = shown_by.into_iter().chain([nth]).map(|nth| self.proof(nth, None, log));
-        LeaderChange { at: self.time(nth), message, outage, proof: proof.collect() }
+        let is_long = matches!(turn, Turn::Gap(gap) if gap.is_long(events));
+        let proof = other_lines.into_iter().chain([nth]).map(|nth| self.proof(nth, None, log));
+        LeaderChange { at: self.time(nth), message, detail, is_long, proof: proof.collect() }
     }
 
     /// In the log of a mature product, a violation is far more likely to come from the choice of files than
@@ -363,27 +385,30 @@ impl Run {
         marks
     }
 
-    /// Names the servers whose logs cannot show a win.
-    fn hidden_wins_remark(&self, log: &Log) -> Option<LocalizedText> {
-        let info = log.info.as_ref()?;
-        let writers = log.names.iter().zip(&self.wrote).filter(|(_, wrote)| wrote.is_some());
-        let names: Vec<&str> =
-            writers.map(|(name, _)| name.as_str()).filter(|name| !info.coverage(name).wins).collect();
-        (!names.is_empty()).then(|| localized("remark.hidden-wins", &[("servers", names.join(", "))]))
+    /// Lists the servers' names and files, such as `A = db-1:27017 (one.log), B = db-2:27017`.
+    fn legend(&self, log: &Log) -> LocalizedText {
+        // A trace in one file has the lines of all servers.
+        let names_files = log.info.is_some() || log.files.len() > 1;
+        let describe = |(id, member): (ServerId, Member)| {
+            let name = &log.names[usize::from(member)];
+            let name = if *name == id.to_string() { name.clone() } else { format!("{id} = {name}") };
+            let files =
+                self.files[usize::from(member)].iter().map(|file| log.files[usize::from(*file)].as_str());
+            let files: Vec<&str> = files.collect();
+            if names_files && !files.is_empty() { format!("{name} ({})", list_files(&files)) } else { name }
+        };
+        localized(
+            "servers",
+            &[("names", self.shown_servers.members().map(describe).collect::<Vec<_>>().join(", "))],
+        )
     }
 
     /// The servers' names, and notes for the user on missing or hidden servers and on a recording that
     /// starts in the middle of a run.
     pub(crate) fn remarks(&self, log: &Log) -> Vec<LocalizedText> {
-        let (names, mut remarks) = (&log.names, vec![self.shown_servers.legend()]);
-        if log.info.is_some() && self.story.is_empty() {
+        let (names, mut remarks) = (&log.names, vec![self.legend(log)]);
+        if log.info.is_some() && self.story.iter().all(|turn| matches!(turn, Turn::Starts(_))) {
             remarks.push(localized("remark.no-story", &[]));
-        }
-        remarks.extend(self.hidden_wins_remark(log));
-        let is_incomplete = !self.silent.is_empty() || self.wrote.iter().flatten().count() < 2;
-        if is_incomplete && matches!(self.story.last(), Some(Turn::Outage(outage)) if outage.is_unconfirmed())
-        {
-            remarks.push(localized("remark.unconfirmed", &[]));
         }
         if !self.silent.is_empty() {
             let list: Vec<&str> =
@@ -399,6 +424,30 @@ impl Run {
         let before = first.last.filter(|last| first.kind != Kind::Starts && *last > 0);
         remarks.extend(before.map(|last| localized("remark.middle", &[("entry", last.to_string())])));
         remarks
+    }
+}
+
+/// The first and the last event of each outage.
+fn outages(story: &[Turn]) -> Vec<Range<usize>> {
+    let outage = |turn: &Turn| match turn {
+        Turn::Gap(Gap { nth, end: End::Outage(win), .. }) => Some(*nth..*win),
+        _ => None,
+    };
+    story.iter().filter_map(outage).collect()
+}
+
+/// Whether a vendor log has lines that could contradict each other about this promise.
+fn is_tested(promise: PromiseId, events: &[Event], log: LogKind) -> bool {
+    let own = || events.iter().filter(|event| !event.is_inferred);
+    let votes_for_other = |event: &Event| event.vote.is_some_and(|vote| vote != event.server);
+    match promise {
+        // In HashiCorp logs only candidates log votes, and not always, so double votes can go unseen.
+        PromiseId::OneVotePerTerm => log != LogKind::Hashicorp && own().any(votes_for_other),
+        _ => {
+            let gives_term = |event: &Event| event.shown_leader().is_some_and(|(_, term)| term > 0);
+            let witnesses = own().filter(|event| gives_term(event) || votes_for_other(event));
+            witnesses.map(|event| event.server).collect::<Members>().count() > 1
+        }
     }
 }
 

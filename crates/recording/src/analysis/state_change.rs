@@ -70,9 +70,8 @@ impl Change {
         {
             return Some(Change::Symptom(symptom));
         }
-        // If a server's own log lacks its step-down, the time of that is unknown.
-        let steps_down =
-            before.role == Role::Leader && !led && (after.role != Role::Unknown || event.is_inferred);
+        // A role that becomes unknown is no event.
+        let steps_down = before.role == Role::Leader && !led && after.role != Role::Unknown;
         // In order of importance: the first match wins.
         let changes = [
             (event.kind == Kind::Starts, Change::Restarts),

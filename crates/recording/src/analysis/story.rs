@@ -1,551 +1,440 @@
 //! Follows the leadership of a cluster through a vendor log, in one pass. The result is its story: the
-//! [leader changes](super::leader_changes) and the [outages](super::outage) between them.
+//! [leader changes](super::leader_changes), the [gaps](super::gap) between them, and the
+//! [starts](super::starts).
+//!
+//! Any line may be missing, so each sentence restates lines or follows from their terms. The story therefore
+//! goes by what a line itself says, [`Event::standing`], and never by the role that is carried forward. Its time
+//! limits only choose what is worth a sentence.
 
-mod proof;
+use std::collections::{BTreeMap, BTreeSet};
 
-use std::collections::BTreeSet;
+use super::gap::{Cause, End, Gap};
+use super::leader_changes::{LeaderChange, find_symptom};
+use super::starts::{self, Starts};
+use crate::event::{Event, Hint, Kind, Member, Members, SAME_MOMENT_US, Standing, SymptomKind};
 
-use model::frame::Role;
+/// Servers that lose the same leader notice that within this time of each other.
+const NOTICE_US: i64 = 10_000_000;
 
-use super::leader_changes::{LeaderChange, Reasons};
-use super::outage::{
-    Cause, Circumstances, End, HANDOVER_US, NOTICE_US, OpenOutage, Outage, SAME_MOMENT_US, SILENCE_US,
-};
-use super::restarts;
-use crate::event::{Event, Hint, Kind, Member, Members, Symptom, SymptomKind};
-use crate::parse::logs::{Coverage, Kind as LogKind, LogInfo, SERVERS_MIN};
+/// The other servers learn of a new leader within this time after its win.
+const ANNOUNCEMENT_US: i64 = 1_000_000;
 
-/// A win in an earlier term than the current leader's was logged late, unless it comes this much later.
-/// Then the cluster was set up again and restarts its terms.
-const STALE_WIN_US: i64 = 300_000_000;
+/// A leader steps down within this time after it is told to shut down.
+const SHUTDOWN_US: i64 = 30_000_000;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Turn {
+    Starts(Starts),
+    Gap(Gap),
     Leader(LeaderChange),
-    Outage(Outage),
-    /// All servers restart, beginning with the event that has this index.
-    Restart(usize),
 }
 
 impl Turn {
     /// The index of the event that shows it.
     pub(crate) fn nth(&self) -> usize {
         match self {
+            Turn::Starts(starts) => starts.0[0],
+            Turn::Gap(gap) => gap.nth,
             Turn::Leader(change) => change.nth,
-            Turn::Outage(outage) => outage.nth,
-            Turn::Restart(nth) => *nth,
         }
     }
 }
 
-/// The turn to show first: the cluster's longest outage, or else the last turn that is not a shutdown.
-pub(crate) fn highlight(story: &[Turn]) -> Option<&Turn> {
+/// The turn to show first: the longest gap, or else the last turn that is no start and no shutdown. A gap that
+/// ends only in one server's view ranks behind the others.
+pub(crate) fn highlight<'s>(story: &'s [Turn], events: &[Event]) -> Option<&'s Turn> {
     story.iter().max_by_key(|turn| match turn {
-        Turn::Leader(_) | Turn::Restart(_) => (None, true),
-        Turn::Outage(outage) => (outage.downtime_us(), !outage.follows_shutdown()),
+        Turn::Gap(gap) if gap.is_long(events) => {
+            let is_one_view = matches!(gap.end, End::Named(_) | End::Lapsed(_));
+            (if is_one_view { 2 } else { 3 }, gap.length_us(events))
+        }
+        Turn::Starts(_) | Turn::Gap(Gap { cause: Cause::Leaves(_), .. }) => (0, None),
+        Turn::Gap(_) | Turn::Leader(_) => (1, None),
     })
 }
 
-/// The latest known leader.
-#[derive(Clone, Copy)]
-struct Tenure {
-    leader: Member,
-    /// 0 if the log gives no term.
-    term: u64,
-    /// The index of the first event that shows it.
-    nth: usize,
-    has_ended: bool,
-    /// Up to this time, the files show that no other leader has followed.
-    is_latest_until: i64,
-}
-
-impl Tenure {
-    fn new(leader: Member, term: u64, nth: usize, event: &Event) -> Tenure {
-        Tenure { leader, term, nth, has_ended: false, is_latest_until: event.at }
-    }
-}
-
-/// A server's state according to its own lines so far.
+/// What a server's lines have shown so far.
 #[derive(Clone, Default)]
 struct Writer {
-    /// The index of its latest event.
-    latest: Option<usize>,
-    /// It has logged a win, and no step-down since.
-    has_won: bool,
-    /// When it stepped down, unless it has won since.
-    stepped_down: Option<i64>,
+    /// The term in which it last led, unless a later line shows another role. It is 0 if it is unknown.
+    leads: Option<u64>,
+    /// When it last won.
+    won_at: Option<i64>,
+    /// Its latest gap as a former leader, unless it has campaigned since.
+    step_down: Option<usize>,
+    /// Its latest gap.
+    gap: Option<usize>,
     /// The time and kind of its latest symptom that explains a step-down.
     trouble: Option<(i64, SymptomKind)>,
-    /// The leader that it last named as its own, unless it has lost that leader or has won since.
+    /// The leader that it last named.
     follows: Option<Member>,
-    /// The first event of the latest tenure in which it lost the leader.
-    lost_tenure: Option<usize>,
-    /// When it last decided to replace a working leader.
-    takes_over: Option<i64>,
-    /// When it last timed out and named the leader that it had.
-    timed_out: Option<i64>,
+}
+
+/// A leader as the report names it.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Named<'a> {
+    Server(Member),
+    Other(&'a str),
 }
 
 struct Story<'a> {
     events: &'a [Event],
-    log: LogKind,
-    reasons: Reasons<'a>,
-    majority: u32,
-    /// By server.
-    coverage: &'a [Coverage],
-    /// Every server has a log that can show a win.
-    shows_all_wins: bool,
-    /// The events that a server wrote as leader.
-    led: Vec<&'a Event>,
-    /// The servers and terms of those events.
-    led_terms: BTreeSet<(Member, u64)>,
+    other_names: &'a [String],
+    /// The indexes of all wins.
+    wins: Vec<usize>,
+    /// The servers and terms that need no further sentence, unless it is that of their win.
+    known_terms: BTreeSet<(Member, u64)>,
+    /// By term, as far as the story has come.
+    leaders: BTreeMap<u64, Member>,
     writers: Vec<Writer>,
-    /// The time of each file's last line, unless several servers write to it.
-    own_file_ends: Vec<Option<i64>>,
-    tenure: Option<Tenure>,
-    /// The lowest term that this tenure can have, or 0 if no tenure so far has shown one.
-    term_min: u64,
-    outage: Option<OpenOutage>,
-    /// When the current leader was last reported missing, which is where its successor's reason lies.
+    /// The latest leader that a term or its own line shows, with the index of that event.
+    in_office: Option<(Member, usize)>,
+    /// The latest leader that the story has told, unless it has stepped down.
+    told: Option<Named<'a>>,
+    /// The latest leader that any line has shown.
+    previous: Option<Member>,
+    /// When that leader went missing.
     lost_at: Option<i64>,
-    /// The leader that a follower lost most recently, and the index of that event.
-    latest_loss: Option<(Member, usize)>,
-    turns: Vec<Turn>,
+    /// The symptoms before this index belong to earlier leaders.
+    searched_to: usize,
+    /// The index of the win that ends the latest outage.
+    outage_end: usize,
+    changes: Vec<LeaderChange>,
+    gaps: Vec<Gap>,
+    /// The gaps before this index have ended.
+    first_open: usize,
 }
 
-/// `ends_at` is the time of the files' last line, which need not be an event.
-pub(crate) fn story(events: &[Event], coverage: &[Coverage], ends_at: i64, info: &LogInfo) -> Vec<Turn> {
-    let servers = coverage.len();
-    let file_ends = &info.file_ends;
-    let mut of_files = vec![Members::default(); file_ends.len()];
-    for event in events.iter().filter(|event| !event.is_inferred) {
-        of_files[usize::from(event.position.0)].add(event.server);
-    }
-    let own_file_ends =
-        file_ends.iter().zip(of_files).map(|(end, writers)| end.filter(|_| writers.count() == 1));
-    let mut known = Members::default();
-    events.iter().for_each(|event| known.join(event.mentioned_servers()));
-
-    let writers: Members = events.iter().filter(|it| !it.is_inferred).map(|it| it.server).collect();
-    let of_writers = || (0..).zip(coverage).filter(|(server, _)| writers.has(*server)).map(|(_, it)| it);
-    let size = cluster_size(known, of_writers().map(|it| it.voters).max().unwrap_or(0));
-    let has_all_logs = writers.count() == size;
-    let restarts = if has_all_logs { restarts::of_all_servers(events, size as usize) } else { Vec::new() };
-
-    let led = events.iter().filter(|event| event.role == Role::Leader && !event.is_inferred);
+/// `other_names` are the names that [`Hint::UnknownLeader`] refers to.
+pub(crate) fn story(events: &[Event], other_names: &[String]) -> Vec<Turn> {
+    let wins: Vec<usize> =
+        (0..events.len()).filter(|nth| events[*nth].standing == Some(Standing::Wins)).collect();
     let mut story = Story {
         events,
-        log: info.log,
-        reasons: Reasons::new(events, servers),
-        majority: size / 2 + 1,
-        coverage,
-        shows_all_wins: has_all_logs && of_writers().all(|it| it.wins),
-        led: led.clone().collect(),
-        led_terms: led.map(|event| (event.server, event.term)).collect(),
-        writers: vec![Writer::default(); servers],
-        own_file_ends: own_file_ends.collect(),
-        tenure: None,
-        term_min: 0,
-        outage: None,
+        other_names,
+        known_terms: wins.iter().filter_map(|nth| events[*nth].shown_leader()).collect(),
+        wins,
+        leaders: BTreeMap::new(),
+        writers: vec![Writer::default(); Members::MAX],
+        in_office: None,
+        told: None,
+        previous: None,
         lost_at: None,
-        latest_loss: None,
-        turns: restarts.into_iter().map(Turn::Restart).collect(),
+        searched_to: 0,
+        outage_end: 0,
+        changes: Vec::new(),
+        gaps: Vec::new(),
+        first_open: 0,
     };
     for (nth, event) in events.iter().enumerate().filter(|(_, event)| !event.is_inferred) {
         story.see(nth, event);
     }
-    story.finish(ends_at);
-    story.turns.sort_by_key(Turn::nth);
-    story.turns
+
+    let mut turns: Vec<Turn> = starts::find(events).into_iter().map(Turn::Starts).collect();
+    turns.extend(notable(story.gaps, events).into_iter().map(Turn::Gap));
+    turns.extend(story.changes.into_iter().map(Turn::Leader));
+    turns.sort_by_key(Turn::nth);
+    turns
 }
 
-/// The files need not mention all servers. Unless they list the voters, assume the next usual size: 3, 5, 7,
-/// …
-fn cluster_size(mentioned: Members, voters: usize) -> u32 {
-    let count = mentioned.count().max(voters.max(SERVERS_MIN) as u32);
-    if voters == 0 && count.is_multiple_of(2) { count + 1 } else { count }
+/// Leaves out ordinary elections, and the followers that only notice what another gap tells.
+fn notable(mut gaps: Vec<Gap>, events: &[Event]) -> Vec<Gap> {
+    gaps.retain(|gap| gap.is_worth_telling(events));
+    gaps.sort_by_key(|gap| gap.nth);
+    gaps.dedup_by(|gap, before| {
+        let apart = events[gap.nth].at - events[before.nth].at;
+        if gap.ended_by() != before.ended_by() || matches!(before.end, End::Replaced(_)) {
+            return false;
+        }
+        if !gap.cause.is_of_leader() {
+            return apart <= NOTICE_US;
+        }
+        // A follower's campaign has caused this step-down.
+        let is_better = !before.cause.is_of_leader() && apart <= ANNOUNCEMENT_US && gap.ended_by().is_some();
+        if is_better {
+            *before = *gap;
+        }
+        is_better
+    });
+    gaps
 }
 
-fn is_loss(symptom: &Symptom) -> bool {
-    matches!(symptom.kind, SymptomKind::ElectionTimeout | SymptomKind::LosesLeader)
-}
-
-fn times_out(event: &Event) -> bool {
-    event.symptom.is_some_and(|symptom| symptom.kind == SymptomKind::ElectionTimeout)
-}
-
-fn steps_down(event: &Event) -> bool {
-    event.hint == Some(Hint::StepsDown) || event.symptom.is_some_and(|it| it.kind == SymptomKind::NoMajority)
-}
-
-impl Story<'_> {
+impl<'a> Story<'a> {
     fn writer(&mut self, server: Member) -> &mut Writer {
         &mut self.writers[usize::from(server)]
     }
 
-    fn coverage(&self, server: Member) -> Coverage {
-        self.coverage[usize::from(server)]
-    }
-
     fn see(&mut self, nth: usize, event: &Event) {
-        use SymptomKind::{
-            AskedToLead, CatchupTakeover, NoMajority, PriorityTakeover, Resigns, Sealed, Stops,
-            TransfersLeadership,
-        };
-        self.expire_outage(event.at);
-        self.extend_outage(event);
-        // In an excerpt, a handover may be the only sign of the old leader.
-        let old_leader = event.symptom.and_then(|symptom| match symptom.kind {
-            AskedToLead => symptom.other,
-            TransfersLeadership => Some(event.server),
-            _ => None,
-        });
-        self.tenure = self.tenure.or(old_leader.map(|leader| Tenure::new(leader, 0, nth, event)));
-        self.extend_tenure(event, old_leader);
-        let (events, symptom) = (self.events, event.symptom.map(|symptom| symptom.kind));
-        let writer = self.writer(event.server);
-        match symptom {
-            Some(kind @ (NoMajority | Resigns | Stops | TransfersLeadership)) => {
-                writer.trouble = Some((event.at, kind))
+        self.see_trouble(nth, event);
+        match event.standing {
+            Some(Standing::Wins) => return self.see_win(nth, event),
+            Some(Standing::Leads) => return self.see_sign_of_office(nth, event),
+            Some(Standing::DoesNotLead | Standing::HasStarted) => self.see_other_role(nth, event),
+            None => {}
+        }
+        match (event.named_leader(), event.hint) {
+            (Some(leader), _) => self.see_named_leader(nth, event, Named::Server(leader)),
+            (_, Some(Hint::UnknownLeader(name))) => {
+                self.see_named_leader(nth, event, Named::Other(&self.other_names[name as usize]));
             }
-            // Vault also seals itself when it shuts down.
-            Some(Sealed)
-                if writer.trouble.is_none_or(|(at, kind)| kind != Stops || event.at - at > SILENCE_US) =>
-            {
-                writer.trouble = Some((event.at, Sealed))
-            }
-            Some(AskedToLead | PriorityTakeover | CatchupTakeover) => writer.takes_over = Some(event.at),
-            _ => {}
-        }
-        writer.follows = match event.hint {
-            Some(Hint::Leader(leader)) => Some(leader),
-            Some(Hint::UnknownLeader) => None,
-            _ if event.role == Role::Leader => None,
-            _ => event.leader.or(writer.follows),
-        };
-        let before = writer.latest.replace(nth).map(|before| &events[before]);
-        let led = before.filter(|before| before.role == Role::Leader);
-        let leads = event.role == Role::Leader;
-        if leads && !self.coverage(event.server).wins {
-            return self.see_sign_of_office(nth, event);
-        }
-        if leads && led.is_none_or(|before| before.term != event.term) {
-            return self.see_win(nth, event);
-        }
-        if led.is_some() && event.role == Role::Unknown {
-            return self.see_unlogged_step_down(event.server);
-        }
-        let writer = self.writer(event.server);
-        let is_repeated = writer.stepped_down.is_some_and(|at| led.is_some() || event.at - at <= SILENCE_US);
-        if steps_down(event) || led.is_some() && (!leads || matches!(symptom, Some(Stops | Sealed))) {
-            self.see_step_down(nth, event, is_repeated);
-        }
-        // The log of a server that has stopped shows nothing about the others.
-        let is_alone = |outage: &OpenOutage| {
-            outage.affected == Members::from_iter([event.server])
-                && !matches!(outage.cause, Cause::StepsDown(_))
-        };
-        let has_leader =
-            |outage: &OpenOutage| outage.server == event.server && event.hint == Some(Hint::UnknownLeader);
-        if self.outage.as_ref().is_some_and(|it| (symptom == Some(Stops) && is_alone(it)) || has_leader(it)) {
-            self.close_outage(End::Silence);
-            self.lost_at = None;
-        }
-        match event.named_leader() {
-            Some(leader) => self.see_named_leader(nth, event, leader),
-            _ if leads => {}
-            _ => self.see_missing_leader(nth, event, before),
-        }
-        self.keep_track_of(event);
-        if let Some(outage) = &mut self.outage
-            && !matches!(event.role, Role::Candidate | Role::PreCandidate)
-        {
-            outage.stop_campaign(event.server);
+            _ if event.steps_down() => {}
+            _ => self.see_missing_leader(nth, event),
         }
     }
 
-    /// Whether a leader of this term has already been replaced.
-    fn is_stale(&self, term: u64) -> bool {
-        term > 0 && self.tenure.is_some_and(|tenure| tenure.term > term)
+    fn see_trouble(&mut self, nth: usize, event: &Event) {
+        use SymptomKind::{NoMajority, Resigns, Sealed, Stops, TransfersLeadership};
+        let Some(mut kind) = event.symptom.map(|symptom| symptom.kind) else { return };
+        // Vault also seals itself when it shuts down.
+        if kind == Sealed && self.trouble(event) == Some(Stops) {
+            kind = Stops;
+        }
+        if matches!(kind, NoMajority | Resigns | Sealed | Stops | TransfersLeadership) {
+            self.writer(event.server).trouble = Some((event.at, kind));
+        }
+
+        if !matches!(kind, Sealed | Stops) {
+            return;
+        }
+        if !self.is_in_office(event.server) {
+            self.let_loss_lapse(event.server);
+        } else if event.has_timestamp && self.open_gap(event.server).is_none() {
+            self.lost_at = Some(event.at);
+            self.add_gap(Gap { nth, cause: Cause::Leaves(kind), end: End::Open(nth) });
+        }
     }
 
-    fn tenure_age(&self, at: i64) -> i64 {
-        self.tenure.map_or(i64::MAX, |tenure| at - self.events[tenure.nth].at)
+    /// The symptom that has just come before this event.
+    fn trouble(&mut self, event: &Event) -> Option<SymptomKind> {
+        let (since, kind) = self.writer(event.server).trouble?;
+        let limit = match kind {
+            SymptomKind::Stops | SymptomKind::Sealed => SHUTDOWN_US,
+            _ => SAME_MOMENT_US,
+        };
+        (event.at - since <= limit).then_some(kind)
+    }
+
+    fn is_in_office(&self, server: Member) -> bool {
+        self.in_office.is_some_and(|(leader, _)| leader == server)
     }
 
     fn see_win(&mut self, nth: usize, event: &Event) {
-        let writer = self.writer(event.server);
-        (writer.has_won, writer.stepped_down, writer.trouble) = (true, None, None);
-        if !self.is_stale(event.term) || self.tenure_age(event.at) > STALE_WIN_US {
-            self.begin_tenure(nth, event.server, event.term);
+        let (server, term) = (event.server, event.term);
+        let writer = self.writer(server);
+        let is_recent = writer.won_at.replace(event.at).is_some_and(|at| event.at - at <= SAME_MOMENT_US);
+        let is_repeated = match term {
+            0 => is_recent && writer.leads.is_some(),
+            _ => self.leaders.get(&term) == Some(&server),
+        };
+        if !is_repeated {
+            self.take_office(nth, server, term, End::Win(nth));
         }
     }
 
-    /// Handles a line that only a leader writes, in a log that cannot show the win itself.
     fn see_sign_of_office(&mut self, nth: usize, event: &Event) {
-        let is_known = self.tenure.is_some_and(|tenure| tenure.leader == event.server && !tenure.has_ended);
-        if is_known {
-            self.writer(event.server).has_won = true;
-        } else {
-            self.see_win(nth, event);
+        let Some((server, term)) = event.shown_leader() else { return };
+        let is_new = match term {
+            0 => self.writer(server).leads.is_none(),
+            _ => self.known_terms.insert((server, term)),
+        };
+        if is_new {
+            self.take_office(nth, server, term, End::Leader(nth));
         }
     }
 
-    fn see_named_leader(&mut self, nth: usize, event: &Event, leader: Member) {
-        let term = if event.leader == Some(leader) { event.term } else { 0 };
-        let is_same = |tenure: &Tenure| tenure.leader == leader && (term == 0 || term == tenure.term);
-        match self.tenure.filter(is_same) {
-            Some(tenure) if !tenure.has_ended => {
-                if self.outage.as_ref().is_some_and(|outage| outage.affected.has(event.server)) {
-                    self.close_outage(End::SameLeader { at: event.at, has_timestamp: event.has_timestamp });
-                    (self.lost_at, self.latest_loss) = (None, None);
+    /// Tells a new leader, and ends all gaps.
+    fn take_office(&mut self, nth: usize, leader: Member, term: u64, end: End) {
+        let before = term.checked_sub(1).and_then(|before| self.leaders.get(&before));
+        let predecessor = before.copied().filter(|before| *before != leader && end == End::Win(nth));
+        self.tell_leader(nth, Named::Server(leader), predecessor);
+        if term > 0 {
+            self.leaders.insert(term, leader);
+        }
+        self.in_office = Some((leader, nth));
+        *self.writer(leader) =
+            Writer { leads: Some(term), won_at: self.writer(leader).won_at, ..Writer::default() };
+
+        for gap in &mut self.gaps[self.first_open..] {
+            if matches!(gap.end, End::Open(_)) {
+                gap.end = end;
+            }
+        }
+        self.first_open = self.gaps.len();
+    }
+
+    fn tell_leader(&mut self, nth: usize, named: Named<'a>, predecessor: Option<Member>) {
+        let leader = match named {
+            Named::Server(leader) => Some(leader),
+            Named::Other(_) => None,
+        };
+        let since = std::mem::replace(&mut self.searched_to, nth);
+        let lost_at = self.lost_at.take().unwrap_or(self.events[nth].at);
+        let symptom = leader.and_then(|it| find_symptom(self.events, since..nth, lost_at, self.previous, it));
+        self.changes.push(LeaderChange { nth, predecessor, symptom });
+        self.told = Some(named);
+        self.previous = leader;
+    }
+
+    /// Without a term, nothing tells a current leader from one that is long gone. Then the line ends only its
+    /// own server's gap.
+    fn see_named_leader(&mut self, nth: usize, event: &Event, named: Named<'a>) {
+        if let Some(gap) = self.open_gap(event.server) {
+            gap.end = End::Named(nth);
+        }
+        self.writer(event.server).follows = event.named_leader();
+
+        match event.shown_leader() {
+            Some((leader, term @ 1..)) => {
+                let is_latest = self.leaders.last_key_value().is_none_or(|(latest, _)| *latest <= term);
+                if self.known_terms.insert((leader, term)) && is_latest {
+                    self.take_office(nth, leader, term, End::Leader(nth));
                 }
-                self.writer(event.server).lost_tenure = None;
             }
-            // The follower has not yet heard of the step-down.
-            Some(_) if term > 0 => {}
-            _ if self.is_stale(term) => {}
-            // Only one server leads a term, so its own log has lost the line of this win.
-            _ if term > 0 && !self.led_terms.contains(&(leader, term)) => {
-                self.begin_tenure(nth, leader, term)
+            _ if self.told == Some(named) => {}
+            // The follower has not heard of the step-down.
+            Some((leader, _)) if self.previous == Some(leader) => {
+                self.changes.push(LeaderChange { nth, predecessor: None, symptom: None });
+                self.told = Some(named);
             }
-            _ if self.own_log_covers(leader, nth) => {}
-            _ => self.begin_tenure(nth, leader, term),
+            _ => self.tell_leader(nth, named, None),
         }
     }
 
-    /// Whether a server's own log shows its role around the time of an event. That log then takes
-    /// precedence over what others say about the server.
-    fn own_log_covers(&self, server: Member, nth: usize) -> bool {
-        let writer = &self.writers[usize::from(server)];
-        if writer.latest.is_some() && !self.coverage(server).wins {
-            return writer.stepped_down.is_some_and(|at| self.events[nth].at - at <= NOTICE_US);
-        }
-
-        let before = writer.latest.map(|before| &self.events[before]);
-        let Some(next) = self.reasons.next_own_event(server, nth).map(|next| &self.events[next]) else {
-            return before.is_some_and(|before| {
-                let at = self.events[nth].at;
-                let file_goes_on = self.own_file_ends[usize::from(before.position.0)] >= Some(at);
-                before.role != Role::Unknown && (file_goes_on || at - before.at <= SAME_MOMENT_US)
-            });
-        };
-        before.is_some_and(|before| before.role != Role::Unknown)
-            || next.at - self.events[nth].at <= SAME_MOMENT_US
-    }
-
-    fn begin_tenure(&mut self, nth: usize, leader: Member, term: u64) {
-        let event = &self.events[nth];
-        self.close_outage(End::NewLeader {
-            at: event.at,
-            has_timestamp: event.has_timestamp,
-            term,
-            is_own: event.server == leader,
-        });
-        let before = self.tenure.filter(|it| it.leader == leader || self.is_latest(it, event));
-        let before = before.map(|tenure| (tenure.leader, tenure.nth));
-        let lost_at = self.lost_at.take().unwrap_or(event.at);
-        let mut change = self.reasons.explain(nth, leader, before, lost_at, self.latest_loss.take());
-        change.is_learned |= !self.coverage(event.server).wins;
-        self.turns.push(Turn::Leader(change));
-        self.set_tenure(Tenure::new(leader, term, nth, event));
-    }
-
-    fn set_tenure(&mut self, tenure: Tenure) {
-        if tenure.term > 0 {
-            self.term_min = tenure.term;
-        } else if self.term_min > 0 && self.tenure.is_some_and(|before| before.leader != tenure.leader) {
-            self.term_min = self.term_min.saturating_add(1);
-        }
-        self.tenure = Some(tenure);
-    }
-
-    /// A leader may report one step-down in several lines. `is_repeated` is true for all but the first.
-    fn see_step_down(&mut self, nth: usize, event: &Event, is_repeated: bool) {
-        let (server, at) = (event.server, event.at);
-        let trouble = self.writer(server).trouble.filter(|(since, _)| at - since <= SILENCE_US);
-        // A transfer that works deposes the leader at once.
-        let trouble = trouble
-            .filter(|&(since, kind)| kind != SymptomKind::TransfersLeadership || at - since < SAME_MOMENT_US);
-        let cause = match event.kind {
-            Kind::Starts => Cause::Restarts,
-            _ => Cause::StepsDown(trouble.map(|(_, kind)| kind)),
-        };
-        if is_repeated {
-            // The first line announces the step-down. The outage begins when the role changes.
-            if let Some(outage) = self.outage.as_mut().filter(|outage| outage.server == server)
-                && matches!((outage.cause, cause), (Cause::StepsDown(_), Cause::StepsDown(_)))
-            {
-                outage.begin_again(nth, event, outage.cause);
-            }
+    /// Handles a line that a leader does not write, which ends the server's tenure if it had one.
+    fn see_other_role(&mut self, nth: usize, event: &Event) {
+        let server = event.server;
+        let cause =
+            if event.steps_down() { Cause::StepsDown(self.trouble(event)) } else { Cause::NoLongerLeads };
+        let led = self.writer(server).leads;
+        // If the clocks differ, a follower may name the winner before that has logged its campaign.
+        let campaigns = event.hint == Some(Hint::Campaigns) || event.message.is_some();
+        if event.states_term && (Some(event.term) < led || campaigns && Some(event.term) == led) {
             return;
         }
-        let has_won = std::mem::take(&mut self.writer(server).has_won);
-        self.writer(server).stepped_down = Some(at);
-        let tenure = match self.tenure {
-            Some(tenure) if tenure.leader == server => tenure,
-            Some(_) if has_won || self.tenure_age(at) <= SILENCE_US => {
-                let is_notable = cause == Cause::StepsDown(Some(SymptomKind::NoMajority))
-                    || cause == Cause::StepsDown(None) && self.tenure_age(at) >= HANDOVER_US;
-                self.turns
-                    .extend(is_notable.then(|| Turn::Outage(Outage::late_step_down(nth, server, cause))));
-                return;
+
+        // One step-down has several lines, and the first may only give the new role.
+        let latest = self.writer(server).step_down.map(|gap| &mut self.gaps[gap]);
+        let latest = latest.filter(|gap| event.at - self.events[gap.nth].at <= NOTICE_US);
+        if let Some(gap) = latest {
+            let first = &self.events[gap.nth];
+            let is_same_moment = event.at - first.at <= SAME_MOMENT_US && first.kind != Kind::Starts;
+            if gap.cause == Cause::NoLongerLeads && is_same_moment {
+                gap.cause = cause;
             }
-            // The log does not show how this server became leader.
-            _ => Tenure::new(server, event.term, nth, event),
-        };
-        self.set_tenure(Tenure { has_ended: true, ..tenure });
-        match &mut self.outage {
-            // The followers noticed the crash long before the restart.
-            Some(_) if cause == Cause::Restarts => {}
-            Some(outage) if at - outage.since <= SILENCE_US => outage.begin_again(nth, event, cause),
-            _ => self.open_outage(nth, event, cause),
+        } else if led.is_some() || event.steps_down() {
+            self.end_tenure(nth, event, cause);
+        }
+        if event.hint == Some(Hint::Campaigns) && !event.steps_down() {
+            self.writer(server).step_down = None;
         }
     }
 
-    /// The time of the step-down is unknown, so no outage begins with it.
-    fn see_unlogged_step_down(&mut self, server: Member) {
-        self.writer(server).has_won = false;
-        if let Some(tenure) = self.tenure.as_mut().filter(|tenure| tenure.leader == server) {
-            tenure.has_ended = true;
+    fn end_tenure(&mut self, nth: usize, event: &Event, cause: Cause) {
+        let server = event.server;
+        let led = self.writer(server).leads.take();
+        let next_win = self.wins.get(self.wins.partition_point(|win| *win < nth)).copied();
+        // Raft has one leader per term, so no line can show another one between these two.
+        let is_next_term = |win: &usize| {
+            led.is_some_and(|led| led > 0 && self.events[*win].term.checked_sub(1) == Some(led))
+        };
+        let end = match (self.in_office, next_win.filter(is_next_term)) {
+            (Some((leader, successor)), _) if leader != server && led.is_some() => End::Replaced(successor),
+            (_, Some(win)) => End::Outage(win),
+            (_, None) => End::Open(nth),
+        };
+        if let End::Outage(win) = end {
+            self.outage_end = win;
         }
+        if !matches!(end, End::Replaced(_)) {
+            self.in_office = None;
+            self.told = None;
+            self.previous = Some(server);
+            self.lost_at = Some(event.at);
+        }
+
+        // One sentence is enough for a shutdown, unless the next line is that of the restart.
+        let gap = Gap { nth, cause, end };
+        let is_shutdown = matches!(self.trouble(event), Some(SymptomKind::Stops | SymptomKind::Sealed))
+            && event.kind != Kind::Starts;
+        match self.open_gap(server).filter(|before| is_shutdown && matches!(before.cause, Cause::Leaves(_))) {
+            Some(before) => *before = gap,
+            None => {
+                self.let_loss_lapse(server);
+                self.add_gap(gap);
+            }
+        }
+        self.writer(server).step_down = self.writer(server).gap;
     }
 
     /// Handles the lines that show that a server has no leader, and ignores all others.
-    fn see_missing_leader(&mut self, nth: usize, event: &Event, before: Option<&Event>) {
-        let (server, at) = (event.server, event.at);
-        let loss = event.symptom.filter(is_loss);
-        let current = self.tenure.filter(|tenure| !tenure.has_ended).map(|tenure| tenure.leader);
-        let is_takeover = self.writer(server).takes_over.is_some_and(|since| at - since <= SAME_MOMENT_US);
-        let is_sign = match event.hint {
-            Some(Hint::NotLeader(other)) => current == Some(other),
-            Some(Hint::Campaigns) => !is_takeover || current.is_none(),
-            Some(Hint::NoLeader) => true,
-            _ => loss.is_some(),
-        };
-        let lost = loss.and_then(|loss| loss.other).filter(|lost| *lost != server);
-        // The other servers learn of a new leader a moment after its win.
-        let is_late = current.is_some() && self.tenure_age(at) < 1_000_000;
-        if !is_sign || is_late || lost.is_some_and(|lost| !self.see_lost_leader(nth, event, before, lost)) {
+    fn see_missing_leader(&mut self, nth: usize, event: &Event) {
+        let Some(cause) = self.loss(event) else { return };
+        let is_late =
+            self.in_office.is_some_and(|(_, since)| event.at - self.events[since].at < ANNOUNCEMENT_US);
+        if is_late || nth < self.outage_end {
             return;
         }
-        let tenure = self.tenure.map(|tenure| tenure.nth);
-        let had_lost = std::mem::replace(&mut self.writer(server).lost_tenure, tenure) == tenure;
-        let follows = self.writer(server).follows.take();
-        let was_follower = !had_lost
-            && event.kind != Kind::Starts
-            && before.is_none_or(|before| {
-                let has_started_alone = before.kind == Kind::Starts && before.leader.is_none();
-                !has_started_alone && matches!(before.role, Role::Follower | Role::Unknown)
-            });
-        // A server that is cut off may never have heard of the current leader.
-        let is_up_to_date = self.tenure.is_some_and(|tenure| self.is_latest(&tenure, event));
-        let lost = if lost.is_none() && was_follower && is_up_to_date && follows == current {
-            current
-        } else {
-            lost
-        };
-        self.latest_loss = lost.map(|lost| (lost, nth)).or(self.latest_loss);
-        // Where a filter hides the ends of campaigns, each of them would begin an outage.
-        let campaigns = event.hint == Some(Hint::Campaigns) && self.coverage(server).lost_campaigns;
-        let may_be_over = |outage: &OpenOutage| {
-            (loss.is_some() || campaigns)
-                && outage.may_be_over(event)
-                && !self.lasts_until_next_win(outage, at)
-        };
-        if self.outage.as_ref().is_none_or(may_be_over) {
-            self.open_outage(nth, event, lost.map_or(Cause::NoLeader, Cause::LosesLeader));
+        if let Cause::LosesLeader(leader) | Cause::DropsLeader(leader) = cause {
+            self.previous = self.previous.or(Some(leader));
+            self.writer(event.server).follows = None;
         }
-        let Some(outage) = &mut self.outage else { return };
-        outage.add_sign(event, event.hint == Some(Hint::NoLeader));
-        if event.hint == Some(Hint::Campaigns) {
-            // HashiCorp's library has one such line for a pre-vote and the election that follows it.
-            outage.add_campaign(event, self.log != LogKind::Hashicorp);
-        }
-    }
 
-    /// Handles a line that names the leader that its server has lost, which may be the only mention of
-    /// that leader. Returns false if the line is outdated, because that leader has just been replaced.
-    fn see_lost_leader(&mut self, nth: usize, event: &Event, before: Option<&Event>, lost: Member) -> bool {
-        let is_known = self.tenure.is_some_and(|tenure| tenure.leader == lost);
-        let is_outdated = !is_known && self.tenure_age(event.at) <= SILENCE_US;
-        // A server that loses the current leader twice has followed it in between.
-        let is_current = is_known && self.tenure.is_some_and(|tenure| !tenure.has_ended);
-        let timed_out_before =
-            if times_out(event) { self.writer(event.server).timed_out.replace(event.at) } else { None };
-        let outage = self.outage.as_mut().filter(|outage| outage.affected.has(event.server));
-        match outage {
-            Some(outage) if event.at - outage.since <= SAME_MOMENT_US => {
-                let is_vague = matches!(outage.cause, Cause::NoLeader | Cause::LosesLeader(_));
-                if outage.server == event.server && is_vague {
-                    outage.cause = Cause::LosesLeader(lost);
-                }
+        let events = self.events;
+        if let Some(gap) = self.open_gap(event.server) {
+            let is_same_moment = event.at - events[gap.nth].at <= SAME_MOMENT_US;
+            let names_leader = matches!(cause, Cause::LosesLeader(_));
+            if names_leader && is_same_moment && matches!(gap.cause, Cause::NoLeader | Cause::Campaigns) {
+                gap.cause = cause;
             }
-            // The server had a leader again, although its log did not say so.
-            Some(outage) if !is_known || (is_current && timed_out_before >= Some(outage.since)) => {
-                self.close_outage(End::Silence)
+            if !names_leader || is_same_moment || matches!(gap.cause, Cause::DropsLeader(_)) {
+                gap.end = End::Open(nth);
+                return;
             }
-            _ if is_outdated => return false,
-            _ => {}
+            // The server had a leader again, although no line says since when.
+            if let End::Open(latest) = gap.end {
+                gap.end = End::Lapsed(latest);
+            }
         }
-        let is_replaced =
-            before.is_some_and(|before| before.leader == Some(lost) && self.is_stale(before.term));
-        // The lost leader's own log may begin with its step-down.
-        let is_first = self.tenure.is_none() && self.writer(lost).latest.is_none();
-        if is_first || !is_known && !is_replaced && !self.own_log_covers(lost, nth) {
-            self.set_tenure(Tenure::new(lost, 0, nth, event));
+        if self.in_office.is_some() || self.lost_at.is_none() {
+            self.lost_at = Some(event.at);
         }
-        true
+        self.add_gap(Gap { nth, cause, end: End::Open(nth) });
     }
 
-    fn open_outage(&mut self, nth: usize, event: &Event, cause: Cause) {
-        self.close_outage(End::Silence);
-        self.lost_at = Some(event.at);
-        let term = self.tenure.map_or(0, |tenure| tenure.term);
-        let is_leader_gone = self.tenure.is_some_and(|tenure| tenure.has_ended);
-        self.outage = Some(OpenOutage::new(nth, event, cause, term, is_leader_gone));
-    }
-
-    /// Between a step-down and the win in the next term, there is no term left for another leader.
-    fn lasts_until_next_win(&self, outage: &OpenOutage, at: i64) -> bool {
-        let next_win = self.led.get(self.led.partition_point(|event| event.at < at));
-        next_win.is_some_and(|win| outage.is_in_same_election(win))
-    }
-
-    fn expire_outage(&mut self, at: i64) {
-        let is_over = |outage: &OpenOutage| outage.has_expired(at) && !self.lasts_until_next_win(outage, at);
-        if self.outage.as_ref().is_some_and(is_over) {
-            self.close_outage(End::Silence);
-            self.lost_at = None;
+    /// What a line says about its server's lack of a leader.
+    fn loss(&mut self, event: &Event) -> Option<Cause> {
+        if let Some(symptom) = event.symptom.filter(|symptom| symptom.kind.is_loss()) {
+            return Some(symptom.other.map_or(Cause::NoLeader, Cause::LosesLeader));
+        }
+        match event.hint? {
+            Hint::NoLeader => Some(Cause::NoLeader),
+            Hint::Campaigns => Some(Cause::Campaigns),
+            Hint::NotLeader(other) => {
+                let is_current = self.in_office.is_none() || self.is_in_office(other);
+                (is_current && self.writer(event.server).follows == Some(other))
+                    .then_some(Cause::DropsLeader(other))
+            }
+            _ => None,
         }
     }
 
-    /// Whether the leader's own log goes on until this time, without a step-down or a restart.
-    fn is_in_office(&self, until: i64) -> bool {
-        let Some(Tenure { leader, has_ended: false, .. }) = self.tenure else { return false };
-        let Some(latest) = self.writers[usize::from(leader)].latest else { return false };
-        let Event { at, role, position: (file, _), .. } = self.events[latest];
-        let goes_on = match self.reasons.next_own_event(leader, latest + 1) {
-            Some(next) => self.events[next].kind != Kind::Starts,
-            None => self.own_file_ends[usize::from(file)] >= Some(until),
-        };
-        role == Role::Leader && (at >= until || goes_on)
+    fn add_gap(&mut self, gap: Gap) {
+        self.writer(self.events[gap.nth].server).gap = Some(self.gaps.len());
+        self.gaps.push(gap);
     }
 
-    fn close_outage(&mut self, end: End) {
-        let Some(outage) = self.outage.take() else { return };
-        let is_led = match end {
-            // A leader that is frozen or cut off learns only later that it was replaced.
-            End::NewLeader { .. } => false,
-            End::SameLeader { .. } => true,
-            End::Silence | End::LogEnds { .. } => self.is_in_office(outage.latest),
-        };
-        let circumstances = Circumstances {
-            majority: self.majority,
-            is_led,
-            shows_own_wins: self.coverage(outage.server).wins,
-            shows_all_wins: self.shows_all_wins,
-        };
-        self.turns.extend(outage.close(end, circumstances).map(Turn::Outage));
+    /// The server's latest gap, unless it has ended.
+    fn open_gap(&mut self, server: Member) -> Option<&mut Gap> {
+        let latest = self.writer(server).gap?;
+        Some(&mut self.gaps[latest]).filter(|gap| matches!(gap.end, End::Open(_)))
+    }
+
+    /// A follower that stops, or turns out to have led, no longer waits for a leader.
+    fn let_loss_lapse(&mut self, server: Member) {
+        if let Some(gap) = self.open_gap(server).filter(|gap| !gap.cause.is_of_leader())
+            && let End::Open(latest) = gap.end
+        {
+            gap.end = End::Lapsed(latest);
+        }
     }
 }

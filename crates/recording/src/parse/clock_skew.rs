@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use model::frame::MessageKind;
 use model::frame::recording::LocalizedText;
 
 use crate::event::{Event, Kind, Member, Message};
@@ -33,7 +34,8 @@ pub(super) fn align(events: &mut [Event], servers: usize, files: usize) -> Optio
 }
 
 /// Returns the shortest message delay for each sender and receiver, as measured by their own clocks.
-/// Only messages that were sent once and received once count, because others cannot be paired reliably.
+/// Only messages that were sent once and received once count, because others cannot be paired reliably. Pre-votes
+/// repeat within a term, so a log that lacks lines may show the send of one and the receipt of another.
 fn shortest_delays(events: &[Event]) -> BTreeMap<(Member, Member), i64> {
     let mut messages: BTreeMap<Message, [Vec<i64>; 2]> = BTreeMap::new();
     for event in events {
@@ -42,7 +44,11 @@ fn shortest_delays(events: &[Event]) -> BTreeMap<(Member, Member), i64> {
             Kind::Receives => 1,
             _ => continue,
         };
-        if let Some(message) = event.message.filter(|message| message.from != message.to) {
+        let may_repeat =
+            |it: &Message| it.id == 0 && matches!(it.kind, MessageKind::PreVote | MessageKind::PreVoteAnswer);
+        if let Some(message) =
+            event.message.filter(|message| message.from != message.to && !may_repeat(message))
+        {
             messages.entry(message.pairing_key()).or_default()[end].push(event.at);
         }
     }

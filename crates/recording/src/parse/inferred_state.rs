@@ -6,27 +6,21 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use model::frame::{MessageKind, Role};
 
-use super::logs::LogInfo;
-use crate::event::{Event, Hint, Kind, Member, Members, Message, SymptomKind};
+use crate::event::{Event, Hint, Kind, Member, Members, Message, Standing, SymptomKind};
 
 /// A server that is told to shut down writes its last line within this time.
 const SHUTDOWN_US: i64 = 30_000_000;
 
 /// Adds inferred events for servers without a file. For vendor logs, it also adds votes that a server
 /// with a file did not log, and the end of each shutdown. The input and the output are sorted by time.
-pub(super) fn add_inferred_events(
-    events: Vec<Event>,
-    names: &[String],
-    info: Option<&LogInfo>,
-) -> Vec<Event> {
-    let is_vendor_log = info.is_some();
+pub(super) fn add_inferred_events(events: Vec<Event>, is_vendor_log: bool) -> Vec<Event> {
     let writers: Members = events.iter().map(|event| event.server).collect();
-    let hides_wins = |server: &Member| info.is_some_and(|it| !it.coverage(&names[usize::from(*server)]).wins);
-    let with_wins = writers.without((0..names.len() as Member).filter(hides_wins).collect());
+    let wins = events.iter().filter(|event| event.standing == Some(Standing::Wins));
+    let led = wins.filter_map(Event::shown_leader).collect();
     let sent = events.iter().filter(|event| event.kind == Kind::Sends).filter_map(|event| event.message);
     let sent: BTreeSet<Message> = sent.map(Message::pairing_key).collect();
     let mut inferred =
-        InferredState { with_wins, latest: BTreeMap::new(), requests: BTreeMap::new(), events: Vec::new() };
+        InferredState { led, latest: BTreeMap::new(), requests: BTreeMap::new(), events: Vec::new() };
     let shutdowns = shutdowns(&events);
     for (nth, event) in events.into_iter().enumerate() {
         if let Some(message) = event.message {
@@ -38,9 +32,6 @@ pub(super) fn add_inferred_events(
             if event.kind == Kind::Sends && message.kind == MessageKind::Vote {
                 inferred.requests.insert((message.from, message.to, message.term), event.clone());
             }
-        }
-        if is_vendor_log && event.role == Role::Leader {
-            inferred.depose_inferred_leaders(&event, event.server, event.term);
         }
         inferred.infer_leader(&event);
         let down =
@@ -71,8 +62,8 @@ fn shutdowns(events: &[Event]) -> BTreeSet<usize> {
 }
 
 struct InferredState {
-    /// The servers that have a file which can show their wins.
-    with_wins: Members,
+    /// The servers and terms whose wins are logged, or have been inferred.
+    led: BTreeSet<(Member, u64)>,
     /// The latest event of each server, logged or inferred.
     latest: BTreeMap<Member, Event>,
     /// Vote requests, by sender, receiver and term.
@@ -99,6 +90,8 @@ impl InferredState {
             message: None,
             symptom: None,
             hint: None,
+            standing: None,
+            states_term: false,
             is_inferred: true,
             ..evidence.clone()
         }
@@ -131,34 +124,16 @@ impl InferredState {
         self.add(Event { kind: Kind::Sends, message: Some(message), ..state });
     }
 
-    /// Infers that a server without such a file leads when another server names it as the leader. Term 0
-    /// means that the line does not give the leader's term.
+    /// Infers that a server leads when another names it as the leader of a term whose win no line shows. A line
+    /// without a term may name a leader that is long gone.
     fn infer_leader(&mut self, evidence: &Event) {
-        let Some(leader) = evidence.named_leader() else { return };
-        let term = if evidence.leader == Some(leader) { evidence.term } else { 0 };
-        let is_known = |latest: &Event| latest.role == Role::Leader && latest.term >= term;
-        if self.with_wins.has(leader) || self.latest.get(&leader).is_some_and(is_known) {
-            return;
+        let Some((leader, term @ 1..)) = evidence.shown_leader() else { return };
+        let has_moved_on = |latest: &Event| latest.term > term || latest.term == term && latest.steps_down();
+        let is_new = self.led.insert((leader, term));
+        if is_new && leader != evidence.server && !self.latest.get(&leader).is_some_and(has_moved_on) {
+            let state = self.state(leader, evidence, Role::Leader, term);
+            self.add(Event { vote: Some(leader), ..state });
         }
-        self.depose_inferred_leaders(evidence, leader, term);
-        let state = self.state(leader, evidence, Role::Leader, term);
-        self.add(match term {
-            0 => Event { role: Role::Leader, term, vote: None, ..state },
-            _ if state.term == term => Event { vote: Some(leader), ..state },
-            _ => state,
-        });
-    }
-
-    /// No file shows when a server without such a file steps down, so its role is unknown once it has a
-    /// successor.
-    fn depose_inferred_leaders(&mut self, evidence: &Event, successor: Member, term: u64) {
-        let is_deposed = |latest: &&Event| {
-            let is_other = latest.role == Role::Leader && latest.server != successor;
-            is_other && !self.with_wins.has(latest.server) && (term == 0 || latest.term < term)
-        };
-        let deposed = self.latest.values().filter(is_deposed);
-        let deposed = deposed.map(|latest| self.state(latest.server, evidence, Role::Unknown, latest.term));
-        deposed.collect::<Vec<_>>().into_iter().for_each(|state| self.add(state));
     }
 
     fn add(&mut self, event: Event) {

@@ -17,15 +17,12 @@ use std::rc::Rc;
 use model::frame::recording::LocalizedText;
 
 use crate::event::Event;
-use crate::text::localized;
+use crate::text::{list_files, localized};
 use clock_skew::reverse_if_descending;
 use input::{BYTES_MAX, File, RECORDS_MAX};
 use logs::LogInfo;
 use server_names::Names;
 use trace::Trace;
-
-/// A remark lists at most this many files by name.
-const LISTED_FILES_MAX: usize = 3;
 
 /// The merged contents of all files.
 pub(crate) struct Log {
@@ -88,7 +85,7 @@ pub(crate) fn read(files: &[File]) -> Result<Log, LocalizedText> {
     remarks.extend(clocks.reduce(Option::or).flatten());
     let histories = histories
         .into_iter()
-        .map(|events| inferred_state::add_inferred_events(events, &names, info.as_ref()))
+        .map(|events| inferred_state::add_inferred_events(events, info.is_some()))
         .collect();
     Ok(Log { names, files: files.iter().map(|file| file.name.clone()).collect(), remarks, info, histories })
 }
@@ -105,15 +102,10 @@ fn untimed_remark(untimed: usize, all: usize) -> Option<LocalizedText> {
 fn unused_files_remark(files: &[&str], histories: &[Vec<Event>]) -> Option<LocalizedText> {
     let mut is_used = vec![false; files.len()];
     histories.iter().flatten().for_each(|event| is_used[usize::from(event.position.0)] = true);
-    let mut unused: Vec<&str> =
+    let unused: Vec<&str> =
         files.iter().zip(is_used).filter(|(_, is_used)| !is_used).map(|(file, _)| *file).collect();
-    let count = unused.len();
-    if count > LISTED_FILES_MAX {
-        unused.splice(LISTED_FILES_MAX.., ["…"]);
-    }
-    (count > 0).then(|| {
-        localized("remark.unused-files", &[("count", count.to_string()), ("files", unused.join(", "))])
-    })
+    let args = [("count", unused.len().to_string()), ("files", list_files(&unused))];
+    (!unused.is_empty()).then(|| localized("remark.unused-files", &args))
 }
 
 fn in_order(mut traces: Vec<Trace>) -> Vec<Event> {

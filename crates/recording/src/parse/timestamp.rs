@@ -26,6 +26,12 @@ pub(crate) struct Timestamp {
 
 pub(super) const DAY: i64 = 86_400_000_000;
 
+/// Time zones differ by multiples of a quarter of an hour.
+const QUARTER: i64 = DAY / 96;
+
+/// A tool adds its time at most this long after a line was written.
+const SHIPPING_US: i64 = 10_000_000;
+
 /// No real time is further from 1970, and differences between such times cannot overflow.
 const US_MAX: i64 = 10_000 * 365 * DAY;
 
@@ -43,6 +49,24 @@ impl Timestamp {
                 years.min_by_key(|us| (us - before).abs()).unwrap_or(us)
             }
             (Calendar::TimeOnly, Some(before)) => before + (us - before + DAY / 2).rem_euclid(DAY) - DAY / 2,
+        }
+    }
+
+    /// Chooses between this time, which the program wrote, and one that a tool has put around the line. The tool's
+    /// counts only if it says more about the date. It may also reveal the program's zone.
+    pub(crate) fn or_wrapping(self, outer: Timestamp) -> Timestamp {
+        if outer.calendar > self.calendar {
+            return outer;
+        }
+        let ahead = Timestamp { utc_offset: None, ..self }.resolve(Some(outer.local_us), 0)
+            - outer.resolve(Some(self.local_us), 0);
+        let zone = (ahead + QUARTER / 2).div_euclid(QUARTER) * QUARTER;
+        if zone.abs() > DAY || (ahead - zone).abs() > SHIPPING_US {
+            return self;
+        }
+        match outer.utc_offset {
+            Some(_) => Timestamp { utc_offset: self.utc_offset.or(Some(zone)), ..self },
+            None => Timestamp { prefix_lead: Some(-zone), ..self },
         }
     }
 }
@@ -82,11 +106,10 @@ pub(super) fn find(line: &str) -> Option<Timestamp> {
     };
     let rank = |timestamp: &Timestamp| (timestamp.calendar, timestamp.digits);
     let best = dates.fold(first, |best, next| if rank(&next) > rank(&best) { next } else { best });
-    // Time zones differ by multiples of a quarter of an hour.
-    let (lead, quarter) = (first.resolve(Some(best.local_us), 0) - best.local_us, DAY / 96);
+    let lead = first.resolve(Some(best.local_us), 0) - best.local_us;
     let has_prefix = first != best && first.utc_offset.is_none() && lead.abs() <= DAY;
     Some(Timestamp {
-        prefix_lead: has_prefix.then(|| (lead + quarter / 2).div_euclid(quarter) * quarter),
+        prefix_lead: has_prefix.then(|| (lead + QUARTER / 2).div_euclid(QUARTER) * QUARTER),
         ..best
     })
 }
@@ -120,7 +143,7 @@ fn number(line: &str) -> Option<Timestamp> {
     })
 }
 
-const MONTHS: [&str; 12] =
+pub(super) const MONTHS: [&str; 12] =
     ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 
 /// Parses a date such as `2024-04-05T15:08:49.602Z`, `Apr  5 15:08:49` or `April 5th 2024, 15:08:49` at

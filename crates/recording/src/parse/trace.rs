@@ -155,6 +155,8 @@ fn event(
         message,
         symptom: None,
         hint: None,
+        standing: None,
+        states_term: false,
         is_inferred: false,
     }))
 }

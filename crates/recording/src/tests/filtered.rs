@@ -1,10 +1,13 @@
 //! Tests logs from which lines were removed, as by `grep`.
 
-use model::frame::Role;
+use model::frame::recording::MissingLeader;
+use model::frame::{Role, Verdict};
+use model::time::Time;
 use model::wire::ToWorker;
 
 use super::maintenance::{log, mongodb, plain, story};
-use super::{frame, open, remarks};
+use super::{Recording, file, frame, open};
+use crate::FromWorker;
 
 /// Each element of a log is one fact: its minute and second, and the lines that prove it.
 type Facts = &'static [(&'static str, &'static [&'static str])];
@@ -130,13 +133,6 @@ fn write(facts: Facts, format: Format, keeps: impl Fn(usize, usize) -> bool) -> 
 /// An empty line stands for a fact that the lines around it prove.
 #[test]
 fn any_one_line_that_proves_a_fact_is_enough() {
-    let expected = [
-        "10:00:01: A is the leader.",
-        "10:03:00: A steps down. There is no leader for 8 s.",
-        "10:03:08: A is elected again.",
-        "10:05:00: A cannot reach a majority and steps down. There is no leader for 7 s.",
-        "10:05:07: A is elected again.",
-    ];
     let products: [(Facts, Format); 5] =
         [(CONSUL, plain), (OLD_CONSUL, plain), (ETCD, plain), (KAFKA, plain), (MONGODB, mongodb)];
     for (facts, format) in products {
@@ -148,52 +144,32 @@ fn any_one_line_that_proves_a_fact_is_enough() {
             }
         }
         for log in logs {
-            assert_eq!(story(std::slice::from_ref(&log))[1..], expected, "{log}");
+            let story = story(std::slice::from_ref(&log));
+            let clocks: Vec<&str> = story[1..].iter().map(|line| &line[3..8]).collect();
+            assert_eq!(clocks, ["00:01", "03:00", "03:08", "05:00", "05:07"], "{log}{story:#?}");
+            assert!(story[2].contains(" 8 s") && story[4].contains(" 7 s"), "{log}{story:#?}");
+            assert!(story[4].contains("A cannot reach a majority and steps down."), "{log}{story:#?}");
         }
     }
 }
 
 #[test]
-fn a_step_down_without_its_line_is_not_dated() {
-    let first = ["00:01 election won: tally=2", "09:00 election won: tally=2"];
-    let second = log(&["05:00 election won: tally=2"], plain);
-    let expected = [
-        "10:00:01: A is the leader.",
-        "10:05:00: B takes over from A. No cause was recognized.",
-        "10:09:00: A takes over from B. No cause was recognized.",
-    ];
-    let third = log(&["00:00 entering follower state"], plain);
-    assert_eq!(story(&[log(&first, plain), second.clone(), third.clone()])[1..], expected);
-    let without_third = story(&[log(&first, plain), second.clone()]);
-    assert_eq!(without_third[2], "10:05:00: B is the leader.", "C may have led in between");
-
-    let with_campaign = log(&[first[0], "09:00 entering candidate state: term=4", first[1]], plain);
-    assert_eq!(story(&[with_campaign, second, third])[1..], expected);
-
-    let wins =
-        |time: &str, term: u32| format!(r#"{time} Election succeeded, assuming primary role|"term":{term}"#);
-    let votes = r#"07:00 Responding to vote request|"request":"{ dryRun: true, term: 3, candidateIndex: 2 }","response":"{ voteGranted: false }""#;
-    let first = log(&[&wins("00:01", 2), votes, &wins("09:00", 4)], mongodb);
-    assert_eq!(story(&[first, log(&[&wins("05:00", 3)], mongodb)])[1..], expected);
+fn a_win_takes_the_term_of_a_campaign_only_if_no_other_fits_in_between() {
+    for (won, expected) in [("00:01", "10:00:01: A wins term 4."), ("00:09", "10:00:09: A wins an election.")]
+    {
+        let lines = ["00:00 entering candidate state: term=4", &format!("{won} election won: tally=2")];
+        assert_eq!(story(&[log(&lines, plain)]).last().unwrap(), expected);
+    }
 }
 
 #[test]
 fn a_follower_proves_a_win_that_the_leaders_log_lacks() {
     let leader = ["00:00 a1 became candidate at term 2", "05:00 a1 became follower at term 2"];
     let follower = ["00:01 b2 elected leader a1 at term 2"];
-    assert_eq!(story(&[log(&leader, plain), log(&follower, plain)])[1], "10:00:01: A is the leader.");
-}
-
-#[test]
-fn a_follower_that_names_a_former_leader_does_not_elect_it_again() {
-    let leader = [
-        r#"00:00 entering leader state: leader="Node at 10.0.0.1:1 [Leader]""#,
-        "05:00 entering follower state",
-        "09:00 compacting logs",
-    ];
-    let follower = ["05:20 rejecting vote request since we have a leader: leader=10.0.0.1:1"];
-    let story = story(&[log(&leader, plain), log(&follower, plain)]);
-    assert!(story.last().unwrap().starts_with("10:05:00: A steps down."), "{story:?}");
+    assert_eq!(
+        story(&[log(&leader, plain), log(&follower, plain)])[1],
+        "10:00:01: B names A as its leader in term 2."
+    );
 }
 
 #[test]
@@ -206,7 +182,10 @@ fn a_server_that_loses_its_leader_twice_had_one_in_between() {
         "01:01 election won: term=3 tally=2".to_string(),
     ];
     let story = story(&[log(&lines.each_ref().map(String::as_str), plain)]);
-    assert!(story[1].ends_with("no leader for at least 5 s."), "{story:?}");
+    assert!(story[1].contains("B is also looking for a leader 5 s later."), "{story:?}");
+    assert!(
+        story[2].starts_with("10:01:00: B loses its leader, A. The next win in these files is 1 s later")
+    );
 }
 
 #[test]
@@ -228,7 +207,7 @@ fn warning(time: &str, text: &str) -> String {
 }
 
 #[test]
-fn warnings_show_who_leads_but_no_duration() {
+fn warnings_show_who_leads_but_no_outage() {
     let lines = [
         "00:00 n1 heartbeat timeout reached, starting election: last-leader-addr= last-leader-id=",
         "00:04 n1 failed to contact: server-id=n2 time=500ms",
@@ -240,14 +219,15 @@ fn warnings_show_who_leads_but_no_duration() {
     let text = log(&lines, warning);
     let expected = [
         "A = n1, B = n2, C = n3",
-        "10:00:04: A is the leader.",
-        "10:00:06: B loses its leader, A.",
-        "10:05:00: C is the leader.",
+        "10:00:00: A has no leader. These files next show a new leader 4 s later.",
+        "10:00:04: A acts as the leader.",
+        "10:00:06: B loses its leader, A. These files next show a new leader 4.9 min later.",
+        "10:05:00: C acts as the leader. Before that, B stopped hearing from A.",
     ];
     assert_eq!(story(std::slice::from_ref(&text)), expected);
 
     let mut recording = open(text);
-    assert_eq!(remarks(&recording), ["elections", "hidden-wins"]);
+    assert!(recording.promises().iter().all(|promise| promise.verdict == Verdict::NotVisible));
     let at = recording.run().end();
     let servers = frame(&mut recording, ToWorker::Seek { at }).servers;
     assert_eq!(Vec::from_iter(servers.iter().map(|it| it.role == Role::Leader)), [false, false, true]);
@@ -259,7 +239,11 @@ fn a_follower_that_has_not_heard_of_a_step_down_elects_nobody() {
         "05:00 n1 failed to contact quorum of nodes, stepping down",
         "05:04 n2 rejecting pre-vote request since we have a leader: leader=10.0.0.1:1 leader-id=n1",
     ];
-    let expected = ["A = n1, B = n2", "10:05:00: A cannot reach a majority and steps down."];
+    let expected = [
+        "A = n1, B = n2",
+        "10:05:00: A cannot reach a majority and steps down. These files don’t show how long this lasts.",
+        "10:05:04: B names A as its leader.",
+    ];
     assert_eq!(story(&[log(&lines, warning)]), expected);
 }
 
@@ -271,13 +255,37 @@ fn a_leader_whose_win_is_before_its_log_is_no_second_server() {
 }
 
 #[test]
-fn a_log_that_lacks_the_win_because_of_its_filter_shows_no_lasting_outage() {
-    let candidates = ["00:00 entering candidate state: term=2", "01:00 entering candidate state: term=3"];
-    let votes =
-        ["00:00 a1 sent MsgVote request to b2 at term 2", "01:00 a1 sent MsgVote request to b2 at term 3"];
-    for lines in [candidates, votes] {
-        let text = log(&lines, plain);
-        assert!(remarks(&open(text.clone())).contains(&"hidden-wins".to_string()));
-        assert_eq!(story(&[text])[1..], ["10:00:00: A has no leader."]);
+fn the_views_tell_an_unknown_leader_from_none() {
+    let lines = [
+        "00:00 a1 became leader at term 2",
+        "01:00 a1 stepped down to follower since quorum is not active",
+        "01:10 a1 became leader at term 3",
+        "02:00 a1 became follower at term 7",
+        "02:10 a1 became leader at term 9",
+    ];
+    let mut recording = Recording::open(&[file(log(&lines, plain))]).unwrap();
+    for (second, role, missing) in [
+        (30, Role::Leader, None),
+        (65, Role::Follower, Some(MissingLeader::Nobody)),
+        (90, Role::Unknown, Some(MissingLeader::Unknown)),
+        (125, Role::Unknown, Some(MissingLeader::Unknown)),
+    ] {
+        let at = Time::from_ms(1_000 * second);
+        let frame = frame(&mut recording, ToWorker::Seek { at });
+        assert_eq!(
+            (frame.servers[0].role, frame.recorded.unwrap().missing_leader),
+            (role, missing),
+            "{second}"
+        );
+
+        let FromWorker::Timeline(timeline) = recording.receive(ToWorker::Timeline) else { panic!() };
+        let step = timeline.steps.iter().rfind(|step| step.at <= at).unwrap();
+        assert_eq!(step.state.unwrap().0, role, "{second}");
+        let is_outage = timeline.outages.iter().any(|outage| outage.contains(&at));
+        assert_eq!(is_outage, missing == Some(MissingLeader::Nobody), "{second}");
+        assert_eq!(
+            timeline.clock.unwrap().after(at, 1),
+            format!("10:{:02}:{:02}.0", second / 60, second % 60)
+        );
     }
 }

@@ -2,7 +2,7 @@
 
 use serde_json::{Map, Value, json};
 
-use super::maintenance::story;
+use super::maintenance::{changes, story};
 use super::{Recording, file};
 
 /// The minute and second, the message, and the fields.
@@ -18,7 +18,11 @@ const HASHICORP: [&[Record]; 2] = [
         ("00:01", "entering candidate state", &[("node", "Node at 10.0.0.1:1 [Candidate]"), ("term", "2")]),
         ("00:01", "entering leader state", &[("leader", "Node at 10.0.0.1:1 [Leader]")]),
         ("03:00", "starting leadership transfer", &[("id", "n2"), ("address", "10.0.0.2:1")]),
-        ("03:00", "entering follower state", &[("follower", "Node at 10.0.0.1:1 [Follower]")]),
+        (
+            "03:01",
+            "entering follower state",
+            &[("follower", "Node at 10.0.0.1:1 [Follower]"), ("leader-address", "10.0.0.2:1")],
+        ),
     ],
     &[
         ("00:00", "initial configuration", &[("index", "1"), ("servers", SERVERS)]),
@@ -54,16 +58,16 @@ const MONGODB: [&[Record]; 1] = [&[
 ]];
 
 const TWO_SERVERS: [&str; 4] = [
-    "10:00:01: A is the leader.",
-    "10:03:00: A transfers leadership to B.",
-    "10:05:00: B cannot reach a majority and steps down. There is no leader for 7 s.",
-    "10:05:07: B is elected again.",
+    "10:00:01: A wins term 2.",
+    "10:03:00: B wins term 3 and takes over from A. Before that, A began to transfer leadership to B.",
+    "10:05:00: B cannot reach a majority and steps down. There is no leader for at least 7 s.",
+    "10:05:07: B wins term 4.",
 ];
 
 const ONE_SERVER: [&str; 3] = [
-    "10:03:00: A is the leader.",
-    "10:05:00: A cannot reach a majority and steps down. There is no leader for 7 s.",
-    "10:05:07: A is elected again.",
+    "10:03:00: A wins term 3.",
+    "10:05:00: A cannot reach a majority and steps down. There is no leader for at least 7 s.",
+    "10:05:07: A wins term 4.",
 ];
 
 fn time(record: &Record) -> String {
@@ -140,14 +144,14 @@ fn the_same_events_give_the_same_story_in_every_form() {
         for logger in ["raft", "shop", ""] {
             let text_file = |records: &&[Record]| records.iter().map(|it| to_text(it, logger)).collect();
             let files: Vec<String> = servers.iter().map(text_file).collect();
-            assert_eq!(story(&files)[1..], *expected, "{files:#?}");
+            assert_eq!(changes(&files), *expected, "{files:#?}");
 
             for (name, layout) in LAYOUTS {
                 let json_file = |records: &&[Record]| {
                     layout(&records.iter().map(|it| to_json(it, logger)).collect::<Vec<_>>())
                 };
                 let files: Vec<String> = servers.iter().map(json_file).collect();
-                assert_eq!(story(&files)[1..], *expected, "{name}: {files:#?}");
+                assert_eq!(changes(&files), *expected, "{name}: {files:#?}");
             }
         }
     }

@@ -31,10 +31,14 @@ const TOKENS: [&str; 22] = [
 ];
 
 /// Marsaglia's xorshift64.
-struct Rng(u64);
+pub(super) struct Rng(u64);
 
 impl Rng {
-    fn below(&mut self, bound: usize) -> usize {
+    pub(super) fn new(seed: u64) -> Rng {
+        Rng(seed.wrapping_mul(0x9e37_79b9_7f4a_7c15))
+    }
+
+    pub(super) fn below(&mut self, bound: usize) -> usize {
         self.0 ^= self.0 << 13;
         self.0 ^= self.0 >> 7;
         self.0 ^= self.0 << 17;
@@ -88,7 +92,7 @@ fn damaged_files_are_played_or_refused() {
     let samples = [&SAMPLES[..], &[&trace, &trace, &example]].concat();
     let mut played = 0;
     for seed in 1..=runs {
-        let mut rng = Rng(seed.wrapping_mul(0x9e37_79b9_7f4a_7c15));
+        let mut rng = Rng::new(seed);
         let sample = samples[rng.below(samples.len())];
         let files: Vec<File> = (0..=rng.below(3)).map(|_| file(damage(sample, &mut rng))).collect();
         let play = || {

@@ -40,8 +40,9 @@ fn leaders(recording: &Recording) -> Vec<(f64, String, u64)> {
     let run = recording.run();
     let change = |turn: &Turn| {
         let Turn::Leader(change) = turn else { return None };
-        let name = recording.log.names[usize::from(change.leader)].clone();
-        Some((run.time(change.nth).ms() as f64 / 1e3, name, run.events[change.nth].term))
+        let (leader, term) = run.events[change.nth].shown_leader()?;
+        let name = recording.log.names[usize::from(leader)].clone();
+        Some((run.time(change.nth).ms() as f64 / 1e3, name, term))
     };
     run.story.iter().filter_map(change).collect()
 }
@@ -153,8 +154,8 @@ fn a_server_that_starts_again_and_again_has_one_run() {
 fn a_single_log_yields_only_the_state_it_shows() {
     let text = etcd(&[
         "A became candidate at term 5",
-        "A [logterm: 4, index: 9] sent MsgVote request to B at term 5",
         "A [logterm: 4, index: 9] sent MsgVote request to C at term 5",
+        "A [logterm: 4, index: 9] sent MsgVote request to B at term 5",
         "A received MsgVoteResp from B at term 5",
         "A became leader at term 5",
     ]);
@@ -173,7 +174,7 @@ fn a_single_log_yields_only_the_state_it_shows() {
         [(Role::Leader, vote.clone()), (Role::Follower, vote), (Role::Unknown, None)]
     );
     assert!(recording.promises().iter().all(|promise| promise.verdict == Verdict::NotVisible));
-    assert_eq!(headline(&mut recording), "leader-change.first");
+    assert_eq!(headline(&mut recording), "leader-change.wins-term");
     let mut follows = open(etcd(&["A became follower at term 5"]));
     assert_eq!(headline(&mut follows), "unjudged");
 }
@@ -226,37 +227,30 @@ fn leader_changes_are_explained_from_the_logs() {
             "B is starting a new election at term 2",
             "slow-request-for",
         ),
-        ("A [term 2] starts to transfer leadership to B", "", "hands-over"),
+        ("A [term 2] starts to transfer leadership to B", "", "hands-over-with"),
         ("received signal; shutting down\",\"signal\":\"terminated", "", "stops"),
         (
             "",
             "B [term 2] received MsgTimeoutNow from A and starts an election to get leadership.",
-            "hands-over",
+            "is-asked-with",
         ),
         ("", "B is starting a new election at term 2", "silence"),
         (
             "",
             "lost TCP streaming connection with remote peer\",\"remote-peer-id\":\"A\",\"x\":\"",
-            "loses-peer",
+            "loses-peer-with",
         ),
-        ("", "", "unknown"),
     ] {
         let old = etcd(&[before[1], before[0], of_old]);
         let new = etcd(&["", "", "", "", of_new, after[0], after[1]]).replace("\"A\"", &format!("\"{A}\""));
         let recording = files(&[&old, &new]);
-        let explanation = recording.leader_changes()[0].last().expect("B leads").message.clone();
-        assert_eq!(explanation.text, format!("recording.leader-change.{expected}"));
-        assert_eq!(explanation.args["clock"], model::words::plain("10:00:06"));
+        let change = recording.leader_changes()[0].last().expect("B leads").clone();
+        assert_eq!(change.message.args["clock"], model::words::plain("10:00:06"));
+        let explanation = change.detail.expect(expected);
+        assert_eq!(explanation.text, format!("recording.before.{expected}"));
         let duration = explanation.args.get("seconds").cloned();
         assert_eq!(duration.is_some(), expected.ends_with("-for"));
     }
-    let old =
-        etcd(&[before[1], before[0], "", "", "", "", "", "", "newRaft A [peers: [], term: 2, commit: 9]"]);
-    let new = etcd(&["", "", "", "", "B is starting a new election at term 2", after[0], after[1]]);
-    assert_eq!(
-        files(&[&old, &new]).leader_changes()[0].last().expect("B leads").message.text,
-        "recording.leader-change.restarted"
-    );
 }
 
 #[test]
@@ -279,9 +273,11 @@ fn a_consul_server_that_loses_the_pre_vote_stays_in_its_term() {
     ]);
     let recording = files(&[&winner, &loser]);
     let states = |name: &str| -> Vec<(Role, u64)> {
-        let events = recording.run().events.iter();
+        let events = recording.run().events.iter().filter(|event| !event.is_inferred);
         let own = events.filter(|event| recording.log.names[usize::from(event.server)] == name);
-        own.map(|event| (event.role, event.term)).collect()
+        let mut states: Vec<_> = own.map(|event| (event.role, event.term)).collect();
+        states.dedup();
+        states
     };
     assert_eq!(states("10.0.0.1:8300"), [(Role::Candidate, 4), (Role::Leader, 4)]);
     assert_eq!(states("10.0.0.2:8300"), [(Role::PreCandidate, 4), (Role::Follower, 4)]);

@@ -34,6 +34,11 @@ pub(super) fn story(files: &[String]) -> Vec<String> {
     story_of(&files.iter().map(String::as_str).collect::<Vec<_>>())
 }
 
+/// The story without the names and the starts.
+pub(super) fn changes(files: &[String]) -> Vec<String> {
+    story(files).into_iter().skip(1).filter(|line| !line.contains(" start")).collect()
+}
+
 fn violations(files: &[String]) -> Vec<PromiseId> {
     let recording =
         Recording::open(&files.iter().map(|text| file(text.as_str())).collect::<Vec<_>>()).unwrap();
@@ -67,8 +72,8 @@ pub(super) fn second_term_2(restored: &[&str]) -> [String; 3] {
 fn a_restore_begins_a_new_history_but_one_forgetful_server_is_a_contradiction() {
     let story = story(&second_term_2(&["a1", "b2", "c3"]));
     assert!(
-        story.iter().any(|line| line.ends_with("A is the leader."))
-            && story.contains(&"10:05:03: B is the leader.".to_string()),
+        story.iter().any(|line| line.ends_with("A wins term 2."))
+            && story.contains(&"10:05:03: B wins term 2.".to_string()),
         "{story:?}"
     );
     assert!(violations(&second_term_2(&["c3"])).contains(&PromiseId::OneLeaderPerTerm));
@@ -98,10 +103,11 @@ fn handover_in_json() -> [String; 3] {
     [log(&first, json), log(&second, json), log(&[CONFIGURATION, follows], json)]
 }
 
-const HANDOVER: [&str; 3] = [
-    "10:00:02: A is the leader.",
-    "10:05:00: The leader, A, is told to shut down. There is no leader for 2 s.",
-    "10:05:02: B takes over after A was told to shut down.",
+const HANDOVER: [&str; 4] = [
+    "10:00:00: A, B and C start.",
+    "10:00:02: A wins term 2.",
+    "10:05:00: A is told to shut down. The next win in these files is 2 s later, in term 3.",
+    "10:05:02: B wins term 3 and takes over from A. Before that, A was told to shut down.",
 ];
 
 #[test]
@@ -115,10 +121,10 @@ fn servers_that_never_name_themselves_count_once() {
 fn a_cluster_that_is_set_up_again_may_repeat_a_term_and_a_wiped_follower_changes_nothing() {
     let mut files = handover_in_json();
     files[2] += &log(&[EMPTY], json);
-    assert_eq!(story(&files)[1..], HANDOVER);
+    assert_eq!(story(&files)[1..], [&HANDOVER[..], &["10:09:00: C starts."]].concat());
     files[2] += &log(&[r#"09:01 entering candidate state|"term":2"#, "09:02 entering leader state"], json);
     files[..2].iter_mut().for_each(|file| *file += &log(&[EMPTY], json));
-    assert_eq!(story(&files).last().unwrap(), "10:09:02: C is the leader.");
+    assert_eq!(story(&files).last().unwrap(), "10:09:02: C wins term 2.");
 }
 
 #[test]
@@ -165,10 +171,10 @@ fn a_server_keeps_its_letter_when_two_swap_their_addresses() {
     let story = story(&[log(&first, plain), log(&second, plain), log(&third, plain)]);
     assert_eq!(
         (story.len(), story[0].as_str()),
-        (4, "A = 10.0.0.1:1, B = 10.0.0.2:1, C = 10.0.0.3:1"),
+        (6, "A = 10.0.0.1:1, B = 10.0.0.2:1, C = 10.0.0.3:1"),
         "{story:?}"
     );
-    assert_eq!(story[3], "10:05:12: B takes over after A was told to shut down.");
+    assert_eq!(story[5], "10:05:12: B wins an election. Before that, A was told to shut down.");
 }
 
 #[test]
@@ -236,7 +242,8 @@ fn words_inside_another_message_are_no_statement() {
         ),
         log(&["00:01 a1 became leader at term 2", &format!("05:00 {quoted}")], plain),
     ] {
-        assert_eq!(story(&[file])[1..], ["10:00:01: A is the leader."]);
+        let story = story(&[file]);
+        assert!(story.len() == 2 && story[1].starts_with("10:00:01: A wins"), "{story:?}");
     }
 }
 
@@ -259,13 +266,15 @@ fn handovers_and_seals_are_named() {
     for (line, expected) in [
         (
             "05:00 transferred leadership: from_peer_addr=10.0.0.1:1 to_peer_addr=10.0.0.2:1",
-            "A transfers leadership to B.",
+            "A began to transfer leadership to B.",
         ),
-        ("04:59 core: marked as sealed", "B takes over after A was sealed."),
+        ("04:59 core: marked as sealed", "A was sealed."),
     ] {
-        let story =
-            story(&[log(&[wins], plain), log(&[leads, line, "06:00 initial configuration: index=1"], plain)]);
-        assert_eq!(story.last().unwrap(), &format!("10:05:00: {expected}"));
+        let story = changes(&[
+            log(&[wins], plain),
+            log(&[leads, line, "06:00 initial configuration: index=1"], plain),
+        ]);
+        assert_eq!(story.last().unwrap(), &format!("10:05:00: B wins an election. Before that, {expected}"));
     }
     let excerpt = log(
         &[
@@ -274,7 +283,7 @@ fn handovers_and_seals_are_named() {
         ],
         plain,
     );
-    assert_eq!(story(&[excerpt])[1..], ["10:05:00: A transfers leadership to B."]);
+    assert_eq!(story(&[excerpt])[1..], ["10:05:00: B wins term 6. Before that, A asked B to become leader."]);
     let excerpt = log(
         &[
             "00:00 Adding LAN server one (Addr: tcp/10.0.0.1:1)",
@@ -283,7 +292,7 @@ fn handovers_and_seals_are_named() {
         ],
         plain,
     );
-    assert_eq!(story(&[excerpt])[1..], ["10:05:00: A is the leader."]);
+    assert_eq!(story(&[excerpt])[1..], ["10:05:00: A acts as the leader."]);
 }
 
 #[test]
@@ -336,10 +345,10 @@ fn a_failed_transfer_changes_nothing_in_the_story() {
             let new = log(&[&format!("{at} {times_out}"), &format!("{at} {wins}")], format);
             let told = story(&[log(&[&leads, &asks], format), new.clone()]);
             assert_eq!(told, story(&[log(&[&leads], format), new]));
-            assert!(told.concat().contains("stopped hearing"), "{told:?}");
+            assert!(told.concat().contains("Before that, B "), "{told:?}");
         }
         let told = story(&[log(&[&leads, &asks], format), log(&[&format!("05:00 {wins}")], format)]);
-        assert!(told.concat().contains("transfers"), "{told:?}");
+        assert!(told.concat().contains("transfer leadership"), "{told:?}");
     }
 }
 
@@ -369,20 +378,14 @@ fn mongodb_declines_an_election_also_while_it_has_a_primary() {
 }
 
 #[test]
-fn all_servers_restart_only_if_nobody_leads_in_between() {
-    let start = |time: &str, id: &str| format!("{time} newRaft {id} [peers: [a1,b2,c3], term: 2, commit: 3]");
-    let server =
-        |id: &str, time: &str, next: &str| log(&[&start("00:00", id), &start(time, id), next], plain);
-    let follows = "05:01 raft.node: a1 elected leader c3 at term 2";
-    let is_told =
-        |files: &[String]| story(files).iter().filter(|it| it.ends_with("All servers restart.")).count();
-
-    let together =
-        [server("a1", "05:00", "05:01 "), server("b2", "05:02", "05:03 "), server("c3", "05:04", "05:05 ")];
-    assert_eq!(story(&together)[1..], ["10:05:00: All servers restart."]);
-    assert_eq!(is_told(&together[..2]), 0);
-    assert_eq!(is_told(&[&[server("a1", "05:00", follows)], &together[1..]].concat()), 0);
-    assert_eq!(is_told(&[&[server("a1", "02:00", "02:01 ")], &together[1..]].concat()), 0);
+fn starts_are_told_with_their_times_and_a_later_member_changes_nothing() {
+    let start = |(id, time): (&str, &str)| {
+        log(&[&format!("{time} newRaft {id} [peers: [], term: 2, commit: 3]")], plain)
+    };
+    let files = [("a1", "05:00"), ("b2", "05:02"), ("c3", "05:04"), ("d4", "06:00")].map(start);
+    let expected = ["10:05:00: A, B and C start between 10:05:00 and 10:05:04.", "10:06:00: D starts."];
+    assert_eq!(story(&files[..3])[1..], expected[..1]);
+    assert_eq!(story(&files)[1..], expected);
 }
 
 #[test]
@@ -396,9 +399,9 @@ fn a_prefix_that_several_servers_have_is_not_their_name() {
     assert_eq!(story(&all), story(&handover_in_json()));
 
     let some = [prefixed("vault-1", &first), prefixed("vault-1", &second), prefixed("vault-2", &third)];
-    assert_eq!(story(&some)[0], "A = log0, B = log1, C = vault-2");
+    assert_eq!(story(&some)[0], "A = log0, B = log1, C = log2");
 
     let later = log(&["09:00 initial configuration|\"index\":9,\"servers\":\"[]\""], json);
     let rotated = [prefixed("vault-1", &first), prefixed("vault-1", &later), prefixed("vault-2", &second)];
-    assert_eq!(story(&rotated)[0], "A = vault-1, B = vault-2");
+    assert_eq!(story(&rotated)[0], "A = log0, B = log2");
 }

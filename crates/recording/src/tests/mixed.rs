@@ -30,10 +30,13 @@ fn a_forced_etcd_is_skipped_if_it_is_discarded_and_otherwise_has_its_own_history
         "02:02 newRaft ID [peers: [1,2,3], term: 6, commit: 9]",
     ];
     let story = |lines: &[&str]| story(&["2", "3"].map(|id| log(lines, plain).replace("ID", id)));
-    assert_eq!(story(&lines)[1..], ["10:00:01: A is the leader."]);
+    assert_eq!(
+        story(&lines)[1..],
+        ["10:00:01: B names A as its leader in term 6.", "10:02:02: B and C start."]
+    );
     assert_eq!(story(&[&lines[..1], &lines[2..]].concat()), story(&lines));
-    assert_eq!(story(&lines[5..]), ["A = 1, B = 2, C = 3"]);
-    assert_eq!(story(&lines[..6]).iter().filter(|line| line.ends_with("is the leader.")).count(), 3);
+    assert_eq!(story(&lines[5..]), ["A = 1, B = 2, C = 3", "10:02:02: B and C start."]);
+    assert_eq!(story(&lines[..6]).iter().filter(|line| line.ends_with("wins term 7.")).count(), 2);
 }
 
 #[test]
@@ -55,7 +58,7 @@ fn programs_that_share_a_journal_are_not_one_server() {
     ] {
         let journal = nomad.clone() + &other;
         assert!(remarks(&open(journal.clone())).contains(&remark.to_string()), "{other}");
-        assert_eq!(story(&[journal]), ["A = 10.0.0.1:4647", "10:00:01: A is the leader."], "{other}");
+        assert_eq!(story(&[journal]), ["A = 10.0.0.1:4647", "10:00:01: A wins term 5."], "{other}");
     }
 }
 
@@ -103,5 +106,5 @@ fn a_restore_concerns_only_its_own_cluster() {
 #[test]
 fn a_mongodb_router_is_no_server() {
     let lines = [r#"00:01 Election succeeded, assuming primary role|"term":1"#, "05:00 Received signal"];
-    assert_eq!(story(&lines.map(|line| log(&[line], mongodb))), ["A = log0", "10:00:01: A is the leader."]);
+    assert_eq!(story(&lines.map(|line| log(&[line], mongodb))), ["A = log0", "10:00:01: A wins term 1."]);
 }

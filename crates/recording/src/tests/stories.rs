@@ -99,9 +99,6 @@ const ETCD_SPLIT_VOTE: &str = "
 10:05:01.503 raft.node: c3 elected leader b2 at term 4
 ";
 
-/// Shows that a log is not filtered.
-const OTHER_LINE: &str = "2026/03/01 09:00:00 [INFO] agent: Synced node info\n";
-
 pub(super) const SAMPLES: [&str; 9] = [
     CONSUL_LOSES_MAJORITY,
     CONSUL_FOLLOWER,
@@ -128,9 +125,11 @@ pub(super) fn story_of(files: &[&str]) -> Vec<String> {
     assert_eq!(recording.findings().concat(), []);
     let mut story = Vec::new();
     for (remarks, changes) in recording.run_remarks().iter().zip(recording.leader_changes()) {
-        story.push(english(&remarks[0]).replace("Names in your file: ", ""));
+        let names = english(&remarks[0]).replace("Names in your file: ", "");
+        let without_files = names.split(['(', ')']).filter(|part| !part.contains(".txt"));
+        story.push(without_files.map(str::trim_end).collect());
         for change in changes {
-            let sentences = std::iter::once(&change.message).chain(&change.outage);
+            let sentences = std::iter::once(&change.message).chain(&change.detail);
             story.push(sentences.map(english).collect::<Vec<_>>().join(" "));
         }
     }
@@ -148,42 +147,31 @@ fn take(log: &str, count: usize) -> String {
 
 #[test]
 fn a_step_down_is_told_with_the_outage_after_it() {
-    let outage = "10:05:00: A cannot reach a majority and steps down. A’s log shows no leader until it ends; 3 elections fail.";
-    assert_eq!(
-        story_of(&[CONSUL_LOSES_MAJORITY]),
-        ["A = 10.0.0.1:8300", "10:00:00: A is the leader.", outage]
-    );
-    assert_eq!(
-        story_of(&[&skip(CONSUL_LOSES_MAJORITY, 5)])[1..],
-        [
-            "10:05:00: A cannot reach a majority and steps down. The log doesn’t show when a new leader is elected.",
-            "10:05:10: A has no leader. A’s log shows no leader until it ends; 3 elections fail."
-        ],
-        "without the term of the win, another leader may have come in between"
-    );
+    let gap = "10:05:00: A cannot reach a majority and steps down. A is also looking for a leader 2.1 min later. These files don’t show when it finds one.";
+    assert_eq!(story_of(&[CONSUL_LOSES_MAJORITY]), ["A = 10.0.0.1:8300", "10:00:00: A wins term 2.", gap]);
+    assert_eq!(story_of(&[&skip(CONSUL_LOSES_MAJORITY, 5)])[1..], [gap]);
     let opens_with = frame(&mut open(CONSUL_LOSES_MAJORITY), ToWorker::State).servers;
     assert_eq!(opens_with[0].role, Role::Follower);
-    assert!(remarks(&open(CONSUL_LOSES_MAJORITY)).contains(&"unconfirmed".to_string()));
     assert_eq!(
         story_of(&[KAFKA_RESIGNS])[2..],
         [
-            "10:05:00: A cannot reach a majority and steps down. There is no leader for 2 s.",
-            "10:05:02: B takes over after A lost its majority."
+            "10:05:00: A cannot reach a majority and steps down. There is no leader for at least 2 s.",
+            "10:05:02: B wins term 6 and takes over from A. Before that, A lost its majority."
         ]
     );
     let fault = KAFKA_RESIGNS
         .replace("Did not receive fetch request from the majority", "Received user request to resign");
-    assert_eq!(story_of(&[&fault])[3], "10:05:02: B takes over after A resigned because of an error.");
+    assert!(story_of(&[&fault])[3].ends_with("Before that, A resigned after an error."));
 }
 
 #[test]
-fn an_outage_has_a_duration_only_between_two_timestamps() {
+fn a_gap_has_a_length_only_between_two_timestamps() {
     let begins =
         "[RaftManager id=3] Did not receive fetch request from the majority of the voters within 3000ms.";
     let ends = "[RaftManager id=5] Completed transition to Leader(localId=5, epoch=8)";
     let (early, late) = ("[2026-03-01 10:00:00,000] INFO ", "[2026-03-01 10:00:07,000] INFO ");
     for (first, last, end) in [
-        (early, late, "for 7 s."),
+        (early, late, "7 s later, in term 8."),
         ("", "", "how long this lasts."),
         (early, "", "how long this lasts."),
         ("", late, "how long this lasts."),
@@ -194,13 +182,13 @@ fn an_outage_has_a_duration_only_between_two_timestamps() {
 }
 
 #[test]
-fn failed_elections_are_counted_once_for_all_candidates() {
+fn a_loss_is_told_once_for_all_followers() {
     assert_eq!(
         story_of(&[ETCD_SPLIT_VOTE])[1..],
         [
-            "10:00:00: A is the leader.",
-            "10:05:00: B loses its leader, A. There is no leader for 1.5 s; 1 election fails.",
-            "10:05:01: B takes over after it stopped hearing from A.",
+            "10:00:00: A wins term 2.",
+            "10:05:00: B loses its leader, A. The next win in these files is 1.5 s later, in term 4.",
+            "10:05:01: B wins term 4. Before that, B heard nothing from a leader.",
         ]
     );
 }
@@ -211,15 +199,15 @@ fn one_followers_outage_is_not_blamed_on_the_cluster() {
     assert_eq!(
         story_of(&[KAFKA_PRE_VOTES])[1..],
         [
-            "10:00:00: B is the leader.",
-            "10:05:00: A loses its leader, B. A’s log shows no leader until it ends; 3 elections fail."
+            "10:00:00: A names B as its leader in term 5.",
+            "10:05:00: A asks for votes. A is also looking for a leader 8 s later. These files don’t show when it finds one."
         ]
     );
     let rejoins = take(ETCD_SPLIT_VOTE, 3)
         + "10:05:00 c3 became pre-candidate at term 2\n10:05:09 raft.node: c3 elected leader a1 at term 2\n";
     assert_eq!(
         story_of(&[&rejoins])[2..],
-        ["10:05:00: C loses its leader, A. C’s log shows no leader for 9 s; 1 election fails."]
+        ["10:05:00: C asks for votes. In these files, C next names a leader 9 s later."]
     );
 }
 
@@ -249,10 +237,10 @@ fn a_step_down_lasts_until_the_win_in_the_next_term() {
 ";
     assert_eq!(
         story_of(&[log])[2],
-        "10:00:50: A cannot reach a majority and steps down. There is no leader for 40 s."
+        "10:00:50: A cannot reach a majority and steps down. There is no leader for at least 40 s."
     );
     let with_gap = story_of(&[&log.replace("term 6", "term 7")]);
-    assert!(with_gap[2].ends_with("The log doesn’t show when a new leader is elected."), "{with_gap:#?}");
+    assert!(with_gap[2].ends_with("The next win in these files is 40 s later, in term 7."), "{with_gap:#?}");
 }
 
 #[test]
@@ -271,8 +259,8 @@ fn kafka_names_the_lost_leader_in_the_previous_state() {
             story_of(&[&log]),
             [
                 "A = 1, B = 2",
-                "10:00:00: A loses its leader, B. A’s log shows no leader for 9 s.",
-                "10:00:09: A takes over after it lost its leader, B.",
+                "10:00:00: A loses its leader, B. The next win in these files is 9 s later, in term 6.",
+                "10:00:09: A wins term 6. Before that, A lost its leader, B.",
             ]
         );
     }
@@ -280,27 +268,17 @@ fn kafka_names_the_lost_leader_in_the_previous_state() {
 
 #[test]
 fn an_outage_is_not_assumed_where_the_log_is_silent() {
-    let steps_down = take(CONSUL_LOSES_MAJORITY, 7).replace("failed to contact quorum", "");
+    let follows = take(CONSUL_LOSES_MAJORITY, 7).replace("failed to contact quorum", "");
     assert_eq!(
-        story_of(&[&steps_down])[2..],
-        ["10:05:00: A steps down. The log doesn’t show when a new leader is elected."]
+        story_of(&[&follows])[2..],
+        ["10:05:00: A is no longer the leader. These files don’t show how long this lasts."]
     );
-    let campaigns = take(ETCD_SPLIT_VOTE, 5);
-    assert_eq!(
-        story_of(&[&campaigns])[2..],
-        ["10:05:00: B loses its leader, A. The log ends during the election."]
-    );
-    let errors = &format!(
-        "{OTHER_LINE}2026/03/01 10:00:00 [ERR] agent: No cluster leader\n2026/03/01 10:00:50 [ERR] agent: No cluster leader\n"
-    );
+    let errors = "2026/03/01 10:00:00 [ERR] agent: No cluster leader\n2026/03/01 10:00:50 [ERR] agent: No cluster leader\n";
     assert_eq!(
         story_of(&[errors])[1..],
-        ["10:00:00: A has no leader. A’s log shows no leader until it ends."]
-    );
-    let goes_on = format!("{errors}2026/03/01 11:00:00 [INFO] agent: Synced node info\n");
-    assert_eq!(
-        story_of(&[&goes_on])[1..],
-        ["10:00:00: A has no leader. A’s log shows no leader for at least 50 s."]
+        [
+            "10:00:00: A has no leader. A is also looking for a leader 50 s later. These files don’t show when it finds one."
+        ]
     );
 }
 
@@ -310,52 +288,50 @@ fn leaders_that_a_file_only_mentions_are_told() {
         story_of(&[MONGODB]),
         [
             "A = db-1:27017, B = db-2:27017",
-            "10:00:10: A is the leader.",
-            "10:05:00: A steps down. A’s log shows no leader for 2 s.",
-            "By 10:05:02: B takes over from A. No cause was recognized.",
-            "10:09:00: A takes over from B. No cause was recognized.",
+            "10:00:10: A wins term 1.",
+            "10:05:00: A steps down. In these files, A next names a leader 2 s later.",
+            "10:05:02: A names B as its leader.",
+            "10:09:00: A wins term 3.",
         ]
     );
     assert_eq!(
         story_of(&[MONGODB_SECONDARY]),
         [
             "A = db-2:27017, B = db-3:27017, C = log0",
-            "10:00:00: A is the leader.",
-            "10:05:00: C loses its leader, A. C’s log shows no leader for 20 s.",
-            "By 10:05:20: B takes over after C lost its leader, A.",
+            "10:00:00: C names A as its leader.",
+            "10:05:00: C no longer sees A as the leader. In these files, C next names a leader 20 s later.",
+            "10:05:20: C names B as its leader.",
         ]
     );
     assert_eq!(
         story_of(&[CONSUL_FOLLOWER]),
         [
             "A = 10.0.0.1:8300, B = 10.0.0.2:8300, C = 10.0.0.3:8300",
-            "10:00:02: B is the leader.",
-            "10:20:00: A loses its leader, B. A’s log shows no leader for 12 s; 1 election fails.",
-            "By 10:20:12: C takes over after A lost its leader, B.",
+            "10:00:02: A names B as its leader.",
+            "10:20:00: A loses its leader, B. In these files, A next names a leader 12 s later.",
+            "10:20:12: A names C as its leader. Before that, A stopped hearing from B.",
         ]
-    );
-    let servers = frame(&mut open(CONSUL_FOLLOWER), ToWorker::State).servers;
-    assert_eq!(
-        servers.iter().map(|server| server.role).collect::<Vec<_>>(),
-        [Role::Follower, Role::Unknown, Role::Leader]
     );
 }
 
 #[test]
-fn a_rejected_vote_request_names_the_leader() {
+fn a_leader_that_may_be_the_writer_itself_gets_no_letter() {
     for message in [
         "rejecting vote request since we have a leader: from=10.0.0.2:8300 leader=10.0.0.1:8300",
         "Rejecting vote from 10.0.0.2:8300 since we have a leader: 10.0.0.1:8300",
     ] {
-        let story = story_of(&[&format!("{OTHER_LINE}2026-03-01T10:00:00Z [WARN] raft: {message}")]);
-        assert_eq!(story, ["A = 10.0.0.1:8300, B = log0", "10:00:00: A is the leader."], "{message}");
+        let story = story_of(&[&format!("2026-03-01T10:00:00Z [WARN] raft: {message}")]);
+        assert_eq!(story, ["A = log0", "10:00:00: A names 10.0.0.1:8300 as its leader."], "{message}");
     }
 }
 
 #[test]
 fn a_brokers_log_counts_only_if_there_is_no_controllers() {
     let broker = take(KAFKA_PRE_VOTES, 1).replace("id=1", "id=9");
-    assert_eq!(story_of(&[&broker]), ["A = 1, B = 2, C = 3, D = 9", "10:00:00: B is the leader."]);
+    assert_eq!(
+        story_of(&[&broker]),
+        ["A = 1, B = 2, C = 3, D = 9", "10:00:00: D names B as its leader in term 5."]
+    );
     let recording = Recording::open(&[file(broker), file(KAFKA_PRE_VOTES)]).unwrap();
     assert_eq!(*recording.log.names, ["1", "2", "3"]);
     assert!(remarks(&recording).contains(&"observers".to_string()));
@@ -364,8 +340,11 @@ fn a_brokers_log_counts_only_if_there_is_no_controllers() {
 #[test]
 fn a_pre_vote_of_tikv_is_not_a_vote() {
     assert_eq!(
-        story_of(&[TIKV])[1..],
-        ["10:00:00: A is the leader.", "10:05:00: B takes over after it stopped hearing from A."]
+        story_of(&[TIKV])[2..],
+        [
+            "10:00:00: A wins term 6.",
+            "10:05:00: B wins term 7 and takes over from A. Before that, B heard nothing from a leader."
+        ]
     );
     let recording = open(TIKV);
     assert!(english(&recording.file_remarks()[0]).contains("TiKV"));
@@ -378,7 +357,10 @@ fn a_pre_vote_of_tikv_is_not_a_vote() {
 fn a_time_without_a_zone_takes_that_of_the_other_lines() {
     let in_utc = VAULT_JOURNAL.replace("T10:", "T01:").replace("+0900", "Z");
     for (log, hour) in [(VAULT_JOURNAL, "10"), (&in_utc, "01")] {
-        assert_eq!(story_of(&[log])[3], format!("{hour}:05:07: B takes over after A was told to shut down."));
+        assert_eq!(
+            story_of(&[log])[2],
+            format!("{hour}:05:07: B wins term 3. Before that, A was told to shut down.")
+        );
     }
 }
 
@@ -391,9 +373,9 @@ fn each_run_has_its_names_and_times_have_dates_if_the_files_span_days() {
     };
     assert_eq!(
         story_of(&[&log("2026-03-03", 8), &log("2026-03-01", 7)]),
-        ["A = 7", "2026-03-01 10:00:00: A is the leader.", "A = 8", "2026-03-03 10:00:00: A is the leader."]
+        ["A = 7", "2026-03-01 10:00:00: A wins term 1.", "A = 8", "2026-03-03 10:00:00: A wins term 1."]
     );
-    assert_eq!(story_of(&[&log("Mar 03", 8), &log("Mar 01", 7)])[1], "03-01 10:00:00: A is the leader.");
+    assert_eq!(story_of(&[&log("Mar 03", 8), &log("Mar 01", 7)])[1], "03-01 10:00:00: A wins term 1.");
 }
 
 #[test]
@@ -415,12 +397,12 @@ fn older_versions_show_a_restart_only_by_their_banner() {
         "Registered kafka:type=kafka.Log4jController MBean\n".to_string() + &states.map(line).concat()
     };
     for log in [nomad(1) + &nomad(5), kafka(1) + &kafka(5)] {
-        assert_eq!(story_of(&[&log])[2..], ["10:05:00: A restarts and is elected again."]);
+        assert_eq!(story_of(&[&log])[3], "10:05:00: A has started by now.");
     }
 }
 
 #[test]
-fn joined_logs_are_separated_or_their_nameless_lines_are_counted() {
+fn joined_logs_are_separated_or_refused() {
     let other =
         take(MONGODB, 2).replace("db-1", "db-2").replace("10:00:10", "10:05:01").replace(":1}", ":2}");
     let joined = format!("{MONGODB}{other}");
@@ -429,9 +411,8 @@ fn joined_logs_are_separated_or_their_nameless_lines_are_counted() {
 
     let mut sorted: Vec<&str> = joined.lines().collect();
     sorted.sort_unstable();
-    let recording = open(sorted.join("\n"));
-    let dropped = recording.file_remarks().iter().find(|remark| remark.text.ends_with("unknown-writer"));
-    assert_eq!(dropped.expect("a remark").args["count"], model::words::plain(5));
+    let why = Recording::open(&[file(sorted.join("\n"))]).err().unwrap();
+    assert_eq!(why.text, "recording.refused.mixed");
 }
 
 #[test]
@@ -440,7 +421,7 @@ fn lines_and_files_that_are_left_out_are_reported() {
     let remarks =
         Recording::open(&files).unwrap().file_remarks().iter().map(english).collect::<Vec<_>>().join("\n");
     for expected in
-        ["Skipped 1 line from another program.", "Skipped 1 other line.", "Found nothing usable in 2 files"]
+        ["Skipped 1 line from another program.", "Skipped 3 other lines.", "Found nothing usable in 2 files"]
     {
         assert!(remarks.contains(expected), "{remarks}");
     }
@@ -455,10 +436,10 @@ fn an_excerpt_without_a_change_of_role_tells_the_outage() {
         "[RaftManager id=4] Election timed out before receiving sufficient vote responses",
         r#""msg":"failed to get read index","error":"etcdserver: no leader""#,
     ] {
-        let story = story_of(&[&format!("{OTHER_LINE}2026-03-01T10:00:00Z {message}")]);
+        let story = story_of(&[&format!("2026-03-01T10:00:00Z {message}")]);
         assert_eq!(
             story[1..],
-            ["10:00:00: A has no leader. A’s log shows no leader until it ends."],
+            ["10:00:00: A has no leader. These files don’t show how long this lasts."],
             "{message}"
         );
     }
@@ -480,49 +461,28 @@ pub(super) fn kafka(time: &str, id: u32, to: &str, from: &str) -> String {
 const FOLLOWS_1: &str = "FollowerState(epoch=5, leader=1, voters=[1, 2, 3])";
 
 #[test]
-fn failed_pre_votes_are_no_outage_while_the_leader_is_in_office() {
-    let story = |leader: &str, result: &str| {
-        let [second, third] = [2, 3].map(|id| {
-            kafka("05:00", id, "ProspectiveState(epoch=5)", FOLLOWS_1)
-                + &format!("[2026-03-01 10:05:01,000] [RaftManager id={id}] {result}\n")
-                + &kafka("05:01", id, FOLLOWS_1, "ProspectiveState(epoch=5)")
-        });
-        story_of(&[leader, &second, &third])[2..].join(" ")
-    };
-    let wins = kafka("00:00", 1, "Leader(epoch=5)", "CandidateState(epoch=5)");
-    assert_eq!(
-        story(&wins, "Insufficient remaining votes to become candidate"),
-        "10:05:00: B loses its leader, A. B’s log shows no leader for 1 s; 1 election fails."
-    );
-    assert!(story(&wins, "Election timed out").contains("There is still no leader"));
-    let goes_on = wins + "[2026-03-01 10:06:00,000] Creating a snapshot\n";
-    assert!(story(&goes_on, "Election timed out").contains("B’s log shows no leader"));
+fn a_kafka_server_returns_to_its_leader_only_if_its_pre_vote_was_refused() {
+    for (result, end) in [
+        ("Insufficient remaining votes to become candidate", "next names a leader 1 s later."),
+        ("Election timed out", "don’t show when it finds one."),
+    ] {
+        let log = kafka("05:00", 2, "ProspectiveState(epoch=5)", FOLLOWS_1)
+            + &format!("[2026-03-01 10:05:01,000] [RaftManager id=2] {result}\n")
+            + &kafka("05:01", 2, FOLLOWS_1, "ProspectiveState(epoch=5)");
+        let story = story_of(&[&log]);
+        assert!(
+            story[1].starts_with("10:05:00: B loses its leader, A.") && story[1].ends_with(end),
+            "{story:?}"
+        );
+    }
 }
 
 #[test]
 fn a_leader_that_is_remembered_from_disk_may_be_gone() {
-    assert_eq!(story_of(&[&kafka("00:00", 2, FOLLOWS_1, "null")]), ["A = 1, B = 2, C = 3"]);
-}
-
-#[test]
-fn a_deposed_kafka_leader_has_led_even_if_its_win_is_in_an_older_file() {
-    let directly = kafka("00:00", 2, FOLLOWS_1, "Leader(epoch=4)");
-    let unattached = kafka("00:00", 2, "Unattached(epoch=5)", "Leader(epoch=4)")
-        + &kafka("00:00", 2, FOLLOWS_1, "Unattached(epoch=5)");
-    for log in [directly, unattached] {
-        assert_eq!(story_of(&[&log])[1..], ["By 10:00:00: A takes over from B. No cause was recognized."]);
-    }
-}
-
-#[test]
-fn a_follower_knows_the_time_of_a_takeover_only_if_it_has_just_voted() {
-    for (voted, expected) in [("10:05:00", "By 12:00:00: B takes"), ("12:00:00", "12:00:00: B takes")] {
-        let story = story_of(&[&format!(
-            "10:00:00 c3 elected leader a1 at term 4\n{voted} c3 cast MsgVote for b2 at term 5\n\
-             12:00:00 c3 elected leader b2 at term 5"
-        )]);
-        assert!(story[2].starts_with(expected), "{story:?}");
-    }
+    assert_eq!(
+        story_of(&[&kafka("00:00", 2, FOLLOWS_1, "null")]),
+        ["A = 1, B = 2, C = 3", "10:00:00: B starts."]
+    );
 }
 
 #[test]
@@ -535,7 +495,7 @@ fn a_catchup_takeover_loses_no_leader() {
     let lines = lines.map(|line| format!("2019-03-01T10:00:30.000+0000 I REPL [replexec-1] {line}\n"));
     assert_eq!(
         story_of(&[&(take(MONGODB_SECONDARY, 1) + &lines.concat())])[2..],
-        ["10:00:30: B takes over from A, because its log is newer."]
+        ["10:00:30: B wins term 2. B campaigned because its log was newer."]
     );
 }
 
@@ -581,10 +541,11 @@ fn kafkas_controller_log_is_read_unless_the_raft_layer_tells_the_same() {
     assert_eq!(
         story_of(&[&controller])[1..],
         [
-            "10:00:00: A is the leader.",
-            "10:05:00: A steps down. A’s log shows no leader for 7 s.",
-            "By 10:05:07: C takes over from A. No cause was recognized.",
-            "By 10:09:00: B takes over from C. No cause was recognized.",
+            "10:00:00: A acts as the leader of term 7.",
+            "10:05:00: A steps down. In these files, A next names a leader 7 s later.",
+            "10:05:07: A names C as its leader in term 8.",
+            "10:07:01: A has started by now.",
+            "10:09:00: A names B as its leader in term 19.",
         ]
     );
 

@@ -1,6 +1,6 @@
 //! Tests which term a server of a vendor log is shown in.
 
-use super::maintenance::{log, plain, story};
+use super::maintenance::{log, plain};
 use super::*;
 
 const TIMEOUT: &str = "heartbeat timeout reached, starting election";
@@ -18,7 +18,7 @@ fn in_minute(minute: u32, messages: &[&str]) -> String {
 
 fn leader_of_term_3(has_pre_votes: bool) -> String {
     let pre_vote = if has_pre_votes { "pre-vote successful, starting election: term=3 tally=2" } else { "" };
-    in_minute(0, &["entering candidate state: term=3", pre_vote, "entering leader state"])
+    in_minute(0, &["entering candidate state: term=3", pre_vote, "election won: term=3 tally=2"])
 }
 
 /// The term of each server at the end, if it is known.
@@ -49,14 +49,8 @@ fn a_pre_vote_never_raises_the_term() {
     ];
     for (has_pre_votes, lines, term) in cases {
         let files = [leader_of_term_3(has_pre_votes), in_minute(1, lines)];
-        assert_eq!(last_terms(&files), [Some(3), Some(term)], "{lines:?}");
+        assert_eq!(last_terms(&files)[1], Some(term), "{lines:?}");
     }
-}
-
-#[test]
-fn a_pre_vote_that_times_out_is_a_failed_election() {
-    let story = story(&[in_minute(0, &[FOR_4, FOR_4, PASSES, "entering leader state"])]);
-    assert_eq!(story[1], "10:00:00: A has no leader. A’s log shows no leader for 3 s; 1 election fails.");
 }
 
 #[test]

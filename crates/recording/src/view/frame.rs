@@ -3,7 +3,7 @@
 //! values.
 
 use model::clock::ClockRate;
-use model::frame::recording::{LeaderChange, LocalizedText, Recorded};
+use model::frame::recording::{LeaderChange, LocalizedText, MissingLeader, Recorded};
 use model::frame::{
     DiskSpeed, EntryId, Frame, LOG_COLUMNS, Line, MessageKind, PACKETS_MAX, Packet, Quorum, RPC_ENTRIES_MAX,
     Role, RpcFields, Server,
@@ -41,6 +41,7 @@ pub(crate) fn frame(recording: &Recording, lines: Vec<Line>, lines_reset: bool) 
     let leader_changes: Vec<_> = story.iter().map(|turn| run.describe(turn, &recording.log)).collect();
     let counts = [("count", story.len().to_string()), ("all", run.story.len().to_string())];
     let shortened = (story.len() < run.story.len()).then(|| localized("remark.shortened", &counts));
+    let missing_leader = log.and_then(|_| missing_leader(run, *upto, *at));
     Frame {
         at: *at,
         end: run.end(),
@@ -61,9 +62,23 @@ pub(crate) fn frame(recording: &Recording, lines: Vec<Line>, lines_reset: bool) 
             finding: recording.findings[recording.shown].first().cloned(),
             leader_changes,
             unknown_terms,
+            missing_leader,
+            clock: run.start_of_clock(&recording.log),
             remarks: [&run.remarks(&recording.log), shortened.as_slice(), recording.file_remarks()].concat(),
         }),
         ..Frame::default()
+    }
+}
+
+/// Says why the picture of a vendor log has no leader, or returns `None` if it has one.
+fn missing_leader(run: &Run, upto: usize, at: Time) -> Option<MissingLeader> {
+    let leads = |(_, member)| run.known(member, upto).is_some_and(|state| state.role == Role::Leader);
+    if run.shown_servers.members().any(leads) {
+        None
+    } else if run.outages().iter().any(|outage| outage.contains(&at)) {
+        Some(MissingLeader::Nobody)
+    } else {
+        Some(MissingLeader::Unknown)
     }
 }
 

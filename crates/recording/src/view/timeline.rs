@@ -11,19 +11,20 @@ use model::timeline::{LaneStep, Message, Timeline};
 use super::frame::slowdown;
 use crate::analysis::Run;
 use crate::event::{Event, Kind, Member};
+use crate::parse::Log;
 
 /// A state change within this time after a message arrives is attributed to that message. The allowance
 /// is for traces that sample the state periodically.
 const EFFECT_WINDOW: Span = Span::from_ms(10);
 
-pub(crate) fn timeline(run: &Run) -> Timeline {
-    let mut recorder = Recorder::new(run);
+pub(crate) fn timeline(run: &Run, log: &Log) -> Timeline {
+    let mut recorder = Recorder::new(run, log.info.is_some());
     for (nth, event) in run.events.iter().enumerate() {
         if let Some(lane) = recorder.lane(event.server) {
             recorder.record(nth, event, lane);
         }
     }
-    recorder.finish()
+    Timeline { outages: run.outages(), clock: run.start_of_clock(log), ..recorder.finish() }
 }
 
 /// Counts the lines, and the messages that are no heartbeats, without building the history.
@@ -40,6 +41,8 @@ pub(crate) fn marks_min(run: &Run) -> usize {
 
 struct Recorder<'a> {
     run: &'a Run,
+    /// The files are vendor logs, in which a role can be unknown between two lines.
+    has_gaps: bool,
     timeline: Timeline,
     /// The index of each lane's latest step.
     latest: Vec<usize>,
@@ -51,7 +54,7 @@ struct Recorder<'a> {
 
 impl Recorder<'_> {
     /// Starts each lane with a step that represents everything before the recording.
-    fn new(run: &Run) -> Recorder<'_> {
+    fn new(run: &Run, has_gaps: bool) -> Recorder<'_> {
         let lanes: Vec<Endpoint> = run.shown_servers.members().map(|(id, _)| Endpoint::Server(id)).collect();
         let count = lanes.len();
         let step = |lane: usize| LaneStep {
@@ -65,7 +68,7 @@ impl Recorder<'_> {
         let steps = (0..count).map(step).collect();
         let timeline = Timeline { lanes, steps, ..Timeline::default() };
         let (latest, awaits_effect) = ((0..count).collect(), vec![false; count]);
-        Recorder { run, timeline, latest, awaits_effect, messages: BTreeMap::new() }
+        Recorder { run, has_gaps, timeline, latest, awaits_effect, messages: BTreeMap::new() }
     }
 
     fn lane(&self, member: Member) -> Option<usize> {
@@ -105,8 +108,14 @@ impl Recorder<'_> {
             (Kind::Receives, _) => self.receive(nth, lane),
             _ => {}
         }
-        // The lane's latest step shows the server's state after this event.
+        // The lane's latest step shows the server's state after this event. A role that becomes unknown, or
+        // known again, has no line and must not change what came before.
         let state = self.run.known(event.server, nth + 1).map(|state| (state.role, state.term));
+        let latest = &self.timeline.steps[self.latest[lane]];
+        let is_unknown = |state: Option<(Role, u64)>| matches!(state, Some((Role::Unknown, _)));
+        if is_unknown(state) != is_unknown(latest.state) && latest.at < self.run.time(nth) && self.has_gaps {
+            self.add_step(nth, lane, &[]);
+        }
         self.timeline.steps[self.latest[lane]].state = state;
     }
 

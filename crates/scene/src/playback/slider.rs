@@ -80,12 +80,23 @@ pub(crate) fn bands(marks: &[Mark], end: Time, length: Time) -> Vec<Band> {
 
 /// Draws the track.
 pub fn draw(track: &SliderTrack, end: Time, length: Time) -> Vec<Shape> {
-    let bands = bands(&track.run, end, length);
+    let mut bands = bands(&track.run, end, length);
+    // In ordinary server logs, the lack of a leader's band proves nothing.
+    let mut gaps = Vec::new();
+    if let Some(outages) = &track.outages {
+        bands.retain(|band| !band.leaders.is_empty());
+        let gap = |class, from, to| {
+            bar((percent(from, length), percent(to, length)), BANDS_Y, BAND_HEIGHT).class(class)
+        };
+        gaps.push(gap("unknown", Time::ZERO, end));
+        gaps.extend(outages.iter().map(|outage| gap("outage", outage.start, outage.end)));
+    }
     let icons = spaced(&track.run, length).into_iter().filter_map(|mark| icon(mark, length));
     let replaced = track.replaced.as_ref().map(|branch| replaced(&track.run, branch, length));
     let divergence = track.diverges_at.map(|at| parting(at, length));
     std::iter::once(rail())
         .chain(replaced)
+        .chain(gaps)
         .chain(bands.iter().map(band))
         .chain(icons)
         .chain(divergence)

@@ -3,7 +3,7 @@
 
 use model::frame::{Answer, Entry, EntryKind, Frame, Packet, Progress, Request, Role, SavedAnswer, Server};
 use model::ids::{Endpoint, ServerId};
-use model::time::Time;
+use model::time::{Time, TimeOfDay};
 use model::words::{Args, Words, plain, word};
 
 pub use model::words::grouped;
@@ -150,6 +150,16 @@ pub fn time(time: Time, words: &Words) -> String {
 /// Formats a time with one decimal, for values that change while the user watches: "12.3 s".
 pub fn time_short(time: Time, words: &Words) -> String {
     seconds(time, 1, words)
+}
+
+/// Formats a moment of a run like [`time`], or as a time of day if the run began at `clock`: "11:22:13.456".
+pub fn moment(at: Time, clock: Option<TimeOfDay>, words: &Words) -> String {
+    clock.map_or_else(|| time(at, words), |clock| clock.after(at, 3))
+}
+
+/// The same with one decimal.
+pub fn moment_short(at: Time, clock: Option<TimeOfDay>, words: &Words) -> String {
+    clock.map_or_else(|| time_short(at, words), |clock| clock.after(at, 1))
 }
 
 fn seconds(time: Time, decimals: usize, words: &Words) -> String {

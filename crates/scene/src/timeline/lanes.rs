@@ -96,6 +96,7 @@ impl Diagram {
             shapes.push(rectangle("idle", self.place_shade(&fold), SHADE_CORNER_RADIUS));
         }
         shapes.extend(self.draw_partitions(span));
+        shapes.extend(self.place_outages(span).map(|area| rectangle("outage", area, 0.0)));
         for band in self.bands_in(span) {
             shapes.push(self.place_stroke(&band).paint());
         }
@@ -120,6 +121,17 @@ impl Diagram {
             }
         }
         clipped
+    }
+
+    /// The periods in which a recording proves that there was no leader, across all lanes.
+    fn place_outages(&self, span: &Range<f64>) -> impl Iterator<Item = Rect> {
+        let lanes = &self.cross_axis.lanes;
+        self.timeline.outages.iter().filter_map(move |outage| {
+            let along = self.axis.at(outage.start).max(span.start)..self.axis.at(outage.end).min(span.end);
+            let center = self.point(along.start.midpoint(along.end), lanes.start.midpoint(lanes.end));
+            let size = self.point(along.end - along.start, lanes.end - lanes.start);
+            (!along.is_empty()).then(|| Rect::around(center, size.x, size.y))
+        })
     }
 
     /// A shade lies behind the lanes and the fold's duration. In a vertical timeline, that is at the far edge.

@@ -12,7 +12,7 @@
 
 use std::ops::Range;
 
-use model::time::Time;
+use model::time::{Time, TimeOfDay};
 use model::words::Words;
 
 use super::axis::Fold;
@@ -85,7 +85,7 @@ impl Diagram {
     }
 
     fn place_duration(&self, Fold { position, duration }: Fold, words: &Words) -> RulerMark {
-        let text = format_time(duration, duration.ms(), words);
+        let text = format_time(duration, None, duration.ms(), words);
         let lines = if self.view.is_vertical {
             let right = self.cross_axis.breadth - EDGE_MARGIN;
             vec![Label::new(text, right, position).anchor(Anchor::End).size(TEXT_SIZE).bold()]
@@ -101,7 +101,7 @@ impl Diagram {
 
     fn place_tick(&self, time: Time, words: &Words) -> RulerMark {
         let x = self.axis.at(time);
-        let text = format_time(time, self.axis.tick_ms(), words);
+        let text = format_time(time, self.timeline.clock, self.axis.tick_ms(), words);
         RulerMark {
             lines: vec![Label::new(text, x, FIRST_LINE_Y).size(TEXT_SIZE).faint()],
             stroke: vec![Point::new(x, TICK_TOP), Point::new(x, TICK_BOTTOM)],
@@ -133,6 +133,7 @@ impl RulerMark {
 }
 
 /// Writes a time with enough digits to show a difference of `resolution_ms`.
-fn format_time(time: Time, resolution_ms: i64, words: &Words) -> String {
-    if resolution_ms < SHORT_FORMAT_MS { labels::time(time, words) } else { labels::time_short(time, words) }
+fn format_time(time: Time, clock: Option<TimeOfDay>, resolution_ms: i64, words: &Words) -> String {
+    let format = if resolution_ms < SHORT_FORMAT_MS { labels::moment } else { labels::moment_short };
+    format(time, clock, words)
 }

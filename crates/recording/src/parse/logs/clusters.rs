@@ -49,13 +49,9 @@ fn mentioned<'a>(line: &Line<'a>, directory: &Directory<'a>) -> impl Iterator<It
     let Line { at, parsed, .. } = line;
     let peers = (parsed.voters.iter().chain(&parsed.vote).chain(&parsed.leader))
         .chain(parsed.messages.iter().map(|message| &message.other))
-        .chain(parsed.hint.as_ref().and_then(Hint::server));
-    let leader = match &parsed.hint {
-        Some(Hint::Leader(name)) => directory.leader(name, *at),
-        _ => None,
-    };
-    let concerned = parsed.symptom.as_ref().and_then(|symptom| directory.concerned(symptom, *at));
-    peers.filter_map(|name| directory.peer(name, *at)).chain(leader).chain(concerned)
+        .chain(parsed.hint.as_ref().and_then(Hint::server))
+        .chain(parsed.symptom.as_ref().and_then(|symptom| symptom.other.as_ref()));
+    peers.filter_map(|name| directory.peer(name, *at))
 }
 
 /// Refuses clusters that use the same IDs, because nothing says which of their servers belong together.

@@ -5,13 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use model::frame::Role;
 
-use super::coverage::Coverage;
 use super::selection::Line;
 use super::writers::Writers;
-use super::{Kind, Name, SERVERS_MIN, claims, is_address};
-use crate::event::{Hint, Symptom, SymptomKind};
+use super::{Kind, Name, is_address};
+use crate::event::{Hint, SAME_MOMENT_US, SymptomKind};
 
-/// A leader is announced within this time after its election.
+/// Consul announces a leader within this time after its election.
 const ANNOUNCEMENT_US: i64 = 15_000_000;
 
 /// The meanings of each name, with the times from which they hold.
@@ -40,15 +39,9 @@ pub(super) struct Directory<'a> {
     addresses: Meanings<'a>,
     /// From a name to the label of its server.
     owners: Meanings<'a>,
-    /// The servers that are named after their files, and whose addresses are unknown.
-    unlinked: BTreeSet<Name<'a>>,
-    /// The names of leaders that may be one of these.
-    doubtful: BTreeSet<Name<'a>>,
-    /// Those of the unlinked servers that may have led without a logged win. Each has the addresses that its
-    /// own lines show to be another server's.
-    hidden_leaders: BTreeMap<Name<'a>, BTreeSet<Name<'a>>>,
-    /// The addresses that all of them rule out. `None` if there is no such server.
-    strangers: Option<BTreeSet<Name<'a>>>,
+    /// The servers whose addresses are unknown. Each has the addresses that its own lines show to be another
+    /// server's.
+    unlinked: BTreeMap<Name<'a>, BTreeSet<Name<'a>>>,
 }
 
 /// The latest election that a server has won according to its own log.
@@ -57,23 +50,18 @@ struct Win<'a> {
     at: i64,
     term: Option<u64>,
     is_in_office: bool,
-    is_unnamed: bool,
 }
 
 impl<'a> Directory<'a> {
     /// The lines must be in the order of their times.
-    pub(super) fn new(
-        writers: &Writers<'a>,
-        lines: &[&Line<'a>],
-        coverage: &BTreeMap<Name<'a>, Coverage>,
-        log: Kind,
-    ) -> Directory<'a> {
-        let (addresses, owners, unlinked, doubtful, hidden_leaders, strangers) = Default::default();
-        let mut directory =
-            Directory { log, addresses, owners, unlinked, doubtful, hidden_leaders, strangers };
+    pub(super) fn new(writers: &Writers<'a>, lines: &[&Line<'a>], log: Kind) -> Directory<'a> {
+        let (addresses, owners, unlinked) = Default::default();
+        let mut directory = Directory { log, addresses, owners, unlinked };
         for (label, stretches) in &writers.servers {
             stretches.iter().for_each(|stretch| directory.owners.add(&stretch.name, stretch.from, label));
-            directory.unlinked.extend(stretches.is_empty().then(|| label.clone()));
+            if stretches.iter().all(|stretch| directory.is_alias(&stretch.name)) {
+                directory.unlinked.insert(label.clone(), BTreeSet::new());
+            }
         }
         for line in lines {
             let aliases =
@@ -81,18 +69,18 @@ impl<'a> Directory<'a> {
             aliases.for_each(|(alias, address)| directory.addresses.add(alias, line.at, address));
         }
         for line in lines {
-            if let (Some(id), Some(writer)) = (&line.parsed.own_id, &line.writer) {
+            let own_alias = line.parsed.server.as_ref().filter(|name| directory.is_alias(name));
+            if let (Some(id), Some(writer)) = (line.parsed.own_id.as_ref().or(own_alias), &line.writer) {
                 directory.link(id, line.at, writer);
             }
         }
-        directory.find_hidden_leaders(lines, coverage);
-        directory.link_labels(lines);
+        directory.find_peers(lines);
         directory.follow_moves(false);
-        directory.link_leaders(writers, lines);
+        directory.link_leaders(lines);
+        directory.link_labels(lines);
         directory.link_node_names(lines);
         directory.link_last_writer(writers, lines);
         directory.follow_moves(true);
-        directory.strangers = directory.hidden_leaders.values().cloned().reduce(|all, own| &all & &own);
         directory
     }
 
@@ -104,44 +92,28 @@ impl<'a> Directory<'a> {
         self.owners.get(self.address(name, at), at).cloned()
     }
 
-    /// Records that a name belongs to a server, unless its owner is known.
+    /// Records that a name belongs to a server, unless its owner is known, or that server has named it as a peer.
     fn link(&mut self, name: &Name<'a>, at: i64, label: &Name<'a>) {
-        if self.owner(name, at).is_none() {
-            self.owners.add(&self.address(name, at).clone(), at, label);
-            self.unlinked.remove(label);
-            self.hidden_leaders.remove(label);
+        let address = self.address(name, at).clone();
+        let is_peer = self.unlinked.get(label).is_some_and(|peers| peers.contains(&address));
+        if self.owner(name, at).is_none() && !is_peer {
+            self.owners.add(&address, at, label);
+            if !self.is_alias(&address) {
+                self.unlinked.remove(label);
+            }
         }
     }
 
-    /// A win is missing if the log is filtered, or if it begins while its server leads. A leader may write
-    /// nothing about its role, so with the logs of a whole cluster, any that lacks its start may be the
-    /// leader's.
-    fn find_hidden_leaders(&mut self, lines: &[&Line<'a>], coverage: &BTreeMap<Name<'a>, Coverage>) {
-        let mut with_role = BTreeSet::new();
-        for line in lines {
-            let Some(writer) = line.writer.as_ref().filter(|it| self.unlinked.contains(*it)) else {
-                continue;
-            };
-            let may_have_led = claims::is_from_leader(line)
-                || claims::steps_down(&line.parsed)
-                || (coverage.len() >= SERVERS_MIN && !line.parsed.begins_process());
-            if !coverage[writer].wins || (may_have_led && !with_role.contains(writer)) {
-                self.hidden_leaders.entry(writer.clone()).or_default();
-            }
-            if line.parsed.role.is_some() || line.parsed.begins_process() {
-                with_role.insert(writer);
-            }
-        }
-
+    fn find_peers(&mut self, lines: &[&Line<'a>]) {
         for Line { at, writer, parsed, .. } in lines {
-            // MongoDB reports only the states of other members.
-            let member = parsed.hint.as_ref().and_then(Hint::server);
-            let member = if self.log == Kind::MongoDb { member } else { None };
+            // MongoDB reports only the states of other members, and a follower does not follow itself.
+            let names_other = self.log == Kind::MongoDb || parsed.role == Some(Role::Follower);
+            let member = if names_other { parsed.hint.as_ref().and_then(Hint::server) } else { None };
             let Some(peer) = member.or(parsed.symptom.as_ref().and_then(|it| it.other.as_ref())) else {
                 continue;
             };
             let address = self.address(peer, *at).clone();
-            if let Some(peers) = writer.as_ref().and_then(|writer| self.hidden_leaders.get_mut(writer)) {
+            if let Some(peers) = writer.as_ref().and_then(|writer| self.unlinked.get_mut(writer)) {
                 peers.insert(address);
             }
         }
@@ -150,8 +122,12 @@ impl<'a> Directory<'a> {
     /// Without a win to go by, a file or a container that is named like an ID is taken for that server.
     fn link_labels(&mut self, lines: &[&Line<'a>]) {
         let mut labels = BTreeMap::new();
-        for label in self.hidden_leaders.keys() {
-            labels.extend(label.split(['/', ' ']).map(|part| (part.to_string(), label.clone())));
+        for line in lines {
+            let Some(label) = line.writer.as_ref().filter(|label| self.unlinked.contains_key(*label)) else {
+                continue;
+            };
+            let parts = [label.as_ref(), line.source.prefix].map(|name| name.split(['/', ' ']));
+            labels.extend(parts.into_iter().flatten().map(|part| (part, label)));
         }
         for line in lines {
             for (id, address) in &line.parsed.aliases {
@@ -181,16 +157,17 @@ impl<'a> Directory<'a> {
     /// Finds out which server a named leader is. In JSON, HashiCorp's library never names the writer, and a
     /// MongoDB excerpt may not either. A leader that is named right after a win is the winner. So is the last
     /// leader of a server that campaigns in the very next term.
-    fn link_leaders(&mut self, writers: &Writers<'a>, lines: &[&Line<'a>]) {
+    fn link_leaders(&mut self, lines: &[&Line<'a>]) {
         let mut win: Option<Win> = None;
-        // By writer: the term of its latest campaign, and the leader that it has just lost.
+        // By writer: its latest term, and the leader that it has last lost, each with the time of that line.
         let (mut terms, mut lost) = (BTreeMap::new(), BTreeMap::new());
         for Line { at, writer, parsed, .. } in lines.iter().copied() {
             let Some(writer) = writer else { continue };
-            terms.extend(parsed.term.map(|term| (writer, term)));
+            terms.extend(parsed.term.map(|term| (writer, (*at, term))));
+            let is_recent = |since: i64| at - since <= SAME_MOMENT_US;
             if parsed.role == Some(Role::Leader) {
-                let (term, is_unnamed) = (terms.get(writer).copied(), writers.servers[writer].is_empty());
-                win = Some(Win { writer: writer.clone(), at: *at, term, is_in_office: true, is_unnamed });
+                let term = terms.get(writer).filter(|(since, _)| is_recent(*since)).map(|(_, term)| *term);
+                win = Some(Win { writer: writer.clone(), at: *at, term, is_in_office: true });
             }
             let Some(win) = &mut win else { continue };
             let is_winner = win.writer == *writer;
@@ -198,26 +175,26 @@ impl<'a> Directory<'a> {
                 !is_winner || !parsed.starts && parsed.role.is_none_or(|role| role == Role::Leader);
             let timeout =
                 parsed.symptom.as_ref().filter(|symptom| symptom.kind == SymptomKind::ElectionTimeout);
-            let (name, is_certain) = match (&parsed.hint, timeout.and_then(|timeout| timeout.other.as_ref()))
-            {
-                (_, Some(name)) => (*lost.entry(writer).insert_entry(name).get(), false),
+            lost.extend(timeout.and_then(|timeout| timeout.other.as_ref()).map(|name| (writer, (*at, name))));
+
+            let (name, is_certain) = match &parsed.hint {
                 // MongoDB reports only the states of other members.
-                (Some(Hint::Leader(name)), _) if is_winner && self.log == Kind::MongoDb => continue,
-                (Some(Hint::Leader(name)), _) => {
-                    (name, win.is_in_office && (is_winner || at - win.at <= ANNOUNCEMENT_US))
+                Some(Hint::Leader(_)) if is_winner && self.log == Kind::MongoDb => continue,
+                Some(Hint::Leader(name)) if parsed.may_be_observer => {
+                    (name, win.is_in_office && at - win.at <= ANNOUNCEMENT_US)
                 }
-                (Some(Hint::Campaigns), _) if let Some(name) = lost.remove(writer) => (
-                    name,
-                    !is_winner
-                        && win.term.is_some()
-                        && win.term.map(|term| term.saturating_add(1)) == parsed.term,
-                ),
+                Some(Hint::Leader(name)) => (name, win.is_in_office && is_recent(win.at)),
+                Some(Hint::Campaigns) if let Some((since, name)) = lost.remove(writer) => {
+                    let is_next_term =
+                        win.term.is_some() && win.term.and_then(|it| it.checked_add(1)) == parsed.term;
+                    (name, !is_winner && is_recent(since) && is_next_term)
+                }
                 _ => continue,
             };
-            if is_certain && (win.is_unnamed || self.is_alias(self.address(name, *at))) {
+            if is_certain
+                && (self.unlinked.contains_key(&win.writer) || self.is_alias(self.address(name, *at)))
+            {
                 self.link(name, *at, &win.writer);
-            } else if self.unlinked.contains(&win.writer) {
-                self.doubtful.insert(self.address(name, *at).clone());
             }
         }
     }
@@ -262,7 +239,7 @@ impl<'a> Directory<'a> {
         let voters: BTreeMap<&Name, i64> =
             lines.iter().flat_map(|line| line.parsed.voters.iter().map(|voter| (voter, line.at))).collect();
         let unowned: Vec<_> = voters.iter().filter(|(voter, at)| self.owner(voter, **at).is_none()).collect();
-        if let ([(voter, at)], Some(writer)) = (&unowned[..], self.unlinked.first().cloned())
+        if let ([(voter, at)], Some(writer)) = (&unowned[..], self.unlinked.keys().next().cloned())
             && self.unlinked.len() == 1
             && writers.servers.len() == voters.len()
         {
@@ -278,24 +255,7 @@ impl<'a> Directory<'a> {
     /// The label of a peer. Returns `None` if the name may be another one for a server that has a file.
     pub(super) fn peer(&self, name: &Name<'a>, at: i64) -> Option<Name<'a>> {
         let address = self.address(name, at);
-        self.owner(name, at)
-            .or_else(|| (self.unlinked.is_empty() && !self.is_alias(address)).then(|| address.clone()))
-    }
-
-    /// The label of the other server that a symptom concerns.
-    pub(super) fn concerned(&self, symptom: &Symptom<Name<'a>>, at: i64) -> Option<Name<'a>> {
-        match symptom.kind {
-            SymptomKind::ElectionTimeout => self.leader(symptom.other.as_ref()?, at),
-            _ => self.peer(symptom.other.as_ref()?, at),
-        }
-    }
-
-    /// Like [`Directory::peer`] for a leader. Most logs would show their server's win, so this is less
-    /// strict.
-    pub(super) fn leader(&self, name: &Name<'a>, at: i64) -> Option<Name<'a>> {
-        let address = self.address(name, at);
-        let may_have_file = self.doubtful.contains(address)
-            || self.strangers.as_ref().is_some_and(|strangers| !strangers.contains(address));
-        self.owner(name, at).or_else(|| (!may_have_file).then(|| address.clone()))
+        let has_no_file = || !self.is_alias(address) && self.unlinked.values().all(|it| it.contains(address));
+        self.owner(name, at).or_else(|| has_no_file().then(|| address.clone()))
     }
 }

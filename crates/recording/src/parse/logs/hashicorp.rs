@@ -227,7 +227,9 @@ fn parse_message<'a>(line: &str, words: &[&'a str]) -> Option<ParsedLine<'a>> {
             of_any_agent(with_symptom(SymptomKind::Stops, None)?)
         }
         ["leadership", "lost", "stopping", "active", ..] => Some(ParsedLine::confirming(Role::Follower)),
-        ["Vault", "shutdown", "triggered", ..] => with_symptom(SymptomKind::Stops, None),
+        ["Vault", "shutdown", "triggered", ..] => {
+            Some(ParsedLine { is_shutdown_banner: true, ..with_symptom(SymptomKind::Stops, None)? })
+        }
         _ => None,
     }
 }

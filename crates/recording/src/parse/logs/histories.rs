@@ -109,10 +109,6 @@ impl<'a> Histories<'a> {
         Histories(servers)
     }
 
-    pub(super) fn servers(&self) -> impl Iterator<Item = &Name<'a>> {
-        self.0.keys()
-    }
-
     pub(super) fn of(&self, line: &Line) -> usize {
         let own = line
             .writer

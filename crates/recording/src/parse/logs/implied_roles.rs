@@ -1,14 +1,16 @@
 //! Lets a line stand in for a change of role whose own line is missing, as in a log that was filtered with
 //! `grep`. For example, "election won" is followed by "entering leader state", and either shows the win. If
-//! both are there, the line of the role counts, so that the change is reported once.
+//! both are there, the line of the role counts, so that the change is reported once. Only a line that says
+//! "stepping down" always stays, because a follower's line alone may also be that of a restart.
 
 use model::frame::Role;
 
-use super::ParsedLine;
+use super::directory::Directory;
 use super::selection::{Line, by_writer, remove_marked};
-use crate::event::{Hint, SymptomKind};
+use super::{Kind, ParsedLine};
+use crate::event::{Hint, SAME_MOMENT_US, SymptomKind};
 
-/// The lines about one change of role are at most this far apart. Some wait for a lock or for a queue.
+/// A line that confirms a change of role is at most this late. Some wait for a lock or for a queue.
 const SAME_CHANGE_US: i64 = 60_000_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,13 +28,12 @@ pub(super) fn fill_in(lines: &mut Vec<Line>) {
         let mut known = KnownRole::default();
         for (nth, next_role) in own.iter().copied().zip(next_roles(lines, &own)) {
             let line = &lines[nth];
-            let announced = line.parsed.announced_role();
-            let own_line = next_role.filter(|next| announced.is_some() && is_announced(&lines[*next], line));
+            let own_line = next_role.filter(|next| is_announced(&lines[*next], line));
             if let Some(next) = own_line {
                 lines[next].parsed.term = lines[next].parsed.term.or(lines[nth].parsed.term);
                 is_repetition[nth] = !has_other_facts(&lines[nth].parsed);
             } else if let Some(role) = known.missing_role(line) {
-                known.stand_in(&mut lines[nth].parsed, role);
+                stand_in(&mut lines[nth].parsed, role);
             } else if line.parsed.implied_role.is_some() {
                 is_repetition[nth] = !has_other_facts(&line.parsed);
             }
@@ -40,6 +41,20 @@ pub(super) fn fill_in(lines: &mut Vec<Line>) {
         }
     }
     remove_marked(lines, is_repetition);
+}
+
+/// Gives the leader's role to the lines that only a leader of HashiCorp's library writes: "failed to contact", and
+/// a refused vote in which it names itself.
+pub(super) fn mark_leaders<'a>(lines: &mut [Line<'a>], directory: &Directory<'a>) {
+    for Line { at, writer, parsed, .. } in lines.iter_mut().filter(|line| line.log == Kind::Hashicorp) {
+        let is_refusal = parsed.role.is_none() && !parsed.may_be_observer;
+        let names_itself =
+            matches!(&parsed.hint, Some(Hint::Leader(name)) if directory.peer(name, *at) == *writer);
+        if is_refusal && names_itself || parsed.has_symptom(SymptomKind::LosesPeer) {
+            parsed.role = Some(Role::Leader);
+            parsed.implied_role = Some(ImpliedRole::Confirmed(Role::Leader));
+        }
+    }
 }
 
 /// For each of one writer's lines: the position of its next line with a role or a start.
@@ -57,7 +72,16 @@ fn next_roles(lines: &[Line], own: &[usize]) -> Vec<Option<usize>> {
 }
 
 fn is_announced(line: &Line, announcement: &Line) -> bool {
-    line.parsed.role == announcement.parsed.announced_role() && line.at - announcement.at <= SAME_CHANGE_US
+    announcement.parsed.implied_role != Some(ImpliedRole::Announced(Role::Follower))
+        && announcement.parsed.announced_role().is_some_and(|role| line.parsed.role == Some(role))
+        && line.at - announcement.at <= SAME_MOMENT_US
+}
+
+fn stand_in(parsed: &mut ParsedLine, role: Role) {
+    parsed.role = Some(role);
+    if role == Role::Follower && parsed.symptom.is_none() {
+        parsed.hint = Some(Hint::StepsDown);
+    }
 }
 
 fn has_other_facts(parsed: &ParsedLine) -> bool {
@@ -133,16 +157,5 @@ impl KnownRole {
         let is_in_campaign_term =
             self.role == Some(Role::Candidate) && self.term.is_some() && line.parsed.term == self.term;
         is_change && (!may_be_late || is_in_campaign_term)
-    }
-
-    fn stand_in(&self, parsed: &mut ParsedLine, role: Role) {
-        if role == Role::Follower && parsed.symptom.is_none() {
-            parsed.hint = Some(Hint::StepsDown);
-        }
-        // A log that lacks the win, such as one of warnings only, would not show the next one either. So
-        // the role stays unknown, and other servers' lines can still name this one as their leader.
-        if role != Role::Follower || self.role == Some(Role::Leader) {
-            parsed.role = Some(role);
-        }
     }
 }

@@ -110,7 +110,7 @@ fn controller_state<'a>(words: &[&'a str]) -> Option<ParsedLine<'a>> {
         }
         ["We", "were", "the", "leader", ..] if message.contains(&"still") => {
             let term = Some(number(new_epoch_word(message)?)?);
-            ParsedLine { role: Some(Role::Leader), term, ..ParsedLine::default() }
+            ParsedLine { role: Some(Role::Leader), term, ..ParsedLine::confirming(Role::Leader) }
         }
         _ => return None,
     };

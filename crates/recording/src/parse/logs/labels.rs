@@ -10,6 +10,8 @@ pub(super) struct Labels<'a> {
     shared_prefixes: BTreeSet<&'a str>,
     /// By file: the number of its prefixes.
     prefix_counts: BTreeMap<u16, usize>,
+    /// By prefix: the name of its first file, if no other prefix is in the files of that name.
+    own_files: BTreeMap<&'a str, String>,
 }
 
 /// The times of the lines with one prefix, by the name of their files.
@@ -39,7 +41,17 @@ impl<'a> Labels<'a> {
         for (file, _) in sources {
             *prefix_counts.entry(file).or_default() += 1;
         }
-        Labels { file_names, shared_prefixes, prefix_counts }
+
+        // A prefix that only repeats what the choice of files says must not change the report.
+        let mut of_names: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+        for Line { source, .. } in lines.iter().filter(|line| !line.parsed.precedes_start) {
+            of_names.entry(&file_names[usize::from(source.file)]).or_default().insert(source.prefix);
+        }
+        let mut own_files = BTreeMap::new();
+        for (name, prefixes) in of_names.into_iter().filter(|(_, prefixes)| prefixes.len() == 1) {
+            prefixes.into_iter().for_each(|prefix| _ = own_files.entry(prefix).or_insert(name.to_string()));
+        }
+        Labels { file_names, shared_prefixes, prefix_counts, own_files }
     }
 
     pub(super) fn of(&self, source: Source) -> String {
@@ -50,7 +62,7 @@ impl<'a> Labels<'a> {
         } else if is_shared {
             format!("{} ({file_name})", source.prefix)
         } else {
-            source.prefix.to_string()
+            self.own_files.get(source.prefix).cloned().unwrap_or_else(|| source.prefix.to_string())
         };
         if source.part > 0 { format!("{name} ({})", source.part) } else { name }
     }

@@ -1,13 +1,10 @@
 //! Parsers for vendor logs: the ordinary logs of products that embed Raft. Each vendor has a module that
 //! turns a line into a [`ParsedLine`]. Before anything is analyzed, [`events`] works out who wrote each line
-//! (`writers`), drops `duplicates`, determines what each log can show (`coverage`), fills in `implied_roles`,
-//! finds out whom each name meant at that time (`directory`), weighs `claims` of leadership, and splits the
-//! lines into `clusters`, and those at each restore (`histories`). This module also holds the shared types
-//! and tokenizing helpers.
+//! (`wrapper`, `writers`), drops `duplicates`, fills in `implied_roles`, finds out whom each name meant at that
+//! time (`directory`), and splits the lines into `clusters`, and those at each restore (`histories`). This module
+//! also holds the shared types and tokenizing helpers.
 
-mod claims;
 mod clusters;
-mod coverage;
 mod directory;
 mod duplicates;
 mod etcd;
@@ -25,10 +22,10 @@ mod prefix;
 mod reconstruct;
 pub(crate) mod selection;
 mod temporary;
+mod wrapper;
 mod writers;
 
 use std::borrow::Cow;
-use std::collections::BTreeMap;
 
 use model::frame::recording::LocalizedText;
 use model::frame::{MessageKind, Role};
@@ -38,16 +35,12 @@ use super::timestamp::{Calendar, DAY, format_clock};
 use super::{count_remark, untimed_remark};
 use crate::event::{Event, Hint, Symptom, SymptomKind};
 use crate::text::localized;
-pub(crate) use coverage::Coverage;
 use directory::Directory;
 use histories::Histories;
 use implied_roles::ImpliedRole;
 use json_layout::Flattened;
 use order::Clock;
 use selection::Line;
-
-/// The smallest usual cluster.
-pub(crate) const SERVERS_MIN: usize = 3;
 
 /// One cluster's events between two restores.
 type History = Vec<Event>;
@@ -96,6 +89,10 @@ pub(crate) struct ParsedLine<'a> {
     pub starts: bool,
     /// A process starts, so the next line with a role is the server's first.
     pub precedes_start: bool,
+    /// Only such an earlier line shows the start.
+    pub has_started: bool,
+    /// Vault writes this line without a time. That of the next line may be that of its next start.
+    pub is_shutdown_banner: bool,
     /// The server has no data, so it begins again at term 0.
     pub is_empty: bool,
     /// etcd is about to start with `force-new-cluster`, as the only member of a new cluster.
@@ -192,26 +189,16 @@ pub(crate) struct LogInfo {
     pub log: Kind,
     /// The number of clusters, apart from servers that mention no other.
     pub clusters: usize,
-    /// The time of each file's last line.
-    pub file_ends: Vec<Option<i64>>,
-    /// By server: when its cluster was last restored.
-    restores: BTreeMap<String, i64>,
-    /// By server: what its log can show.
-    coverage: BTreeMap<String, Coverage>,
+    /// The names of leaders that may be aliases of any server, and therefore get no letter.
+    pub other_names: Vec<String>,
     /// How to print times, or `None` if the files have none.
     clock: Option<Clock>,
 }
 
 impl LogInfo {
-    /// A server without a log covers nothing.
-    pub(crate) fn coverage(&self, server: &str) -> Coverage {
-        self.coverage.get(server).copied().unwrap_or_default()
-    }
-
-    /// Up to when the files show a server's run, whose last event is at the time `last`.
-    pub(crate) fn end_after(&self, server: &str, last: i64) -> i64 {
-        let is_restored = self.restores.get(server).is_some_and(|at| *at > last);
-        if is_restored { last } else { self.file_ends.iter().flatten().copied().fold(last, i64::max) }
+    /// The time of day in the files' zone, in microseconds.
+    pub(crate) fn time_of_day(&self, at: i64) -> Option<i64> {
+        self.clock.map(|clock| (at + clock.utc_offset).rem_euclid(DAY))
     }
 
     /// Formats a time in the files' zone, with the date if the events span several days.
@@ -241,7 +228,8 @@ pub(crate) fn events(
     remarks.extend(untimed_remark(lines.iter().filter(|line| line.time.is_none()).count(), lines.len()));
     let mut clock = order::sort(&mut lines);
     let mut writers = writers::assign(files, &mut lines, log);
-    if writers.servers.is_empty() && log.names_addresses() {
+    let is_usable = |line: &Line| line.writer.is_some() && line.parsed.concerns_leadership();
+    if log.names_addresses() && !lines.iter().any(is_usable) {
         return Err(localized(
             "refused.mixed",
             &[("file", files[usize::from(lines[0].source.file)].to_string())],
@@ -255,21 +243,17 @@ pub(crate) fn events(
         remarks.extend(count_remark("temporary", temporary::remove(&mut lines)));
     }
     clusters::check_ids(files, &texts, &lines)?;
-    let coverage = coverage::of_writers(&texts, &lines, log);
     implied_roles::fill_in(&mut lines);
     mongodb::name_candidates(&mut lines);
-    let directory = Directory::new(&writers, &by_time(&lines), &coverage, log);
-    claims::weigh(&mut lines, &directory, &coverage);
-    let (mut events, mut restores, mut starts) = (Vec::new(), BTreeMap::new(), Vec::new());
+    let directory = Directory::new(&writers, &by_time(&lines), log);
+    implied_roles::mark_leaders(&mut lines, &directory);
+    let (mut events, mut other_names, mut starts) = (Vec::new(), Vec::new(), Vec::new());
     for lines in clusters::split(lines, &directory) {
         let (histories, mut own_starts) = (Histories::new(&by_time(&lines)), Vec::new());
         for lines in clusters::group(lines, |line| histories.of(line)) {
-            let history = reconstruct::events(names, &directory, &coverage, lines, log)?;
+            let history = reconstruct::events(names, &mut other_names, &directory, lines, log)?;
             own_starts.extend(history.iter().map(|event| event.at).min());
             events.extend((!history.is_empty()).then_some(history));
-        }
-        if let [_, .., last] = own_starts[..] {
-            restores.extend(histories.servers().map(|server| (server.to_string(), last)));
         }
         starts.push(own_starts);
     }
@@ -280,13 +264,7 @@ pub(crate) fn events(
     if let Some(clock) = clock.as_mut().filter(|_| day(first) == day(last)) {
         clock.calendar = Calendar::TimeOnly;
     }
-    let end = |text: &&str| {
-        let times = selection::outer_times(text).filter(|_| clock.is_some());
-        times.map(|time| time.resolve(Some(last), utc_offset)).max()
-    };
-    let file_ends = texts.iter().map(end).collect();
-    let coverage = coverage.into_iter().map(|(server, own)| (server.into_owned(), own)).collect();
-    let info = LogInfo { log, clusters: starts.len(), file_ends, restores, coverage, clock };
+    let info = LogInfo { log, clusters: starts.len(), other_names, clock };
     remarks.extend(starts.iter().filter_map(|starts| restore_remark(starts, &info)));
     Ok(Some((events, info)))
 }

@@ -27,6 +27,7 @@ pub(super) fn sort(lines: &mut [Line]) -> Option<Clock> {
     for file in lines.chunk_by_mut(|one, other| one.source.file == other.source.file) {
         before = set_times(file, before, utc_offset);
         reverse_if_descending(file, |line| (line.source, line.parsed.server.clone()), |line| line.at);
+        backdate_banners(file);
         mark_stretches(file);
         mark_parts(file);
     }
@@ -63,6 +64,17 @@ fn set_times(file: &mut [Line], before: i64, other_offset: i64) -> i64 {
         line.at = at;
     }
     at
+}
+
+/// A tool adds its time a little late. On a banner, that must not delay the line after it.
+fn backdate_banners(file: &mut [Line]) {
+    let mut next_times = BTreeMap::new();
+    for line in file.iter_mut().rev() {
+        let next = next_times.insert(line.source, line.at).filter(|next| line.at - next <= JUMP_US);
+        if let Some(next) = next.filter(|_| line.parsed.is_shutdown_banner) {
+            line.at = line.at.min(next);
+        }
+    }
 }
 
 /// Finds rotated logs that were concatenated in the wrong order. A new stretch starts at a timestamp

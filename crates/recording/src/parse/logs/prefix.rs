@@ -9,7 +9,7 @@ const NAME_BYTES_MAX: usize = 128;
 const LEVELS: [&str; 10] =
     ["trace", "debug", "info", "notice", "warn", "warning", "err", "error", "fatal", "raft"];
 
-const WEEKDAYS: [&str; 7] = ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"];
+pub(super) const WEEKDAYS: [&str; 7] = ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"];
 
 /// Returns an empty string if the line has no such prefix.
 pub(super) fn of(line: &str) -> &str {
@@ -62,14 +62,14 @@ fn without_weekday(line: &str) -> &str {
 }
 
 /// Whether a word is a time zone, such as `UTC` or `+09`.
-fn is_zone(word: &str) -> bool {
+pub(super) fn is_zone(word: &str) -> bool {
     let is_offset = word.strip_prefix(['+', '-']).is_some_and(|hours| hours.parse::<u16>().is_ok());
     let is_level = LEVELS.iter().any(|level| level.eq_ignore_ascii_case(word));
     is_offset
         || ((3..=5).contains(&word.len()) && word.bytes().all(|it| it.is_ascii_uppercase()) && !is_level)
 }
 
-fn is_name(word: &str) -> bool {
+pub(super) fn is_name(word: &str) -> bool {
     let is_allowed = |character: char| character.is_alphanumeric() || "-_./".contains(character);
     let is_address = word.parse::<std::net::Ipv4Addr>().is_ok();
     (2..NAME_BYTES_MAX).contains(&word.len())

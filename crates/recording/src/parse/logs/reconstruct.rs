@@ -6,24 +6,25 @@ use std::collections::{BTreeMap, BTreeSet};
 use model::frame::recording::LocalizedText;
 use model::frame::{MessageKind, Role};
 
-use super::coverage::Coverage;
 use super::directory::Directory;
+use super::implied_roles::ImpliedRole;
 use super::selection::Line;
 use super::{Kind as LogKind, Name, ParsedLine, VoteMessage, kafka, pre_votes};
-use crate::event::{Event, Hint, Kind, Member, Members, Message, Symptom, SymptomKind};
+use crate::event::{Event, Hint, Kind, Member, Members, Message, Standing, Symptom, SymptomKind};
 use crate::parse::server_names::Names;
 
 /// A repeated symptom is suppressed for this long, unless its duration is greater.
 pub(super) const REPEAT_SUPPRESSION_US: i64 = 10_000_000;
 
-/// The lines about one win are written within this time.
-const SAME_WIN_US: i64 = 2_000_000;
+/// A win without a term has that of a line at most this long before it. No election times out sooner, so no
+/// missing line can have raised the term.
+const SAME_ELECTION_US: i64 = 1_000_000;
 
 /// Converts the ordered lines to events. Lines whose writer is unknown are skipped.
 pub(super) fn events<'a>(
     names: &mut Names,
+    other_names: &mut Vec<String>,
     directory: &Directory<'a>,
-    coverage: &BTreeMap<Name<'a>, Coverage>,
     mut lines: Vec<Line<'a>>,
     log: LogKind,
 ) -> Result<Vec<Event>, LocalizedText> {
@@ -34,15 +35,11 @@ pub(super) fn events<'a>(
     if log == LogKind::Hashicorp {
         pre_votes::correct(&mut lines);
     }
-    let (states, won_at, symptoms, events) = Default::default();
+    let (states, term_times, symptoms, events) = Default::default();
     let mut reconstructor =
-        Reconstructor { names, directory, coverage, log, states, won_at, symptoms, events };
+        Reconstructor { names, other_names, directory, log, states, term_times, symptoms, events };
     for line in &lines {
-        if reconstructor.lacks_step_down(line) {
-            reconstructor
-                .add_line(line, &ParsedLine { role: Some(Role::Unknown), ..ParsedLine::default() })?;
-        }
-        reconstructor.add_line(line, &line.parsed)?;
+        reconstructor.add_line(line)?;
     }
     let mut events = reconstructor.events;
     drop_unreceived_votes(&mut events);
@@ -56,7 +53,8 @@ fn mark_starts(lines: &mut Vec<Line>) {
         if parsed.precedes_start {
             starting.insert(*source);
         } else if (parsed.starts || parsed.role.is_some()) && starting.remove(source) {
-            parsed.starts |= parsed.role != Some(Role::Leader);
+            parsed.has_started = !parsed.starts && parsed.role != Some(Role::Leader);
+            parsed.starts |= parsed.has_started;
         }
         !parsed.precedes_start && !parsed.is_forced
     });
@@ -78,63 +76,31 @@ type SymptomKey = (Member, SymptomKind, Option<Member>);
 
 struct Reconstructor<'a, 'n> {
     names: &'n mut Names,
+    other_names: &'n mut Vec<String>,
     directory: &'n Directory<'a>,
-    coverage: &'n BTreeMap<Name<'a>, Coverage>,
     log: LogKind,
     states: BTreeMap<Member, ElectionState>,
-    /// When each server last logged a win.
-    won_at: BTreeMap<Member, i64>,
+    /// When each server last logged its term.
+    term_times: BTreeMap<Member, i64>,
     /// When each server last reported each symptom about each peer, and with what duration.
     symptoms: BTreeMap<SymptomKey, (i64, Option<i64>)>,
     events: Vec<Event>,
 }
 
 impl<'a> Reconstructor<'a, '_> {
-    /// Whether a leader times out, campaigns or wins again. Then it has stepped down, but the files do not
-    /// show when. If its log hides step-downs, it may also have done so before a shutdown.
-    fn lacks_step_down(&self, Line { at, writer, parsed, .. }: &Line<'a>) -> bool {
-        let Some(name) = writer else { return false };
-        let Some(server) = self.names.find(name) else { return false };
-        let Some(state) = self.states.get(&server) else { return false };
-        if state.role != Role::Leader || parsed.starts || parsed.hint == Some(Hint::StepsDown) {
-            return false;
-        }
-        let since_win = self.won_at.get(&server).map_or(0, |won_at| at - won_at);
-        let coverage = self.coverage[name];
-        match parsed.role {
-            Some(Role::Candidate | Role::PreCandidate) => true,
-            Some(Role::Leader) => coverage.wins && parsed.term.is_none() && since_win > SAME_WIN_US,
-            Some(_) => false,
-            None if !coverage.step_downs && self.may_be_from_follower(name, *at, parsed) => true,
-            None => {
-                // MongoDB steps down before it answers a vote request of a later term.
-                let is_in_later_term = self.log == LogKind::MongoDb && parsed.term > Some(state.term);
-                since_win >= 0 && (parsed.has_symptom(SymptomKind::ElectionTimeout) || is_in_later_term)
-            }
-        }
-    }
-
-    fn may_be_from_follower(&self, writer: &Name<'a>, at: i64, parsed: &ParsedLine<'a>) -> bool {
-        match &parsed.hint {
-            Some(Hint::Leader(name)) => {
-                self.directory.leader(name, at).is_some_and(|leader| leader != *writer)
-            }
-            Some(Hint::NoLeader) => true,
-            _ => parsed.has_symptom(SymptomKind::Stops) || parsed.has_symptom(SymptomKind::Sealed),
-        }
-    }
-
-    fn add_line(&mut self, line: &Line<'a>, parsed: &ParsedLine<'a>) -> Result<(), LocalizedText> {
-        let Some(name) = &line.writer else { return Ok(()) };
+    fn add_line(&mut self, line: &Line<'a>) -> Result<(), LocalizedText> {
+        let Line { writer: Some(name), parsed, .. } = line else { return Ok(()) };
         let (at, server) = (line.at, self.names.member(name)?);
-        if parsed.role == Some(Role::Leader) {
-            self.won_at.insert(server, at);
-        }
         let before = self.states.get(&server).cloned();
-        let current = self.next(server, at, before.clone(), parsed)?;
+        let standing = standing(name, parsed);
+        let term = parsed.term.or_else(|| self.term_of_win(server, at, standing));
+        let current = self.next(server, at, before.clone(), parsed, term, standing)?;
+        if parsed.term == Some(current.term) {
+            self.term_times.insert(server, at);
+        }
+        let states_term = term.is_some() && standing.is_some();
         let symptom = self.symptom(server, at, &current, parsed)?;
         let hint = self.hint(server, at, before.as_ref(), &current, parsed)?;
-        let hint = hint.or(self.was_leaderless(name, parsed).then_some(Hint::NoLeader));
         self.states.insert(server, current.clone());
         if parsed.starts {
             self.forget_first_state(server, at);
@@ -159,6 +125,8 @@ impl<'a> Reconstructor<'a, '_> {
             voters,
             symptom,
             hint,
+            standing,
+            states_term,
             commit: None,
             last: None,
             message: None,
@@ -178,17 +146,9 @@ impl<'a> Reconstructor<'a, '_> {
             let (kind, vote) = if *is_sent { (Kind::Sends, vote) } else { (Kind::Receives, voted) };
             self.events.push(Event { kind, vote, message: Some(message), ..state.clone() });
         }
-        let has_changed = parsed.starts
-            || symptom.is_some()
-            || (parsed.hint.is_some() && hint.is_some_and(|hint| hint != Hint::UnknownLeader))
-            || before.is_none_or(|before| before != self.states[&server]);
-        if self.events.len() == first && has_changed {
+        let is_news = standing.is_some() || symptom.is_some() || hint.is_some();
+        if self.events.len() == first && (is_news || before.as_ref() != self.states.get(&server)) {
             self.events.push(state);
-        } else if self.events.len() == first && (hint.is_some() || self.may_end_hidden_campaign(name, parsed))
-        {
-            // This event only bounds an outage, so it has no phase in an election.
-            self.events.push(state);
-            return Ok(());
         }
         // Timestamps have a resolution of milliseconds or even seconds, so break ties by the order of an
         // election.
@@ -196,20 +156,13 @@ impl<'a> Reconstructor<'a, '_> {
         Ok(())
     }
 
-    /// HashiCorp's timeout names the last leader, so one without a name shows that the follower had none.
-    /// A restart also clears that name, and a filter would hide the restart.
-    fn was_leaderless(&self, writer: &Name<'a>, parsed: &ParsedLine) -> bool {
-        let is_nameless = |it: &Symptom<Name>| it.kind == SymptomKind::ElectionTimeout && it.other.is_none();
-        self.log == LogKind::Hashicorp
-            && self.coverage[writer].is_unfiltered
-            && parsed.symptom.as_ref().is_some_and(is_nameless)
-    }
-
-    /// A follower's line changes no state if a filter has removed the campaign before it.
-    fn may_end_hidden_campaign(&self, writer: &Name<'a>, parsed: &ParsedLine) -> bool {
-        self.log == LogKind::Hashicorp
-            && parsed.role == Some(Role::Follower)
-            && !self.coverage[writer].is_unfiltered
+    /// The term of a leader's line that gives none, if the line before leaves no doubt.
+    fn term_of_win(&self, server: Member, at: i64, standing: Option<Standing>) -> Option<u64> {
+        let before = self.states.get(&server)?;
+        let is_same_election = matches!(standing, Some(Standing::Wins | Standing::Leads))
+            && matches!(before.role, Role::Candidate | Role::Leader)
+            && at - self.term_times.get(&server)? <= SAME_ELECTION_US;
+        is_same_election.then_some(before.term)
     }
 
     /// Removes a follower state logged just before a start. Every server starts as a follower, and some
@@ -234,6 +187,8 @@ impl<'a> Reconstructor<'a, '_> {
         at: i64,
         before: Option<ElectionState>,
         parsed: &ParsedLine<'a>,
+        term: Option<u64>,
+        standing: Option<Standing>,
     ) -> Result<ElectionState, LocalizedText> {
         let (vote, leader, voters, election_timeout) = (None, None, Members::default(), None);
         let before = before.unwrap_or(ElectionState {
@@ -252,15 +207,12 @@ impl<'a> Reconstructor<'a, '_> {
             [&parsed.vote, &parsed.leader].map(|name| name.as_ref().map(&mut member).transpose());
         let leader = leader?.flatten();
         let is_own = parsed.role.is_some() || parsed.starts || leader.is_some();
-        let term = match parsed.term {
+        let term = match term {
             Some(term) if is_own => term,
             Some(term) => term.max(before.term),
             // The line of the campaign is missing, and with it the term of this win.
-            None if parsed.role == Some(Role::Leader)
-                && !matches!(before.role, Role::Candidate | Role::Leader) =>
-            {
-                0
-            }
+            None if standing == Some(Standing::Wins) => 0,
+            None if standing == Some(Standing::Leads) && before.role != Role::Leader => 0,
             None => before.term,
         };
         // MongoDB logs no role when a campaign fails.
@@ -275,6 +227,7 @@ impl<'a> Reconstructor<'a, '_> {
             (None, Some(leader)) if leader == server => Role::Leader,
             (None, Some(_)) => Role::Follower,
             (None, None) if is_new || parsed.starts || gives_up => Role::Follower,
+            (None, None) if before.role == Role::Leader && standing.is_some() => Role::Follower,
             (None, None) => before.role,
         };
         // A candidate may log its campaign before its own vote is on disk. Assume the vote only once a
@@ -298,11 +251,12 @@ impl<'a> Reconstructor<'a, '_> {
             member(voter)?.into_iter().for_each(|voter| voters.add(voter));
         }
         let keeps = |value: Option<Member>| value.filter(|_| !is_new);
+        let followed = keeps(before.leader).filter(|_| parsed.hint != Some(Hint::StepsDown));
         Ok(ElectionState {
             role,
             term,
             vote: vote.or(keeps(before.vote)),
-            leader: leader.or(keeps(before.leader)).filter(|_| role == Role::Follower),
+            leader: leader.or(followed).filter(|_| role == Role::Follower),
             voters: if voters.count() > 0 { voters } else { before.voters },
             election_timeout: parsed.election_timeout.or(before.election_timeout),
         })
@@ -324,14 +278,18 @@ impl<'a> Reconstructor<'a, '_> {
             return Ok((is_new && campaigns).then_some(Hint::Campaigns));
         };
         let other = match hint {
-            Hint::Leader(name) => match self.directory.leader(name, at) {
+            Hint::Leader(name) => match self.directory.peer(name, at) {
                 Some(leader) => Some(self.names.member(&leader)?),
                 // A leader may be naming itself.
-                None => return Ok((current.role != Role::Leader).then_some(Hint::UnknownLeader)),
+                None if current.role == Role::Leader => return Ok(None),
+                None => {
+                    self.other_names.push(name.to_string());
+                    return Ok(Some(Hint::UnknownLeader(self.other_names.len() as u32 - 1)));
+                }
             },
             // A server that nothing else mentions cannot be the current leader.
-            Hint::NotLeader(name) => self.directory.leader(name, at).and_then(|name| self.names.find(&name)),
-            Hint::Campaigns | Hint::StepsDown | Hint::NoLeader | Hint::UnknownLeader => None,
+            Hint::NotLeader(name) => self.directory.peer(name, at).and_then(|name| self.names.find(&name)),
+            Hint::Campaigns | Hint::StepsDown | Hint::NoLeader | Hint::UnknownLeader(_) => None,
         };
         Ok(hint.with_server(other.filter(|other| *other != server)))
     }
@@ -343,20 +301,42 @@ impl<'a> Reconstructor<'a, '_> {
         current: &ElectionState,
         parsed: &ParsedLine<'a>,
     ) -> Result<Option<Symptom>, LocalizedText> {
-        let Some(symptom @ Symptom { kind, duration_us, .. }) = &parsed.symptom else { return Ok(None) };
+        let Some(Symptom { kind, duration_us, other }) = &parsed.symptom else { return Ok(None) };
         let duration_us =
             duration_us.or(current.election_timeout.filter(|_| *kind == SymptomKind::ElectionTimeout));
-        let other = self.directory.concerned(symptom, at);
+        let other = other.as_ref().and_then(|other| self.directory.peer(other, at));
         let other = other.map(|other| self.names.member(&other)).transpose()?;
         let latest = self.symptoms.get(&(server, *kind, other));
-        if latest.is_some_and(|(before, previous_us)| {
-            (*before..before + REPEAT_SUPPRESSION_US).contains(&at) && duration_us <= *previous_us
-        }) {
+        // Each of these is a change of role.
+        let may_repeat = !matches!(kind, SymptomKind::NoMajority | SymptomKind::LosesLeader);
+        if may_repeat
+            && latest.is_some_and(|(before, previous_us)| {
+                (*before..before + REPEAT_SUPPRESSION_US).contains(&at) && duration_us <= *previous_us
+            })
+        {
             return Ok(None);
         }
         self.symptoms.insert((server, *kind, other), (at, duration_us));
         Ok(Some(Symptom { kind: *kind, duration_us, other }))
     }
+}
+
+/// What a line itself says about the role of its writer.
+fn standing(writer: &Name, parsed: &ParsedLine) -> Option<Standing> {
+    if parsed.role == Some(Role::Leader) || parsed.leader.as_ref() == Some(writer) {
+        let is_later = parsed.implied_role == Some(ImpliedRole::Confirmed(Role::Leader));
+        return Some(if is_later { Standing::Leads } else { Standing::Wins });
+    }
+    if parsed.has_started {
+        return Some(Standing::HasStarted);
+    }
+    let does_not_lead = parsed.role.is_some()
+        || parsed.starts
+        || parsed.leader.is_some()
+        || parsed.hint == Some(Hint::StepsDown)
+        || parsed.has_symptom(SymptomKind::NoMajority)
+        || parsed.has_symptom(SymptomKind::ElectionTimeout);
+    does_not_lead.then_some(Standing::DoesNotLead)
 }
 
 /// Returns the event's position in the sequence of an election, to order lines with equal timestamps.

@@ -8,6 +8,7 @@ use model::words::word;
 
 use super::hashicorp::Program;
 use super::reconstruct::REPEAT_SUPPRESSION_US;
+use super::wrapper::{self, Columns};
 use super::{Kind, Name, ParsedLine, prefix};
 use crate::event::SymptomKind;
 use crate::parse::input::{RECORDS_MAX, too_many_records};
@@ -60,9 +61,10 @@ pub(crate) fn election_lines<'a>(
     for (file, text) in (0..).zip(texts) {
         let (mut rest, mut sources) =
             ((1..).zip(text.lines().map(truncate)), BTreeMap::<&str, Option<usize>>::new());
+        let mut columns: BTreeMap<Source, Columns> = BTreeMap::new();
         while let Some((number, line)) = rest.next() {
             let Some((log, parsed)) = super::read(line) else {
-                other_lines += usize::from(!line.trim().is_empty());
+                other_lines += 1;
                 continue;
             };
             let following = || rest.clone().take(TIME_LOOKAHEAD).find_map(|(_, line)| timestamp::find(line));
@@ -76,11 +78,14 @@ pub(crate) fn election_lines<'a>(
                 Some(prefix::of(line)).filter(|prefix| !prefix.is_empty()).or_else(|| known().copied());
             let prefix = prefix.unwrap_or_default();
             let source = Source { file, prefix, program: prefix::program(line, prefix), part: 0 };
-            let own_time = timestamp::find(line);
+            let unwrapped = wrapper::unwrap(line);
+            columns.entry(source).or_default().add(unwrapped.names, &parsed);
+            let own_time = unwrapped.time;
             let time = own_time.or_else(|| following().filter(|_| !parsed.precedes_start));
             let mut same_record =
                 rest.clone().take(TIME_LOOKAHEAD).take_while(|(_, line)| super::read(line).is_none());
             let lacks_own_time = time.is_none()
+                || parsed.is_shutdown_banner
                 || (own_time.is_none() && same_record.all(|(_, line)| timestamp::find(line).is_none()));
             let (writer, has_copy) = (None, false);
             let line = Line {
@@ -107,6 +112,7 @@ pub(crate) fn election_lines<'a>(
             }
             lines.push(line);
         }
+        columns.values().try_for_each(|columns| columns.check(files[usize::from(file)]))?;
     }
     date_banners(&mut lines);
     Ok((lines, other_lines))
@@ -137,13 +143,6 @@ fn adds_nothing(line: &Line, before: &Line) -> bool {
     let gap = |(one, other): (Timestamp, Timestamp)| (one.resolve(None, 0) - other.resolve(None, 0)).abs();
     slow_duration(line) <= slow_duration(before)
         && line.time.zip(before.time).map_or(0, gap) < REPEAT_SUPPRESSION_US
-}
-
-/// Returns the first and the last timestamp of a file, whichever line has them.
-pub(crate) fn outer_times(text: &str) -> impl Iterator<Item = Timestamp> {
-    let time = |line| timestamp::find(truncate(line));
-    let first = text.lines().take(TIME_LOOKAHEAD).find_map(time);
-    first.into_iter().chain(text.trim_end().lines().rev().take(TIME_LOOKAHEAD).find_map(time))
 }
 
 /// The time of the last line with each prefix, whatever that line says.

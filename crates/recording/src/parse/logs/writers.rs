@@ -6,15 +6,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use model::frame::Role;
 use model::frame::recording::LocalizedText;
 
-use super::implied_roles::ImpliedRole;
 use super::labels::Labels;
 use super::selection::{Line, Source};
-use super::{Kind, Name, is_address};
-use crate::event::SymptomKind;
+use super::{Kind, Name, ParsedLine, is_address};
+use crate::event::{Hint, SymptomKind};
 use crate::text::localized;
 
-/// No server starts twice within this time.
-const RESTART_US: i64 = 500_000;
+/// No server starts twice within this time, or campaigns twice for one term.
+const REPEAT_US: i64 = 500_000;
+
+/// No candidate becomes a follower, and then wins another election, within this time.
+const ELECTION_US: i64 = 50_000;
 
 /// The time in which a source's lines call its writer by one name.
 #[derive(Clone)]
@@ -161,28 +163,29 @@ fn are_peers(stretches: &[(usize, Stretch)], configurations: &BTreeSet<Vec<Name>
     stretches.len() > 1 && configurations.iter().any(|voters| voters.iter().filter(is_listed).count() > 1)
 }
 
-/// Whether lines without names cannot be those of one server: two start at once, or a leader campaigns
-/// although the source would show its step-down.
+/// Whether lines without names cannot be those of one server, whichever of its lines are missing: two start or
+/// campaign at once, or one gives up as the other wins.
 fn is_mixed(lines: &[&mut Line]) -> bool {
-    let starts: Vec<i64> = lines
-        .iter()
-        .filter(|line| line.parsed.starts)
-        .filter_map(|line| line.time.map(|_| line.at))
-        .collect();
-    let role = |line: &&mut Line| {
-        let parsed = &line.parsed;
-        if parsed.begins_process() {
-            Some(Role::Unknown)
-        } else if parsed.implied_role == Some(ImpliedRole::Confirmed(Role::Follower)) {
-            Some(Role::Follower)
-        } else {
-            parsed.role.or(parsed.announced_role())
-        }
+    let timed = |test: fn(&ParsedLine) -> bool| -> Vec<&Line> {
+        lines.iter().map(|line| &**line).filter(|line| line.time.is_some() && test(&line.parsed)).collect()
     };
-    let roles: Vec<Role> = lines.iter().filter_map(role).collect();
-    let shows_followers = lines.iter().any(|line| line.parsed.role == Some(Role::Follower));
-    starts.windows(2).any(|pair| (pair[1] - pair[0]).abs() < RESTART_US)
-        || (shows_followers && roles.windows(2).any(|pair| pair == [Role::Leader, Role::Candidate]))
+    let are_at_once = |pair: &[&Line]| (pair[1].at - pair[0].at).abs() < REPEAT_US;
+    let are_rivals = |pair: &[&Line]| {
+        let (one, other) = (&pair[0].parsed, &pair[1].parsed);
+        are_at_once(pair) && one.term.is_some() && (one.role, one.term) == (other.role, other.term)
+    };
+    let are_loser_and_winner = |lines: &[&Line]| {
+        let (campaign, win) = (&lines[0].parsed, &lines[2].parsed);
+        (campaign.role, lines[1].parsed.role) == (Some(Role::Candidate), Some(Role::Follower))
+            && win.role.or(win.announced_role()) == Some(Role::Leader)
+            && (win.term.is_none() || win.term == campaign.term)
+            && (1..ELECTION_US).contains(&(lines[2].at - lines[1].at))
+    };
+    timed(|parsed| parsed.starts).windows(2).any(are_at_once)
+        || timed(|parsed| parsed.hint == Some(Hint::Campaigns)).windows(2).any(are_rivals)
+        || timed(|parsed| parsed.role.or(parsed.announced_role()).is_some())
+            .windows(3)
+            .any(are_loser_and_winner)
 }
 
 /// Notes for the user on files that hold several servers' lines without saying whose they are.
