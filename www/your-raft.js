@@ -12,8 +12,8 @@
     if (button?.id === 'copy-lines') copy(button);
   });
   addEventListener('change', event => {
-    if (event.target instanceof HTMLInputElement && event.target.id === 'files') {
-      open([...event.target.files ?? []]);
+    if (event.target instanceof HTMLInputElement && event.target.id === 'files' && event.target.files?.length) {
+      open([...event.target.files]);
       event.target.value = ''; // so that the same file can be chosen again
     }
   });
@@ -21,7 +21,8 @@
   addEventListener('drop', event => {
     if (!isHere()) return;
     event.preventDefault();
-    open([...event.dataTransfer?.files ?? []]);
+    // Text and links can be dropped too.
+    if (event.dataTransfer?.files.length) open([...event.dataTransfer.files]);
   });
 
   /**

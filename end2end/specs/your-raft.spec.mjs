@@ -5,6 +5,17 @@ import { test, expect } from '../support/test.mjs';
 
 const EXAMPLE = readFileSync(new URL('../../crates/recording/src/two-leaders.ndjson', import.meta.url));
 
+const clusterFiles = cluster => ['n1.log', 'n2.log', 'n3.log'].map(name => (
+  [name, readFileSync(new URL(`../../crates/recording/clusters/${cluster}/${name}`, import.meta.url), 'utf8')]
+));
+
+/** Drops pairs of a name and a text on the page. */
+const drop = (page, files) => page.evaluate(files => {
+  const dataTransfer = new DataTransfer();
+  for (const [name, text] of files) dataTransfer.items.add(new File([text], name));
+  document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+}, files);
+
 test('a file that cannot be played says why, and the next one opens at the broken moment', { tag: '@core' }, async ({ page }) => {
   await page.goto('en/your-raft/');
   const files = page.locator('#files');
@@ -53,4 +64,43 @@ test('lines of a product that contradict each other are cited in their own files
   await page.locator('#files').setInputFiles([log('a1', ''), log('b2', '\n')]);
   await expect(page.getByRole('heading', { name: 'These lines contradict each other.' })).toBeVisible();
   await expect(page.getByText('Line 2 of a1.log · Line 3 of b2.log')).toBeVisible();
+});
+
+test('the example is called one, and each later drop replaces what is shown', async ({ page }) => {
+  await page.goto('en/your-raft/');
+  await page.getByRole('button', { name: 'Show an example' }).click();
+  await expect(page.getByText('This is an example.')).toBeVisible();
+  await expect(page.getByText('Names in the example')).toBeVisible();
+
+  await drop(page, clusterFiles('etcd-text'));
+  await expect(page.getByText('C = 8bac61c7d461607d (n1.log)')).toBeVisible();
+  await expect(page.getByText('This is an example.')).toHaveCount(0);
+
+  await drop(page, [['notes.txt', 'hello\n']]);
+  await expect(page.getByText('This file does not show which server is the leader')).toBeVisible();
+  await expect(page.locator('.recorded')).toBeHidden();
+
+  await page.locator('#files').setInputFiles({ name: 'raft.ndjson', mimeType: '', buffer: EXAMPLE });
+  await expect(page.getByRole('heading', { name: 'Two leaders in term 1.' })).toBeVisible();
+
+  // A drop of no files changes nothing, and of quick drops the last one stays.
+  await drop(page, clusterFiles('etcd-json'));
+  await drop(page, clusterFiles('vault-json'));
+  await drop(page, clusterFiles('mongodb'));
+  await drop(page, []);
+  await expect(page.getByText('Logs from MongoDB show only elections.')).toBeVisible();
+  await expect(page.locator('.yours')).toHaveCount(0);
+});
+
+test('real logs open at their longest gap, with clock times, and tell no leader from an unknown one', async ({ page }) => {
+  await page.goto('en/your-raft/');
+  await page.locator('#files').setInputFiles(clusterFiles('mongodb').map(([name, text]) => ({ name, mimeType: '', buffer: Buffer.from(text) })));
+  await expect(page.getByRole('heading', { name: '11:26:04: C is no longer the leader.' })).toBeVisible();
+  await expect(page.locator('.leader-changes .long')).toHaveCount(4);
+  await expect(page.locator('.missing-leader')).toHaveText('No leader');
+  await expect(page.locator('.clock')).toContainText('11:26:04');
+  await expect(page.locator('.lanes .outage').first()).toBeAttached();
+
+  await page.getByRole('button', { name: '11:23:48: C no longer sees A as the leader.' }).click();
+  await expect(page.locator('.missing-leader')).toHaveText('Leader unknown');
 });

@@ -35,7 +35,7 @@ const LINES_MAX: usize = 1_000;
 pub struct Runtime {
     store: Store,
     pub handover: Handover,
-    worker: Rc<WorkerClient>,
+    pub worker: Rc<WorkerClient>,
     /// An effect can cause another input, whose effects must come after these.
     effects: RefCell<VecDeque<Effect>>,
     /// The receivers of the replies to [`Store::ask`].

@@ -21,6 +21,8 @@ pub struct LocalizedText {
 /// The recording-specific part of a frame. A recording is read-only, so it accepts no commands.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Recorded {
+    /// The files are the built-in example, and not the user's.
+    pub is_example: bool,
     /// The factor by which time is stretched, because real messages are too fast to see.
     pub slowdown: u32,
     /// A summary of each run in the files: which promise broke, that none did, or that there is too

@@ -397,9 +397,10 @@ impl Run {
             let files: Vec<&str> = files.collect();
             if names_files && !files.is_empty() { format!("{name} ({})", list_files(&files)) } else { name }
         };
+        let names: Vec<String> = self.shown_servers.members().map(describe).collect();
         localized(
-            "servers",
-            &[("names", self.shown_servers.members().map(describe).collect::<Vec<_>>().join(", "))],
+            if log.is_example { "servers-of-example" } else { "servers" },
+            &[("names", names.join(", "))],
         )
     }
 

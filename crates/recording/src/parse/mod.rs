@@ -29,6 +29,8 @@ pub(crate) struct Log {
     /// The server names, sorted numerically where possible.
     pub names: Rc<[String]>,
     pub files: Vec<String>,
+    /// The files are the built-in example.
+    pub is_example: bool,
     /// Notes for the user on skipped lines and on assumptions.
     pub remarks: Vec<LocalizedText>,
     /// Present for vendor logs, which cover only elections.
@@ -87,7 +89,8 @@ pub(crate) fn read(files: &[File]) -> Result<Log, LocalizedText> {
         .into_iter()
         .map(|events| inferred_state::add_inferred_events(events, info.is_some()))
         .collect();
-    Ok(Log { names, files: files.iter().map(|file| file.name.clone()).collect(), remarks, info, histories })
+    let files = files.iter().map(|file| file.name.clone()).collect();
+    Ok(Log { names, files, is_example: false, remarks, info, histories })
 }
 
 /// Returns a remark that gives a number of lines, unless that is zero.

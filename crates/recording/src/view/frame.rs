@@ -55,6 +55,7 @@ pub(crate) fn frame(recording: &Recording, lines: Vec<Line>, lines_reset: bool) 
         lines_reset,
         step: step(run, *upto),
         recorded: Some(Recorded {
+            is_example: recording.log.is_example,
             slowdown: slowdown(run),
             runs: recording.runs.iter().map(|run| run.summary(&recording.log)).collect(),
             run: recording.shown as u32,
