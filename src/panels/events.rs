@@ -69,7 +69,8 @@ pub fn Events(store: Store) -> impl IntoView {
 
 #[component]
 fn Event(store: Store, line: Line) -> impl IntoView {
-    let (time, class) = (labels::time(line.at, &store.words()), if line.key { "event key" } else { "event" });
+    let time = labels::moment(line.at, store.frame.with_untracked(|frame| frame.clock()), &store.words());
+    let class = if line.key { "event key" } else { "event" };
     let text = store.fill(&line.text, &line.args);
     view! {
         <li class=class>

@@ -129,7 +129,8 @@ pub fn read(sources: &[String], has_limits: bool) -> Result<Source> {
     match share::open(&text) {
         Ok(shared) => run(source, shared),
         Err(reason) => open_recording(sources, &files).map_err(|cause| match reason {
-            Unreadable::NoShare => cause,
+            Unreadable::NoShare if is_log(&text) => cause,
+            Unreadable::NoShare => anyhow!("{cause:#}\nAs a run: {reason}"),
             _ if has_run(&text) => named(source, reason.to_string()),
             _ => cause,
         }),
@@ -139,6 +140,12 @@ pub fn read(sources: &[String], has_limits: bool) -> Result<Source> {
 /// The error for input that `--no-limits` would play.
 pub fn past_limits(source: &str, why: impl Display) -> anyhow::Error {
     anyhow!("{source}: {why}. To play it anyway, add --no-limits.")
+}
+
+/// Whether the text has a time of day or a JSON record, unlike a script that lacks its first line.
+fn is_log(text: &str) -> bool {
+    let is_time = |bytes: &[u8]| matches!(bytes, [b'0'..=b'9', b':', b'0'..=b'9', b'0'..=b'9', b':']);
+    text.contains("{\"") || text.as_bytes().windows(5).any(is_time)
 }
 
 /// Whether the text plausibly contains a share string. Logs often contain a version prefix, as in the

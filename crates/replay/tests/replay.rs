@@ -291,6 +291,11 @@ fn a_folder_of_logs_is_read_and_an_oversized_file_is_refused() {
     }
     assert_eq!(output.matches("not visible").count(), 1, "{output}");
 
+    let other = format!("{folder}/other.log");
+    fs::write(&other, "10:00:00 nothing about elections\n").expect("a file");
+    let (code, output) = replay(&[&other]);
+    assert!(code == Some(2) && !output.contains("As a run"), "{output}");
+
     let video = format!("{folder}/video.mp4");
     fs::File::create(&video).and_then(|file| file.set_len(300_000_001)).expect("a sparse file");
     let (code, output) = replay(&[&folder]);

@@ -143,7 +143,10 @@ impl LogWriter<'_> {
                 )]
             }
             Vendor::Hashicorp => match role {
-                "Leader" => vec![format!("entering leader state: leader=\"Node at {me} [Leader]\"")],
+                "Leader" => vec![
+                    format!("election won: term={term} tally=2"),
+                    format!("entering leader state: leader=\"Node at {me} [Leader]\""),
+                ],
                 "Candidate" => {
                     vec![format!("entering candidate state: node=\"Node at {me} [Candidate]\" term={term}")]
                 }

@@ -75,6 +75,7 @@ impl ShownServers {
 
 pub(crate) struct Run {
     pub events: Vec<Event>,
+    pub is_vendor_log: bool,
     /// For each receive event, the index of the matching send.
     pub sent_by: Vec<Option<usize>>,
     /// For each send event, the index of the first matching receipt.
@@ -158,6 +159,7 @@ impl Run {
         let checked = if silent.is_empty() && !is_alone { checked } else { Vec::new() };
         Run {
             events,
+            is_vendor_log: log.is_some(),
             sent_by,
             received_by,
             changes,
@@ -187,10 +189,12 @@ impl Run {
     }
 
     /// Whether a message was never received although the receiver's file covers the time when it was
-    /// sent.
+    /// sent. In a vendor log, only the line of its receipt may be missing.
     pub(crate) fn is_lost(&self, sent: usize) -> bool {
         let to = self.events[sent].message.and_then(|message| self.wrote[usize::from(message.to)]);
-        self.received_by[sent].is_none() && to.is_some_and(|(first, last)| first < sent && sent < last)
+        !self.is_vendor_log
+            && self.received_by[sent].is_none()
+            && to.is_some_and(|(first, last)| first < sent && sent < last)
     }
 
     /// Returns a server's state after the first `upto` events.

@@ -182,7 +182,7 @@ fn a_server_that_loses_its_leader_twice_had_one_in_between() {
         "01:01 election won: term=3 tally=2".to_string(),
     ];
     let story = story(&[log(&lines.each_ref().map(String::as_str), plain)]);
-    assert!(story[1].contains("B is also looking for a leader 5 s later."), "{story:?}");
+    assert!(story[1].contains("Another line shows B without a leader 5 s later."), "{story:?}");
     assert!(
         story[2].starts_with("10:01:00: B loses its leader, A. The next win in these files is 1 s later")
     );

@@ -147,7 +147,7 @@ fn take(log: &str, count: usize) -> String {
 
 #[test]
 fn a_step_down_is_told_with_the_outage_after_it() {
-    let gap = "10:05:00: A cannot reach a majority and steps down. A is also looking for a leader 2.1 min later. These files don’t show when it finds one.";
+    let gap = "10:05:00: A cannot reach a majority and steps down. Another line shows A without a leader 2.1 min later. These files don’t show whether it has one in between.";
     assert_eq!(story_of(&[CONSUL_LOSES_MAJORITY]), ["A = 10.0.0.1:8300", "10:00:00: A wins term 2.", gap]);
     assert_eq!(story_of(&[&skip(CONSUL_LOSES_MAJORITY, 5)])[1..], [gap]);
     let opens_with = frame(&mut open(CONSUL_LOSES_MAJORITY), ToWorker::State).servers;
@@ -200,7 +200,7 @@ fn one_followers_outage_is_not_blamed_on_the_cluster() {
         story_of(&[KAFKA_PRE_VOTES])[1..],
         [
             "10:00:00: A names B as its leader in term 5.",
-            "10:05:00: A asks for votes. A is also looking for a leader 8 s later. These files don’t show when it finds one."
+            "10:05:00: A asks for votes. Another line shows A without a leader 8 s later. These files don’t show whether it has one in between."
         ]
     );
     let rejoins = take(ETCD_SPLIT_VOTE, 3)
@@ -277,7 +277,7 @@ fn an_outage_is_not_assumed_where_the_log_is_silent() {
     assert_eq!(
         story_of(&[errors])[1..],
         [
-            "10:00:00: A has no leader. A is also looking for a leader 50 s later. These files don’t show when it finds one."
+            "10:00:00: A has no leader. Another line shows A without a leader 50 s later. These files don’t show whether it has one in between."
         ]
     );
 }
@@ -464,7 +464,7 @@ const FOLLOWS_1: &str = "FollowerState(epoch=5, leader=1, voters=[1, 2, 3])";
 fn a_kafka_server_returns_to_its_leader_only_if_its_pre_vote_was_refused() {
     for (result, end) in [
         ("Insufficient remaining votes to become candidate", "next names a leader 1 s later."),
-        ("Election timed out", "don’t show when it finds one."),
+        ("Election timed out", "don’t show whether it has one in between."),
     ] {
         let log = kafka("05:00", 2, "ProspectiveState(epoch=5)", FOLLOWS_1)
             + &format!("[2026-03-01 10:05:01,000] [RaftManager id=2] {result}\n")

@@ -18,7 +18,7 @@ use crate::parse::Log;
 const EFFECT_WINDOW: Span = Span::from_ms(10);
 
 pub(crate) fn timeline(run: &Run, log: &Log) -> Timeline {
-    let mut recorder = Recorder::new(run, log.info.is_some());
+    let mut recorder = Recorder::new(run);
     for (nth, event) in run.events.iter().enumerate() {
         if let Some(lane) = recorder.lane(event.server) {
             recorder.record(nth, event, lane);
@@ -41,8 +41,6 @@ pub(crate) fn marks_min(run: &Run) -> usize {
 
 struct Recorder<'a> {
     run: &'a Run,
-    /// The files are vendor logs, in which a role can be unknown between two lines.
-    has_gaps: bool,
     timeline: Timeline,
     /// The index of each lane's latest step.
     latest: Vec<usize>,
@@ -54,7 +52,7 @@ struct Recorder<'a> {
 
 impl Recorder<'_> {
     /// Starts each lane with a step that represents everything before the recording.
-    fn new(run: &Run, has_gaps: bool) -> Recorder<'_> {
+    fn new(run: &Run) -> Recorder<'_> {
         let lanes: Vec<Endpoint> = run.shown_servers.members().map(|(id, _)| Endpoint::Server(id)).collect();
         let count = lanes.len();
         let step = |lane: usize| LaneStep {
@@ -68,7 +66,7 @@ impl Recorder<'_> {
         let steps = (0..count).map(step).collect();
         let timeline = Timeline { lanes, steps, ..Timeline::default() };
         let (latest, awaits_effect) = ((0..count).collect(), vec![false; count]);
-        Recorder { run, has_gaps, timeline, latest, awaits_effect, messages: BTreeMap::new() }
+        Recorder { run, timeline, latest, awaits_effect, messages: BTreeMap::new() }
     }
 
     fn lane(&self, member: Member) -> Option<usize> {
@@ -113,7 +111,10 @@ impl Recorder<'_> {
         let state = self.run.known(event.server, nth + 1).map(|state| (state.role, state.term));
         let latest = &self.timeline.steps[self.latest[lane]];
         let is_unknown = |state: Option<(Role, u64)>| matches!(state, Some((Role::Unknown, _)));
-        if is_unknown(state) != is_unknown(latest.state) && latest.at < self.run.time(nth) && self.has_gaps {
+        if is_unknown(state) != is_unknown(latest.state)
+            && latest.at < self.run.time(nth)
+            && self.run.is_vendor_log
+        {
             self.add_step(nth, lane, &[]);
         }
         self.timeline.steps[self.latest[lane]].state = state;

@@ -80,6 +80,7 @@ pub(super) struct Fold {
     /// The position of its middle.
     pub position: f64,
     pub duration: Time,
+    pub end: Time,
 }
 
 impl TimeAxis {
@@ -165,7 +166,7 @@ impl TimeAxis {
             let position = after.position - self.spacing.fold() / 2.0;
             if span.contains(&position) {
                 let duration = Time::from_us(after.period.start.us() - before.period.end.us());
-                folds.push(Fold { position, duration });
+                folds.push(Fold { position, duration, end: after.period.start });
             }
         }
         folds

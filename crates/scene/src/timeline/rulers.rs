@@ -84,13 +84,17 @@ impl Diagram {
         shapes
     }
 
-    fn place_duration(&self, Fold { position, duration }: Fold, words: &Words) -> RulerMark {
-        let text = format_time(duration, None, duration.ms(), words);
+    /// A log's events are mostly instants, which have no ticks. So there each fold gives the time of day at its end.
+    fn place_duration(&self, Fold { position, duration, end }: Fold, words: &Words) -> RulerMark {
+        let duration = format_time(duration, None, duration.ms(), words);
+        let (text, later) = match self.timeline.clock {
+            Some(clock) => (clock.after(end, 1), format!("+{duration}")),
+            None => (duration, words.text("history.later").to_string()),
+        };
         let lines = if self.view.is_vertical {
             let right = self.cross_axis.breadth - EDGE_MARGIN;
             vec![Label::new(text, right, position).anchor(Anchor::End).size(TEXT_SIZE).bold()]
         } else {
-            let later = words.text("history.later");
             vec![
                 Label::new(text, position, FIRST_LINE_Y).size(TEXT_SIZE).bold(),
                 Label::new(later, position, SECOND_LINE_Y).size(TEXT_SIZE).faint(),

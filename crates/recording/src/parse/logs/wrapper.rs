@@ -15,13 +15,13 @@ use crate::text::localized;
 /// A program's own line begins within this many bytes.
 const HEAD_BYTES_MAX: usize = 512;
 
-/// Of more lines than this, two would share a server's name. Otherwise the value is each line's own ID.
+/// More values than this, which most lines do not share, are the IDs of lines and not of servers.
 const SERVERS_USUAL_MAX: usize = 9;
 
 /// Words around a line that name no server, besides levels and dates.
 const OTHER_WORDS: [&str; 6] = ["stdout", "stderr", "critical", "unknown", "am", "pm"];
 
-/// How the keys of JSON fields end that may name a server, without punctuation. A pod may move between hosts, so
+/// How the keys of fields end that may name a server, without punctuation. A pod may move between hosts, so
 /// its name is the only one that counts if there is one.
 const POD_KEYS: [&str; 2] = ["pod", "podname"];
 const HOST_KEYS: [&str; 12] = [
@@ -63,25 +63,20 @@ pub(super) fn unwrap(line: &str) -> Unwrapped {
         before.enumerate().map(|(nth, name)| (Column::Before(nth), name.to_string())).collect();
     names.extend(cells_after(own).map(|(nth, name)| (Column::After(nth), name.to_string())));
 
-    let record = json_layout::first_value(own).unwrap_or_default();
+    let record = json_layout::first_value(own).filter(Value::is_object).unwrap_or_default();
     let mut fields = Vec::new();
     text_fields(&record, "", &mut fields);
-    let with_key = |keys: &[&str]| -> Vec<(Column, String)> {
-        let has_key =
-            |(key, text): &&(String, &str)| keys.iter().any(|end| key.ends_with(end)) && !text.contains(' ');
-        fields
-            .iter()
-            .filter(has_key)
-            .map(|(key, text)| (Column::Field(key.clone()), text.to_string()))
-            .collect()
-    };
-    let pods = with_key(&POD_KEYS);
-    names.extend(if pods.is_empty() { with_key(&HOST_KEYS) } else { pods });
+    // A text line may have fields such as `pod=vault-0`, and so may the text after a record.
+    let pairs = own.split_whitespace().filter_map(|word| word.split_once('='));
+    fields.extend(pairs.map(|(key, text)| (plain_key(key), text.trim_matches('"'))));
+    let pods = fields_named(&fields, &POD_KEYS);
+    names.extend(if pods.is_empty() { fields_named(&fields, &HOST_KEYS) } else { pods });
 
-    // Docker and the journal keep the program's whole line in a field.
-    let in_field = fields.iter().filter(|(_, text)| super::read(text).is_some()).find_map(|(_, text)| {
-        timestamp::find(text).filter(|_| text.starts_with('{') || (0..5).any(|at| begins_with_date(text, at)))
-    });
+    // Docker and the journal keep the program's whole line in a field. Its date may follow a word such as `raft`.
+    let is_line = |text: &&str| {
+        (text.starts_with('{') || (0..5).any(|at| begins_with_date(text, at))) && super::read(text).is_some()
+    };
+    let in_field = fields.iter().map(|(_, text)| *text).find(is_line).and_then(timestamp::find);
     let time = match in_field {
         Some(inner) => Some((inner, fields.iter().find_map(|(_, text)| only_time(text)))),
         None => timestamp::find(own).map(|inner| (inner, timestamp::find(head))),
@@ -94,7 +89,7 @@ pub(super) fn unwrap(line: &str) -> Unwrapped {
 fn own_start(line: &str) -> usize {
     let head = &line[..line.floor_char_boundary(HEAD_BYTES_MAX)];
     let has_statement = |at: &usize| super::read(&line[*at..]).is_some();
-    if let Some(record) = head.find("{\"").filter(has_statement) {
+    if let Some(record) = head.find("{\"").filter(|at| *at == 0 || has_statement(at)) {
         return record;
     }
     let follows_comma =
@@ -131,12 +126,24 @@ fn text_fields<'v>(value: &'v Value, key: &str, fields: &mut Vec<(String, &'v st
         // MongoDB's attributes are about other servers.
         Value::Object(object) if key != "attr" => {
             for (name, value) in object {
-                let name = name.to_lowercase().replace(|it: char| !it.is_alphanumeric(), "");
-                text_fields(value, &format!("{key}{name}"), fields);
+                text_fields(value, &format!("{key}{}", plain_key(name)), fields);
             }
         }
         _ => {}
     }
+}
+
+fn plain_key(key: &str) -> String {
+    key.to_lowercase().replace(|it: char| !it.is_alphanumeric(), "")
+}
+
+/// The fields whose keys end like one of these, and whose values are single words.
+fn fields_named(fields: &[(String, &str)], keys: &[&str]) -> Vec<(Column, String)> {
+    let is_word =
+        |text: &str| !text.is_empty() && text.chars().all(|it| it.is_alphanumeric() || "-_./:".contains(it));
+    let named =
+        fields.iter().filter(|(key, text)| keys.iter().any(|end| key.ends_with(end)) && is_word(text));
+    named.map(|(key, text)| (Column::Field(key.clone()), text.to_string())).collect()
 }
 
 fn may_name_server(word: &str) -> bool {
@@ -188,7 +195,7 @@ impl Columns {
             // A tool writes its column beside every line, but that of a banner may be hard to tell.
             let is_column = 2 * count > self.lines;
             let are_ids =
-                different.len() > Members::MAX || different.len() == *count && *count > SERVERS_USUAL_MAX;
+                different.len() > Members::MAX || different.len() > SERVERS_USUAL_MAX.max(count / 2);
             let mut names = different.iter().cloned();
             if is_column
                 && !are_ids

@@ -28,11 +28,12 @@ const PREFIXES: [Wrapper; 9] = [
 ];
 
 /// These name the host in a column or in a field.
-const COLUMNS: [Wrapper; 8] = [
+const COLUMNS: [Wrapper; 9] = [
     |host, _, line| format!("\"{host}\",\"{}\"", line.replace('"', "\"\"")),
     |host, time, line| format!("2027-01-04T{time}Z,info,{host},\"{}\"", line.replace('"', "\"\"")),
     |host, _, line| format!("\"{}\",{host}", line.replace('"', "\"\"")),
     |host, _, line| format!("{line}\t{host}"),
+    |host, _, line| format!("{line} pod={host}"),
     |host, _, line| format!("[{host}] {line}"),
     |host, _, line| format!("{host}.log:{line}"),
     |host, _, line| json!({ "_HOSTNAME": host, "MESSAGE": line }).to_string(),
@@ -50,7 +51,7 @@ const HOSTS: [&str; 3] = ["vote-db1", "raspberrypi1", "leader-warn"];
 fn wrap(cluster: &Cluster, wrapper: Wrapper) -> Vec<Vec<(f64, String)>> {
     let wrap_log = |(log, host): (&String, &str)| {
         let mut lines = Vec::new();
-        let mut at = log.lines().filter_map(clock_of).map(seconds).last().unwrap();
+        let mut at = log.lines().filter_map(clock_of).map(seconds).next_back().unwrap();
         for line in log.lines().rev() {
             at = clock_of(line).map_or(at, seconds);
             let seen = at + 0.123_456_789;
@@ -103,6 +104,26 @@ fn a_column_with_several_hosts_is_refused() {
             let why = Recording::open(&[file(merged)]).err().map(|why| english(&why)).unwrap_or_default();
             let example = wrapper("host", "10:00:00.000000000", "line");
             assert!(why.contains("“grep -w leader-warn"), "{}, {example}: {why}", cluster.name);
+        }
+    }
+}
+
+/// A pod's lines may come from several hosts, and each line may have a level, a stream and an ID of its own.
+#[test]
+fn values_that_name_no_server_are_no_reason_to_refuse() {
+    let wrappers: [Wrapper; 3] = [
+        |_, time, line| {
+            format!("2027-01-04T{time}Z,{},\"{line}\"", ["info,stdout", "warn,stderr"][line.len() % 2])
+        },
+        |_, time, line| {
+            json!({ "pod": "vault-0", "host": format!("node-{}", &time[4..5]), "log": line }).to_string()
+        },
+        |_, time, line| format!("{line}\tevent-{}-{}", time.replace(':', ""), line.len()),
+    ];
+    for cluster in clusters() {
+        for (nth, wrapper) in wrappers.into_iter().enumerate() {
+            let text: String = wrap(&cluster, wrapper).remove(1).into_iter().map(|(_, line)| line).collect();
+            assert_eq!(Recording::open(&[file(text)]).err(), None, "{}, {nth}", cluster.name);
         }
     }
 }
