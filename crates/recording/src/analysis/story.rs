@@ -41,11 +41,18 @@ impl Turn {
 }
 
 /// The turn to show first: the longest gap, or else the last turn that is no start and no shutdown. A gap that
-/// ends only in one server's view ranks behind the others.
+/// may be only one server's ranks behind the others, as does a follower's that ends with a leader's later one.
 pub(crate) fn highlight<'s>(story: &'s [Turn], events: &[Event]) -> Option<&'s Turn> {
+    let leaders_end = |turn: &Turn| match turn {
+        Turn::Gap(gap) if gap.cause.is_of_leader() => gap.ended_by(),
+        _ => None,
+    };
+    let leaders_ends: BTreeSet<usize> = story.iter().filter_map(leaders_end).collect();
     story.iter().max_by_key(|turn| match turn {
         Turn::Gap(gap) if gap.is_long(events) => {
-            let is_one_view = matches!(gap.end, End::Named(_) | End::Lapsed(_));
+            let began_under_leader =
+                !gap.cause.is_of_leader() && gap.ended_by().is_some_and(|end| leaders_ends.contains(&end));
+            let is_one_view = began_under_leader || matches!(gap.end, End::Named(_) | End::Lapsed(_));
             (if is_one_view { 2 } else { 3 }, gap.length_us(events))
         }
         Turn::Starts(_) | Turn::Gap(Gap { cause: Cause::Leaves(_), .. }) => (0, None),

@@ -60,5 +60,10 @@ fn complete_logs_show_every_leader_and_mark_every_long_interruption() {
             }
         }
         assert!(interruptions > 0, "{}", cluster.name);
+
+        let opens_at =
+            seconds(&recording.run().start_of_clock(&recording.log).unwrap().after(recording.at, 1));
+        let is_led = cluster.during(opens_at + 2.0..opens_at + 5.0).any(|period| period.is_tenure());
+        assert!(!is_led, "{} opens at {opens_at}, which is no interruption", cluster.name);
     }
 }
