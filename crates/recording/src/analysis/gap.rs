@@ -67,6 +67,16 @@ impl Cause {
 }
 
 impl Gap {
+    /// Moves its beginning to a later event, unless it has ended by then.
+    pub(crate) fn begin_later(&mut self, nth: usize) {
+        if matches!(self.end, End::Open(_)) {
+            self.end = End::Open(nth);
+        }
+        if self.last().is_none_or(|last| last >= nth) {
+            self.nth = nth;
+        }
+    }
+
     /// The index of the event that ends it.
     pub(crate) fn ended_by(&self) -> Option<usize> {
         match self.end {
@@ -141,7 +151,6 @@ impl Gap {
                 return Some(localized("gap.unended", &[]));
             }
             End::Open(_) | End::Lapsed(_) => "again",
-            _ if length_us.is_none() => return Some(localized("gap.untimed", &[])),
             End::Outage(_) => "outage",
             End::Win(win) if events[win].term == 0 => "win",
             End::Win(win) => {
@@ -152,7 +161,8 @@ impl Gap {
             End::Named(_) => "named",
         };
 
-        let (amount, unit) = amount_and_unit(length_us?);
+        let Some(length_us) = length_us else { return Some(localized("gap.untimed", &[])) };
+        let (amount, unit) = amount_and_unit(length_us);
         let mut text = localized(&format!("gap.{key}"), &args);
         text.args.insert("amount".to_string(), plain(amount));
         text.args.insert("unit".to_string(), word(format!("recording.unit.{unit}")));

@@ -68,7 +68,9 @@ pub(super) fn limit(events: Vec<Event>, outages: &BTreeMap<usize, i64>) -> Vec<E
             event.role = before.event.role;
             event.term = before.event.term;
             event.leader = before.event.leader;
-            event.vote = event.vote.filter(|_| event.term == carried.1);
+            if event.term != carried.1 {
+                event.vote = None;
+            }
         }
         if takes_office {
             decided_until = decided_until.max(until);

@@ -184,7 +184,6 @@ impl<'a> Story<'a> {
             (_, Some(Hint::UnknownLeader(name))) => {
                 self.see_named_leader(nth, event, Named::Other(&self.other_names[name as usize]));
             }
-            _ if event.steps_down() => {}
             _ => self.see_missing_leader(nth, event),
         }
     }
@@ -297,13 +296,20 @@ impl<'a> Story<'a> {
                     self.take_office(nth, leader, term, End::Leader(nth));
                 }
             }
-            _ if self.told == Some(named) => {}
+            _ => self.see_follower_view(nth, named),
+        }
+    }
+
+    fn see_follower_view(&mut self, nth: usize, named: Named<'a>) {
+        if self.told == Some(named) {
+            return;
+        }
+        if self.previous.map(Named::Server) == Some(named) {
             // The follower has not heard of the step-down.
-            Some((leader, _)) if self.previous == Some(leader) => {
-                self.changes.push(LeaderChange { nth, predecessor: None, symptom: None });
-                self.told = Some(named);
-            }
-            _ => self.tell_leader(nth, named, None),
+            self.changes.push(LeaderChange { nth, predecessor: None, symptom: None });
+            self.told = Some(named);
+        } else {
+            self.tell_leader(nth, named, None);
         }
     }
 
@@ -327,6 +333,11 @@ impl<'a> Story<'a> {
             let is_same_moment = event.at - first.at <= SAME_MOMENT_US && first.kind != Kind::Starts;
             if gap.cause == Cause::NoLongerLeads && is_same_moment {
                 gap.cause = cause;
+            }
+            // The gap begins when the role changes, and not with the announcement of that.
+            let is_announced = first.symptom.is_some_and(|symptom| symptom.kind == SymptomKind::NoMajority);
+            if is_announced && is_same_moment && event.symptom.is_none() {
+                gap.begin_later(nth);
             }
         } else if led.is_some() || event.steps_down() {
             self.end_tenure(nth, event, cause);
@@ -378,7 +389,7 @@ impl<'a> Story<'a> {
         let Some(cause) = self.loss(event) else { return };
         let is_late =
             self.in_office.is_some_and(|(_, since)| event.at - self.events[since].at < ANNOUNCEMENT_US);
-        if is_late || nth < self.outage_end {
+        if is_late || nth < self.outage_end || event.steps_down() {
             return;
         }
         if let Cause::LosesLeader(leader) | Cause::DropsLeader(leader) = cause {

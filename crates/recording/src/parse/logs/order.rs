@@ -71,7 +71,9 @@ fn backdate_banners(file: &mut [Line]) {
     let mut next_times = BTreeMap::new();
     for line in file.iter_mut().rev() {
         let next = next_times.insert(line.source, line.at).filter(|next| line.at - next <= JUMP_US);
-        if let Some(next) = next.filter(|_| line.parsed.is_shutdown_banner) {
+        if line.parsed.is_shutdown_banner
+            && let Some(next) = next
+        {
             line.at = line.at.min(next);
         }
     }

@@ -251,7 +251,7 @@ impl<'a> Reconstructor<'a, '_> {
             member(voter)?.into_iter().for_each(|voter| voters.add(voter));
         }
         let keeps = |value: Option<Member>| value.filter(|_| !is_new);
-        let followed = keeps(before.leader).filter(|_| parsed.hint != Some(Hint::StepsDown));
+        let followed = if parsed.hint == Some(Hint::StepsDown) { None } else { keeps(before.leader) };
         Ok(ElectionState {
             role,
             term,
