@@ -1,6 +1,6 @@
 //! Follows the leadership of a cluster through a vendor log, in one pass. The result is its story: the
 //! [leader changes](super::leader_changes), the [gaps](super::gap) between them, and the
-//! [starts](super::starts).
+//! [starts].
 //!
 //! Any line may be missing, so each sentence restates lines or follows from their terms. The story therefore
 //! goes by what a line itself says, [`Event::standing`], and never by the role that is carried forward. Its time
