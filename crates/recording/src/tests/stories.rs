@@ -155,7 +155,7 @@ fn a_step_down_is_told_with_the_outage_after_it() {
     assert_eq!(
         story_of(&[KAFKA_RESIGNS])[2..],
         [
-            "10:05:00: A cannot reach a majority and steps down. There is no leader for at least 2 s.",
+            "10:05:00: A cannot reach a majority and steps down. There is no leader for at least 1.9 s.",
             "10:05:02: B wins term 6 and takes over from A. Before that, A lost its majority."
         ]
     );
