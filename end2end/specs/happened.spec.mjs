@@ -32,6 +32,6 @@ test('the page of a bug plays a run with that bug', async ({ page }) => {
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(node => node.target).join()}`)).toEqual([]);
   await page.getByRole('link', { name: 'Elections never end' }).click();
   await page.getByRole('link', { name: 'Watch it happen' }).click();
-  const back = page.getByRole('button', { name: 'Back to the rules' });
+  const back = page.getByRole('button', { name: 'To the rules' });
   await expect(back, 'found and played at once').toBeVisible();
 });

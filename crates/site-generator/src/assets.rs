@@ -14,7 +14,7 @@ use model::words::{Words, panic_on_missing};
 use player::host::url_params::HOME_PARAMETERS;
 use scene::slide::{OwnPage, Slide};
 
-use crate::minify::minify_all;
+use crate::minify::{minify, minify_all};
 use crate::pages::{article, prepared_slides};
 use crate::routes::PageKind::{self, Article, Exercises, Homework, Lecturers, YourRaft};
 use crate::{Files, ROOT, home_film, read_text, styles, words};
@@ -109,11 +109,15 @@ pub(crate) fn source(name: &str) -> PathBuf {
 }
 
 /// The text files in the site's root that the single file can hand out too.
-pub(crate) fn handed_out() -> Result<[(&'static str, String); 2]> {
+pub(crate) fn handed_out(is_release: bool) -> Result<[(&'static str, String); 2]> {
     static NOTICES: LazyLock<Result<String>> =
         LazyLock::new(|| notices::generate(&["page", "worker"], "wasm32-unknown-unknown"));
     let notices = NOTICES.as_ref().map_err(|why| anyhow!("{why:#}"))?;
-    Ok([("embed.js", joined(&["embed.js", "slide-element.js"])?), (notices::FILE, notices.clone())])
+    let mut script = joined(&["embed.js", "slide-element.js"])?;
+    if is_release {
+        script = String::from_utf8(minify(script.as_bytes(), "js")?)?;
+    }
+    Ok([("embed.js", script), (notices::FILE, notices.clone())])
 }
 
 /// Everything in the folder `app-<hash>/`.

@@ -60,7 +60,7 @@ pub fn write_site(folder: &Path, wasm_files: Files, settings: &Settings) -> Resu
     for name in assets::IN_ROOT {
         write(folder, name, read(&assets::source(name))?)?;
     }
-    let texts = assets::handed_out()?;
+    let texts = assets::handed_out(assets::is_release(&wasm_files))?;
     texts.iter().try_for_each(|(name, text)| write(folder, name, text))?;
     let app = assets::app_files(wasm_files, &languages)?;
     let html = [folder, Path::new(ROOT)].iter().find_map(|folder| read_text(&folder.join("index.html")).ok());

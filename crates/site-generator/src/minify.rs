@@ -19,7 +19,8 @@ pub(crate) fn minify_all(files: &mut Files) -> Result<()> {
     })
 }
 
-fn minify(source: &[u8], kind: &str) -> Result<Vec<u8>> {
+/// `kind` is `js` or `css`.
+pub(crate) fn minify(source: &[u8], kind: &str) -> Result<Vec<u8>> {
     let mut esbuild = Command::new("node")
         .arg(Path::new(ROOT).join("end2end/minify.mjs"))
         .arg(kind)
