@@ -33,7 +33,7 @@ fn the_table_is_aligned_and_does_not_list_its_own_csv() {
     let class = folder("class", &[("anna.txt", may_buy), ("ben.pdf", "%PDF"), ("김/a/b.txt", HALF)]);
     let expected = "\
 anna   1  - ✓
-ben    0  - -  ben.pdf: This format cannot be read. Save the code as plain text (.txt).
+ben    0  - -  ben.pdf: This format cannot be read. Save the code as plain text (.txt) in UTF-8.
 김     0  ✕ -  is_majority: A confirmed purchase is lost. Safety violated: Durability.
 
 The functions are is_majority, may_buy.

@@ -3,7 +3,7 @@
 
 use std::panic::catch_unwind;
 
-use grading::{Class, File};
+use grading::{Class, File, Reason};
 use search::Rng;
 
 use crate::formats::correct_files;
@@ -95,8 +95,12 @@ fn damaged_submissions_never_stop_the_class() {
             let files = || submissions.iter().map(|(name, bytes)| file(name, bytes));
             let _ = Class::read(files().take(1).collect());
             let class: Vec<File> = files().chain([file("other.txt", MAJORITY)]).collect();
-            rows(&Class::read(class).unwrap())
+            Class::read(class).map(|class| rows(&class))
         });
-        assert!(rows.is_ok_and(|rows| rows.contains(&"other 1".to_string())), "seed {seed}");
+        match rows.unwrap_or_else(|_| panic!("seed {seed}")) {
+            Ok(rows) => assert!(rows.contains(&"other 1".to_string()), "seed {seed}"),
+            // Two random names can be equal. Nobody can tell whose those files are.
+            Err(problem) => assert_eq!(problem.reason, Reason::SameName, "seed {seed}"),
+        }
     }
 }
