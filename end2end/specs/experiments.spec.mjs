@@ -39,6 +39,25 @@ test('on a phone, "Next" takes a press over the whole height of its bar', async 
   await expect(page.locator('.experiment .position')).toHaveText(/^2/);
 });
 
+test('the page asks before it loses a run that the storage refuses', async ({ page }) => {
+  await page.addInitScript(() => {
+    Storage.prototype.setItem = key => {
+      window.isRunRefused ||= key === 'playground.sandbox';
+      throw new DOMException('', 'QuotaExceededError');
+    };
+  });
+  await Playground.open(page, 'en/sandbox/', { ...FREE_PLAY, try: 7 });
+  await button(page, 'Next').click();
+  await button(page, 'Crash leader').click();
+  await page.waitForFunction(() => window.isRunRefused);
+  const asked = page.waitForEvent('dialog');
+  await page.evaluate(() => { setTimeout(() => location.reload()); });
+  const dialog = await asked;
+  expect(dialog.type()).toBe('beforeunload');
+  await dialog.dismiss();
+  await expect(button(page, 'Bring C back')).toBeVisible();
+});
+
 test('a reload offers the previous run with its step, and after a new deployment without it', async ({ page }) => {
   await Playground.open(page, 'en/sandbox/', { ...FREE_PLAY, try: 7 });
   await button(page, 'Next').click();

@@ -5,10 +5,11 @@
 
 use js_sys::{JSON, Reflect};
 use leptos::prelude::*;
-use wasm_bindgen::JsValue;
-use web_sys::Storage;
+use wasm_bindgen::closure::Closure;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Event, Storage};
 
-use super::page_config::{attribute, pack_base64, unpack_base64};
+use super::page_config::{attribute, is_framed, pack_base64, unpack_base64};
 use super::session_storage;
 use player::Session;
 use player::host::url_params::Settings;
@@ -46,9 +47,15 @@ pub fn read_sandbox() -> Option<Session> {
     session.or_else(|| Some(Session { run: stored(SANDBOX_SHARE_KEY)?, ..Session::default() }))
 }
 
+/// If the storage is full or blocked, the browser asks before the page is left. A deck unloads its frames, and
+/// must not be stopped by a question.
 pub fn write_sandbox(session: &Session) {
     if let Some(storage) = store(SANDBOX_KEY, session) {
         let _ = storage.remove_item(SANDBOX_SHARE_KEY);
+        window().set_onbeforeunload(None);
+    } else if !is_framed() {
+        let ask = Closure::<dyn Fn(Event)>::new(|event: Event| event.prevent_default());
+        window().set_onbeforeunload(Some(ask.into_js_value().unchecked_ref()));
     }
 }
 

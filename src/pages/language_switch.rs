@@ -64,7 +64,7 @@ fn switch(store: Store, link: &HtmlAnchorElement) {
     });
 }
 
-/// The URL has only the run so far. The session adds the later actions, the view, the speed and the press.
+/// The URL has the run. The session adds the view, the speed and the press.
 fn go_with_session(store: Store, url: Url) {
     store.ask(ToWorker::Save, move |reply| {
         if let FromWorker::Saved { run, file } = reply {
