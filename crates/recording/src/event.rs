@@ -75,7 +75,7 @@ pub(crate) struct Event {
     pub message: Option<Message>,
     pub symptom: Option<Symptom>,
     pub hint: Option<Hint>,
-    /// What a vendor log's line itself says about the role. `role` may be carried over from earlier lines.
+    /// The role as this line of a vendor log states it, whereas `role` may be carried over from earlier lines.
     pub standing: Option<Standing>,
     /// A vendor log's line itself gives the term. Otherwise `term` is only a lower bound.
     pub states_term: bool,

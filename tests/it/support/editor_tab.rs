@@ -46,7 +46,7 @@ pub fn file_with(bodies: &[(Decision, &str)]) -> String {
 pub struct Tab {
     pub editor: Editor,
     disk: Disk,
-    /// What the tab's URL says now.
+    /// The settings in the tab's current URL.
     pub setup: Setup,
     /// The timers and replies that have not arrived yet.
     pub late: Vec<Input>,

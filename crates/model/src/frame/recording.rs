@@ -60,7 +60,7 @@ pub struct LeaderChange {
     pub at: Time,
     /// A sentence that describes the change.
     pub message: LocalizedText,
-    /// What came before a new leader, or how much later the files show the next one.
+    /// A second sentence: the event that preceded a new leader, or the time until the files show the next leader.
     pub detail: Option<LocalizedText>,
     /// The files show no leader for a long time afterwards.
     pub is_long: bool,

@@ -38,7 +38,7 @@ pub use testing::{Findings, HuntNews, Ticket};
 use undo::History;
 pub use workspace::{OpenedId, Workspace};
 
-/// What the editor knows about its page.
+/// The settings that the page gives the editor.
 #[derive(Clone, Debug, Default)]
 pub struct Setup {
     /// The tasks that a lecturer has chosen as homework. Without any, the page has all.

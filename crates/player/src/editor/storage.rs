@@ -68,7 +68,7 @@ pub(super) struct Cache {
 
 #[derive(Default)]
 struct Entry {
-    /// What the storage had when this tab last read or wrote it.
+    /// The stored value, as of this tab's last read or write.
     stored: Option<String>,
     /// A newer value, which the storage has not accepted yet.
     unsaved: Option<String>,

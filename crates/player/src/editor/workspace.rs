@@ -1,4 +1,4 @@
-//! Whose code the editor shows. Code from a link or a file is stored apart from the user's own, with its own edits and
+//! Keeps the user's own code apart from code that was opened from a link or a file. Opened code has its own edits and
 //! progress, so it replaces nothing until the user adopts it.
 
 use std::collections::BTreeMap;

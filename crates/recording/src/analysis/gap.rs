@@ -24,7 +24,7 @@ pub(crate) struct Gap {
     pub end: End,
 }
 
-/// What the first line of a gap says about its server.
+/// The reason why a server has no leader, according to the first line of a gap.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Cause {
     /// It steps down, after logging this symptom.

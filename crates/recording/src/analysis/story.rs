@@ -60,7 +60,7 @@ pub(crate) fn highlight<'s>(story: &'s [Turn], events: &[Event]) -> Option<&'s T
     })
 }
 
-/// What a server's lines have shown so far.
+/// A server's state, according to the lines read so far.
 #[derive(Clone, Default)]
 struct Writer {
     /// The term in which it last led, unless a later line shows another role. It is 0 if it is unknown.
@@ -419,7 +419,7 @@ impl<'a> Story<'a> {
         self.add_gap(Gap { nth, cause, end: End::Open(nth) });
     }
 
-    /// What a line says about its server's lack of a leader.
+    /// Returns the reason why the event's server has no leader, if the event gives one.
     fn loss(&mut self, event: &Event) -> Option<Cause> {
         if let Some(symptom) = event.symptom.filter(|symptom| symptom.kind.is_loss()) {
             return Some(symptom.other.map_or(Cause::NoLeader, Cause::LosesLeader));

@@ -65,7 +65,7 @@ fn at(line: &Line) -> impl Fn(Mistake) -> Mistake {
     |mistake| Mistake { line: Some(line.number), ..mistake }
 }
 
-/// What becomes of rows that are valid logs, but may be a header or a last term and index.
+/// The treatment of rows that are valid logs, but may be a header or a last term and index.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Ambiguity {
     Refused,

@@ -321,7 +321,7 @@ impl<'a> Reconstructor<'a, '_> {
     }
 }
 
-/// What a line itself says about the role of its writer.
+/// Returns the writer's role, if this line states it.
 fn standing(writer: &Name, parsed: &ParsedLine) -> Option<Standing> {
     if parsed.role == Some(Role::Leader) || parsed.leader.as_ref() == Some(writer) {
         let is_later = parsed.implied_role == Some(ImpliedRole::Confirmed(Role::Leader));
