@@ -84,6 +84,20 @@ pub(crate) struct Event {
 }
 
 impl Event {
+    /// Returns a state change that is inferred from this event. It has no line, so it states nothing itself.
+    pub(crate) fn inferred_state_change(&self) -> Event {
+        Event {
+            kind: Kind::StateChange,
+            message: None,
+            symptom: None,
+            hint: None,
+            standing: None,
+            states_term: false,
+            is_inferred: true,
+            ..self.clone()
+        }
+    }
+
     /// Returns all servers that this event mentions, including its own.
     pub(crate) fn mentioned_servers(&self) -> Members {
         let ends = self.message.iter().flat_map(|message| [message.from, message.to]);

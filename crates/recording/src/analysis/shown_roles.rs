@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 use model::frame::Role;
 
-use crate::event::{Event, Kind, Member, SAME_MOMENT_US, Standing, SymptomKind};
+use crate::event::{Event, Member, SAME_MOMENT_US, Standing, SymptomKind};
 
 /// With the products' default settings, a follower names a leader for at most this long after its last message.
 const TIMEOUT_US: i64 = 15_000_000;
@@ -95,19 +95,7 @@ fn is_successor(new: &Event, old: &Event) -> bool {
 }
 
 fn unknown_role(latest: &Event, at: i64) -> Event {
-    Event {
-        at,
-        kind: Kind::StateChange,
-        role: Role::Unknown,
-        leader: None,
-        message: None,
-        symptom: None,
-        hint: None,
-        standing: None,
-        states_term: false,
-        is_inferred: true,
-        ..latest.clone()
-    }
+    Event { at, role: Role::Unknown, leader: None, ..latest.inferred_state_change() }
 }
 
 /// Most signs of a leader give no term. They belong to its latest known one only if later lines rule out that it

@@ -78,7 +78,6 @@ impl InferredState {
         let is_later = before.is_some_and(|before| before.term > term);
         Event {
             server,
-            kind: Kind::StateChange,
             role: before
                 .filter(|before| is_later || before.term == term && before.role == role)
                 .map_or(role, |before| before.role),
@@ -87,13 +86,7 @@ impl InferredState {
             leader: None,
             commit: None,
             last: None,
-            message: None,
-            symptom: None,
-            hint: None,
-            standing: None,
-            states_term: false,
-            is_inferred: true,
-            ..evidence.clone()
+            ..evidence.inferred_state_change()
         }
     }
 
