@@ -209,7 +209,7 @@ fn episodes_of(start: &Start, sim: &Sim) -> Option<Episodes> {
         && let Some(game) = Lesson::of(lesson).game_of(start.part)
     {
         let opens = resolve(sim.clone(), (game.opening)()).opens;
-        return Some(Episodes::of_game(lesson, start.part, opens));
+        return Some(Episodes::of_game(game.narration, opens));
     }
     Some(Episodes::default())
 }

@@ -3,13 +3,19 @@
 //! appends them in batches needs two rounds in total.
 
 use model::command::Command;
+use model::frame::EpisodeLine;
+use model::frame::EventKind::{Burst, Crash, Leads, Learns};
 use model::rules::{Queue, Rule, Rules};
 use model::time::Span;
+use narration::episode::Narration;
 use raft::Role;
+use raft::shop::Outcome;
 use simulation::sim::{Answer, Options, Request};
 
 use super::busy_shop::{BUYERS, shop_with};
+use super::claims::{Claims, Names};
 use super::game::{bad_ending, good_ending};
+use super::helpers::A;
 use super::{Chapter, Cue, Game, LessonStep, Move, Setup, Situation};
 
 pub(super) const GAME: Game = Game {
@@ -52,6 +58,8 @@ pub(super) const GAME: Game = Game {
         ),
     ],
     ending,
+    claims: Claims { check, ..Claims::NONE },
+    narration: Narration::of(&[Learns, Burst, Crash, Leads]),
     speed_percent: None,
 };
 
@@ -109,4 +117,19 @@ fn ending(now: &Situation) -> Option<&'static str> {
         })
     });
     (is_lost && now.settled_leader().is_some()).then_some("queue-lost")
+}
+
+fn check(ending: &str, now: &Situation, _: &[EpisodeLine]) -> Option<Names> {
+    let is_served = |requests: &[Request]| matches!(requests, [only] if is_done(only));
+    let mut clients = now.sim.clients().iter();
+    let is_true = match ending {
+        "queue-lost" => clients.all(|client| client.requests.len() == 1),
+        // Otherwise the figures measure an election, or other orders.
+        _ => now.leads(A) && !now.has_crashed(A) && clients.all(|client| is_served(&client.requests)),
+    };
+    is_true.then(Names::new)
+}
+
+fn is_done(request: &Request) -> bool {
+    request.answer == Some(Answer::Outcome(Outcome::Done))
 }

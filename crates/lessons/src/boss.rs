@@ -3,16 +3,21 @@
 //! term.
 
 use model::command::Command;
-use model::ids::{Index, ServerId};
+use model::frame::EventKind::{Crash, Leads, Learns, RefusesVote, Restart, Truncates, Votes};
+use model::frame::{EpisodeLine, Fact};
+use model::ids::{Index, RequestNumber, ServerId};
 use model::lesson::LessonId;
 use model::promise::PromiseId;
 use model::rules::{Commit, Rule, Rules};
 use model::shop::Item;
 use model::time::Span;
+use narration::episode::Narration;
 use raft::shop::Trade;
 use raft::{Entry, Payload};
 use simulation::sim::{Options, Sim};
 
+use super::claims::{Claims, Names};
+use super::cluster_state::order_at_leader;
 use super::game::{breaks, good_ending};
 use super::helpers::{A, B, C, CHEOLSU, D, E, buy, client_got_reply, heartbeat_fired};
 use super::{Chapter, Cue, Game, Lesson, LessonStep, Move, Question, Setup, Situation};
@@ -96,6 +101,8 @@ pub(crate) const LESSON: Lesson = Lesson {
         ],
         chapters: &[Chapter::failure(&["overwritten"], CUES), Chapter::fix(&["nobody-lied"], CUES)],
         ending,
+        claims: Claims { check, ..Claims::NONE },
+        narration: Narration::of(&[Leads, Truncates, Votes, Learns, RefusesVote, Restart, Crash]),
         speed_percent: None,
     },
     second_game: None,
@@ -230,4 +237,20 @@ fn ending(now: &Situation) -> Option<&'static str> {
         // Cheolsu never got a confirmation, so he retries.
         _ => (now.bought(CHEOLSU)? == 1).then_some("nobody-lied"),
     }
+}
+
+/// Before his sword, Cheolsu tries to sell one item.
+const SWORD_ORDER: RequestNumber = RequestNumber(2);
+
+fn check(ending: &str, now: &Situation, lines: &[EpisodeLine]) -> Option<Names> {
+    let order = order_at_leader(now, SWORD_ORDER);
+    let is_of_first_term = order.is_some_and(|entry| entry.id.term.0 == 1);
+    let has_deleted =
+        |line: &EpisodeLine| matches!(&line.fact, Fact::Deletes { trades, .. } if !trades.is_empty());
+    let is_true = match ending {
+        "still" => is_of_first_term && !lines.iter().any(has_deleted),
+        "overwritten" => order.is_none(),
+        _ => order.is_some() && !is_of_first_term,
+    };
+    is_true.then(Names::new)
 }

@@ -8,12 +8,15 @@ use model::ids::{ClientId, ServerId};
 use model::promise::PromiseId;
 use model::rules::Rule;
 use model::time::Span;
+use narration::episode::Narration;
 use narration::ledger::{Ledger, newest_shop};
 use raft::decisions::is_majority;
 use raft::shop::{Account, Outcome};
 use simulation::promise::Promises;
 use simulation::sim::{Answer, Request, Sim, stuck};
 
+use super::claims::Claims;
+use super::helpers::{A, B};
 use super::{Chapter, LessonStep, Setup};
 
 pub struct Game {
@@ -30,6 +33,8 @@ pub struct Game {
     pub chapters: &'static [Chapter],
     /// Returns the name of the ending that has been reached, if any.
     pub ending: fn(&Situation) -> Option<&'static str>,
+    pub claims: Claims,
+    pub narration: Narration,
     /// The playback speed, in percent of real time. Only for machines under load, which have no steps.
     pub speed_percent: Option<fn(&Situation) -> u16>,
 }
@@ -186,6 +191,19 @@ pub struct Situation<'a> {
 impl Situation<'_> {
     pub(crate) fn did(&self, predicate: fn(&Command) -> bool) -> bool {
         self.done.iter().any(|timed| predicate(&timed.command))
+    }
+
+    pub(crate) fn has_crashed(&self, server: ServerId) -> bool {
+        self.done.iter().any(|timed| timed.command == Command::Crash { server })
+    }
+
+    pub(crate) fn has_rack_failed(&self) -> bool {
+        self.has_crashed(A) && self.has_crashed(B)
+    }
+
+    /// The commands before the network was first healed.
+    pub(crate) fn before_healing(&self) -> impl Iterator<Item = &Command> {
+        self.done.iter().map(|timed| &timed.command).take_while(|command| **command != Command::HealAll)
     }
 
     pub(crate) fn is_broken(&self, promise: PromiseId) -> bool {

@@ -3,7 +3,8 @@
 //! deposes the old leader.
 
 use model::command::Command;
-use model::frame::ChallengeTask;
+use model::frame::EventKind::{Appends, HealAll, Learns, RejectsOldTerm, StepsDown, Truncates};
+use model::frame::{ChallengeTask, EpisodeLine, Fact, Reach};
 use model::ids::{ClientId, Endpoint, Index, RequestNumber, ServerId};
 use model::lesson::LessonId;
 use model::promise::PromiseId;
@@ -11,11 +12,14 @@ use model::rules::{CheckQuorum, Rule, Rules, TermRule};
 use model::shop::Item;
 use model::sorted::SortedSet;
 use model::time::{Span, StoryClock};
+use narration::episode::Narration;
 use raft::shop::Outcome;
 use raft::{Note, TimerKind};
 use simulation::sim::{Answer, Cause, Detail, Flight, Options, Sim, TraceEvent};
 use std::cmp::Ordering;
 
+use super::claims::{Claims, Names};
+use super::cluster_state::{can_commit, do_accounts_differ, follows};
 use super::game::{breaks, good_ending};
 use super::goal::task;
 use super::helpers::{A, B, C, CHEOLSU, D, E, buy_at, client_got_reply};
@@ -64,6 +68,11 @@ pub(crate) const LESSON: Lesson = Lesson {
             Chapter::fix(&["stepped-down"], &[Cue::resume("answer", is_refused_by_all)]),
         ],
         ending,
+        claims: Claims { check, variant, ..Claims::NONE },
+        narration: Narration {
+            retell,
+            ..Narration::of(&[RejectsOldTerm, StepsDown, Learns, HealAll, Appends, Truncates])
+        },
         speed_percent: None,
     },
     second_game: None,
@@ -186,6 +195,52 @@ fn ending(now: &Situation) -> Option<&'static str> {
         TermRule::Ignored => has_asked(now, B).then_some("lucky"),
         TermRule::Checked => (now.sim.leaders().count() == 1).then_some("stepped-down"),
     }
+}
+
+fn check(ending: &str, now: &Situation, lines: &[EpisodeLine]) -> Option<Names> {
+    let is_true = match ending {
+        "two-truths" => now.did(|command| *command == Command::HealAll) && do_accounts_differ(now),
+        "lucky" => has_ordered_before_healing(now),
+        _ => can_commit(now, B) && follows(now, A, B),
+    };
+    if !is_true || now.has_crashed(A) || now.has_crashed(B) {
+        return None;
+    }
+    if ending == "two-truths" { misled(lines) } else { Some(Names::new()) }
+}
+
+fn variant(ending: &str, _: &Situation, lines: &[EpisodeLine]) -> Option<&'static str> {
+    (ending == "stepped-down" && is_deposed_by_refusal(lines)).then_some("refused")
+}
+
+/// Whether A has sent an order, was refused, and has only then stepped down.
+fn is_deposed_by_refusal(lines: &[EpisodeLine]) -> bool {
+    let mut facts = lines.iter().map(|line| &line.fact);
+    facts.any(|fact| matches!(fact, Fact::SendsInTerm { leader: A, .. }))
+        && facts.any(|fact| matches!(fact, Fact::RefusesOldTerm { sender: A, .. }))
+        && facts.any(|fact| matches!(fact, Fact::Deposed { server: A, .. }))
+}
+
+/// The followers that have deleted a sale for the old leader.
+fn misled(lines: &[EpisodeLine]) -> Option<Names> {
+    lines.iter().find_map(|line| match &line.fact {
+        Fact::Deletes { servers, term: 2.., .. } => Some(vec![("misled", servers.clone())]),
+        _ => None,
+    })
+}
+
+fn has_ordered_before_healing(now: &Situation) -> bool {
+    now.before_healing().any(|command| matches!(command, Command::Buy { count: Some(2), .. }))
+}
+
+/// The picture shows the term that a message carries, and not how far its copies reach.
+fn retell(sim: &Sim, fact: Fact) -> Option<Fact> {
+    if let Fact::Copies { leader, reach: Reach::All | Reach::Enough } = fact
+        && let Some(node) = sim.node(leader)
+    {
+        return Some(Fact::SendsInTerm { leader, term: node.term().0 });
+    }
+    Some(fact)
 }
 
 type RequestId = (ClientId, RequestNumber);

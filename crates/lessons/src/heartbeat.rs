@@ -3,18 +3,21 @@
 //! once, elects two leaders.
 
 use model::command::Command;
-use model::frame::ChallengeTask;
+use model::frame::EventKind::{self, Campaigns, Crash, Leads, RefusesVote};
+use model::frame::{ChallengeTask, EpisodeLine};
 use model::ids::Term;
 use model::lesson::LessonId;
 use model::promise::PromiseId;
 use model::rules::{Rule, Votes};
 use model::sorted::SortedSet;
 use model::time::{Span, Time};
+use narration::episode::Narration;
 use narration::steps::state::is_split;
 use raft::{Note, Role, TimerKind};
 use simulation::election_tracker::ElectionTracker;
 use simulation::sim::{Cause, Detail, Options, Sim, TraceEvent};
 
+use super::claims::{Claims, Names};
 use super::game::{breaks, good_ending, random_ending};
 use super::goal::task;
 use super::helpers::{A, B, C, D, E};
@@ -87,6 +90,8 @@ pub(crate) const LESSON: Lesson = Lesson {
             },
         ],
         ending,
+        claims: Claims { check, ..Claims::NONE },
+        narration: Narration::of(&[Leads, EventKind::Votes, RefusesVote, Campaigns, Crash]),
         speed_percent: None,
     },
     second_game: None,
@@ -197,6 +202,19 @@ fn ending(now: &Situation) -> Option<&'static str> {
         (Some(_), None) => Some(if campaigned_together(now) { "second-round" } else { "elected" }),
         (None, _) => (has_bet(now) && is_split(now.sim)).then_some("split"),
     }
+}
+
+fn check(ending: &str, now: &Situation, _: &[EpisodeLine]) -> Option<Names> {
+    // A has led term 1, and the split vote was that of term 2.
+    let is_second_round = now.sim.leaders().any(|(_, leader)| leader.term().0 > 2);
+    let is_true = ending != "second-round" || (is_second_round && !has_helped_one_candidate(now));
+    is_true.then(Names::new)
+}
+
+/// Whether the newest forced timeout came alone, and so gave its server a head start.
+fn has_helped_one_candidate(now: &Situation) -> bool {
+    let mut forced = now.done.iter().rev().filter(|timed| matches!(timed.command, Command::TimeOut { .. }));
+    forced.next().map(|timed| timed.at) != forced.next().map(|timed| timed.at)
 }
 
 /// The challenge: cause a split vote, then let a later term elect a leader without changing a

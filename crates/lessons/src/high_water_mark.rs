@@ -2,20 +2,24 @@
 //! follower that has all five. In the extra, the user chooses how many to declare committed, and two servers fail.
 
 use model::command::Command;
-use model::frame::ChallengeTask;
+use model::frame::EventKind::{Commits, Crash, Leads, LearnsCommitIndex, Partition, Sees};
+use model::frame::{ChallengeTask, EpisodeLine, Fact};
 use model::ids::{ClientId, EntryId, Index, RequestNumber, ServerId};
 use model::lesson::LessonId;
 use model::promise::PromiseId;
 use model::rules::{CommitIndexRule, Quorum, Rule, Rules};
-use model::shop::Item;
+use model::shop::{Item, ReadTarget};
 use model::sorted::{SortedMap, SortedSet};
 use model::time::Span;
+use narration::episode::{Narration, goods_of};
+use narration::ledger::purchase_of;
 use raft::Node;
 use raft::Note;
 use raft::shop::Outcome;
 use simulation::sim::{Answer, Detail, Options, Sim, TraceEvent};
 
-use super::cluster_state::can_talk;
+use super::claims::{Claims, Names};
+use super::cluster_state::{can_talk, holders};
 use super::game::{bad_ending, breaks, good_ending};
 use super::goal::task;
 use super::helpers::{A, B, C, CHEOLSU, D, E, YEONGHUI, buy, client_got_reply, heartbeat_fired, rack_fails};
@@ -89,6 +93,11 @@ pub(crate) const LESSON: Lesson = Lesson {
             },
         ],
         ending,
+        claims: Claims { check, variant, ..Claims::NONE },
+        narration: Narration {
+            retell,
+            ..Narration::of(&[Leads, Commits, LearnsCommitIndex, Partition, Crash, Sees])
+        },
         speed_percent: None,
     },
     second_game: None,
@@ -119,6 +128,9 @@ pub(crate) const LESSON: Lesson = Lesson {
         ("Howard, Malkhi, Spiegelman: Flexible Paxos", "https://arxiv.org/abs/1608.06696"),
     ],
 };
+
+/// Before his sword, Cheolsu buys two shields.
+const SWORD_ORDER: RequestNumber = RequestNumber(3);
 
 const MAJORITY: Command = Command::Rule(Rule::Quorum(Quorum::Majority));
 const READ_AT_B: Command = Command::View { client: CHEOLSU, server: Some(B) };
@@ -196,7 +208,7 @@ fn only_a_knows(now: &Situation) -> bool {
 }
 
 /// Whether each follower hears A, and has applied what it has of the four purchases that A has announced.
-pub(super) fn has_told_everybody(now: &Situation) -> bool {
+fn has_told_everybody(now: &Situation) -> bool {
     let Some(fourth) = sale(now.sim, A, 4).filter(|_| now.leads(A)) else { return false };
     [B, C, D, E].into_iter().all(|server| {
         let has_applied = |node: &Node| node.last_applied() >= fourth.min(node.log().last().index);
@@ -205,7 +217,7 @@ pub(super) fn has_told_everybody(now: &Situation) -> bool {
 }
 
 /// Whether Cheolsu's sword has yet to reach a majority.
-pub(super) fn sword_waits(sim: &Sim) -> bool {
+fn sword_waits(sim: &Sim) -> bool {
     [A, B, C, D, E].into_iter().filter(|server| sale(sim, *server, 5).is_some()).count() < 3
 }
 
@@ -279,6 +291,70 @@ fn ending_of_read(now: &Situation) -> Option<&'static str> {
 /// Whether all running servers know that the nth purchase is committed.
 fn all_know(sim: &Sim, nth: usize) -> bool {
     sim.nodes().all(|(id, node)| sale(sim, id, nth).is_some_and(|sale| node.commit_index() >= sale))
+}
+
+fn check(ending: &str, now: &Situation, lines: &[EpisodeLine]) -> Option<Names> {
+    let is_true = match ending {
+        "told" => has_told_everybody(now),
+        "shown" => now.has_crashed(A) && has_b_shown_sword(lines) && is_sword_only_on_rack(now),
+        "too-far" | "impatient" => now.has_rack_failed() && is_sword_only_on_rack(now),
+        _ => now.has_rack_failed(),
+    };
+    is_true.then(Names::new)
+}
+
+fn variant(ending: &str, now: &Situation, _: &[EpisodeLine]) -> Option<&'static str> {
+    (ending == "told" && sword_waits(now.sim)).then_some("waiting")
+}
+
+fn is_sword_only_on_rack(now: &Situation) -> bool {
+    holders(now, SWORD_ORDER).iter().all(|server| [A, B].contains(server))
+}
+
+fn has_b_shown_sword(lines: &[EpisodeLine]) -> bool {
+    lines.iter().any(|line| matches!(line.fact, Fact::ShowsSword { server: B, has_sword: true, .. }))
+}
+
+/// The picture shows the mark and Cheolsu's sword. The other purchases are there to fill the logs.
+fn retell(sim: &Sim, fact: Fact) -> Option<Fact> {
+    if is_background(sim, &fact) {
+        return None;
+    }
+    Some(as_in_picture(sim, &fact).unwrap_or(fact))
+}
+
+fn is_background(sim: &Sim, fact: &Fact) -> bool {
+    match *fact {
+        Fact::Commits { named: Some((client, (item, _))), .. } => {
+            (client, item) != (CHEOLSU, Item::LegendarySword)
+        }
+        Fact::Tells { client: CHEOLSU, number, .. } => {
+            matches!(goods_of(sim, CHEOLSU, number), Some((Item::MagicShield, _)))
+        }
+        Fact::AccountChanges { .. } => true,
+        _ => fact.client().is_some_and(|client| client != CHEOLSU),
+    }
+}
+
+fn as_in_picture(sim: &Sim, fact: &Fact) -> Option<Fact> {
+    let Fact::Event(line) = fact else { return None };
+    match line.kind {
+        LearnsCommitIndex => {
+            let leader = sim.node(line.server?)?.leader()?;
+            let node = sim.node(leader)?;
+            let entries = node.log().entries_from(Index(1)).iter();
+            let committed = entries.filter(|entry| entry.id.index <= node.commit_index());
+            Some(Fact::AnnouncesMark { leader, purchases: committed.filter_map(purchase_of).count() as u64 })
+        }
+        Sees => {
+            let client = sim.clients().iter().find(|client| Some(client.id) == line.client)?;
+            client.reading.filter(|read| read.target == ReadTarget::Account)?;
+            let (server, read) = client.last_view.as_ref()?;
+            let has_sword = read.account.items.get(&Item::LegendarySword).is_some_and(|count| *count > 0);
+            Some(Fact::ShowsSword { server: *server, client: client.id, has_sword })
+        }
+        _ => None,
+    }
 }
 
 /// The challenge: a leader confirms a purchase and crashes before any other server knows that it is

@@ -3,16 +3,21 @@
 //! cache prevents that.
 
 use model::command::Command;
-use model::frame::ChallengeTask;
+use model::frame::EventKind::{
+    AnswersFromCache, Applies, Commits, Crash, Drop, Leads, Redirects, Retry, TriesAgain,
+};
 use model::frame::MessageKind;
+use model::frame::{ChallengeTask, EpisodeLine, Fact};
 use model::ids::Endpoint;
 use model::lesson::LessonId;
 use model::promise::PromiseId;
 use model::rules::{Dedupe, Rule, Rules};
 use model::shop::Item;
+use narration::episode::Narration;
 use raft::Note;
 use simulation::sim::{Detail, Options, Sim, TraceEvent};
 
+use super::claims::{Claims, Names};
 use super::crash_challenge::{CrashChallenge, Stage};
 use super::game::{breaks, good_ending};
 use super::goal::task;
@@ -81,6 +86,18 @@ pub(crate) const LESSON: Lesson = Lesson {
         ],
         chapters: &[Chapter::failure(&["twice"], CUES), Chapter::fix(&["receipt"], CUES)],
         ending,
+        claims: Claims { check, ..Claims::NONE },
+        narration: Narration::of(&[
+            AnswersFromCache,
+            Commits,
+            Leads,
+            Crash,
+            Drop,
+            Applies,
+            Retry,
+            TriesAgain,
+            Redirects,
+        ]),
         speed_percent: None,
     },
     second_game: None,
@@ -159,6 +176,19 @@ fn ending(now: &Situation) -> Option<&'static str> {
         Dedupe::LeaderMemory => "remembered",
         _ => "receipt",
     })
+}
+
+fn check(ending: &str, now: &Situation, lines: &[EpisodeLine]) -> Option<Names> {
+    let cache_hit = lines.iter().find_map(|line| match line.fact {
+        Fact::FindsInCache { server, .. } => Some(server),
+        _ => None,
+    });
+    let is_true = match ending {
+        "remembered" => cache_hit == Some(A),
+        "receipt" => cache_hit.is_some(),
+        _ => now.is_broken(PromiseId::AtMostOnce),
+    };
+    (is_true && now.requests(CHEOLSU).len() == 1).then(Names::new)
 }
 
 /// The challenge: crash the leader at each stage of a purchase. No purchase may be applied twice, and at

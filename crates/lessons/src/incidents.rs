@@ -3,6 +3,11 @@
 //! end well.
 
 use model::command::{Command, Timed};
+use model::frame::EventKind::{
+    self, Appends, Buy, Campaigns, ChangesMembers, Commits, Crash, Cut, Damage, GivesUp, Heal, HealAll,
+    KnowsRequest, Leads, Learns, OverwritesInPlace, Partition, RefusesToStart, RefusesVote, RemoveServer,
+    Restart, Sees, SlowDisk, StartsPreVote, StepsDown, Truncates,
+};
 use model::frame::MessageKind;
 use model::ids::{ClientId, Endpoint, ServerId};
 use model::lesson::LessonId;
@@ -10,8 +15,10 @@ use model::promise::PromiseId;
 use model::rules::{Bug, FirstChange, LogRule, PreVote, Quorum, Rule, Rules, Votes};
 use model::shop::Item;
 use model::time::{Span, Time};
+use narration::episode::Narration;
 use simulation::sim::{Options, Sim};
 
+use super::claims::Claims;
 use super::game::{breaks, good_ending};
 use super::helpers::{A, B, C, CHEOLSU, D, E, YEONGHUI, client_got_reply, heartbeat_fired};
 use super::{Chapter, Ending, Game, Lesson, LessonStep, Question, Setup, Situation, led_by_a};
@@ -28,9 +35,9 @@ pub(crate) const ALL: &[Lesson] = &[
     RAFT,
 ];
 
-/// Builds an incident: a lesson with no moves, only a rule to restore.
+/// Builds an incident: a lesson with no moves, only a rule to restore. Its lines tell these `kinds` of fact.
 const fn incident(
-    id: LessonId,
+    (id, kinds): (LessonId, &'static [EventKind]),
     setup: fn() -> Setup,
     opening: fn() -> Vec<LessonStep>,
     fix: Rule,
@@ -47,6 +54,8 @@ const fn incident(
         endings,
         chapters: CHAPTERS,
         ending,
+        claims: Claims::NONE,
+        narration: Narration::of(kinds),
         speed_percent: None,
     };
     Lesson {
@@ -99,7 +108,10 @@ const SWORD: Item = Item::LegendarySword;
 /// leader and keeps campaigning. Then one heartbeat gets through, and the higher term in C's reply
 /// deposes the leader.
 const CLOUDFLARE: Lesson = incident(
-    LessonId::Cloudflare2020,
+    (
+        LessonId::Cloudflare2020,
+        &[StepsDown, RefusesVote, StartsPreVote, Learns, GivesUp, Campaigns, Heal, Cut],
+    ),
     || {
         let (election, timeout) = (Span::from_ms(6_000), Span::from_ms(1_500));
         Setup {
@@ -148,7 +160,7 @@ const CLOUDFLARE: Lesson = incident(
 /// A partition between two coasts, each of which accepts a majority of the reachable servers as a
 /// quorum.
 const GITHUB: Lesson = incident(
-    LessonId::GitHub2018,
+    (LessonId::GitHub2018, &[Learns, Truncates, StepsDown, Leads, HealAll, Partition]),
     || Setup {
         rules: Rules { quorum: Quorum::OfTheLiving, ..Rules::default() },
         ..led_by_a(Options { stock: 1, ..options(2) })
@@ -178,7 +190,7 @@ const GITHUB: Lesson = incident(
 /// The leader's disk hangs without an error. Heartbeats do not need the disk, so the leader is never
 /// replaced.
 const ROBUSTIRC: Lesson = incident(
-    LessonId::RobustIrc2022,
+    (LessonId::RobustIrc2022, &[StepsDown, GivesUp, SlowDisk, Leads, KnowsRequest, Learns, Buy]),
     || Setup {
         rules: Rules { bug: Bug::LeadsWithoutDisk, ..Rules::default() },
         ..led_by_a(Options { client_timeout: Span::from_ms(3_000), tries: 5, ..options(2) })
@@ -218,7 +230,7 @@ const ROBUSTIRC: Lesson = incident(
 
 /// Two candidates run in the same term, and servers vote for both.
 const ZEEBE: Lesson = incident(
-    LessonId::Zeebe5356,
+    (LessonId::Zeebe5356, &[EventKind::Votes, RefusesVote, Leads, Campaigns, Learns, Cut]),
     || Setup {
         options: Options { election: Span::from_ms(6_000), ..options(2) },
         rules: Rules { votes: Votes::Many, ..Rules::default() },
@@ -262,7 +274,7 @@ fn append_to_b(sim: &Sim, nth: usize) -> Option<u64> {
 
 /// A server truncates entries although they do not conflict, and then becomes the leader.
 const KAFKA: Lesson = incident(
-    LessonId::KafkaKip101,
+    (LessonId::KafkaKip101, &[Truncates, Leads, Learns, RefusesVote, Partition, HealAll]),
     || {
         // Timed so that A wins its election as the run begins.
         let begin = Time::from_ms(-230);
@@ -307,7 +319,7 @@ const KAFKA: Lesson = incident(
 
 /// A crash between two writes that should be atomic.
 const ETCD: Lesson = incident(
-    LessonId::Etcd35,
+    (LessonId::Etcd35, &[Sees, OverwritesInPlace, Crash, Commits, Restart, Buy]),
     || Setup {
         rules: Rules { log: LogRule::InPlace, ..Rules::default() },
         ..led_by_a(Options { sync: Span::from_ms(400), latency: Span::from_ms(200), ..options(1) })
@@ -345,7 +357,10 @@ const ETCD: Lesson = incident(
 /// B mistakes its damaged last record for a torn write and discards it. C never had the record, and the
 /// two outvote A.
 const NURAFT: Lesson = incident(
-    LessonId::NuRaft185,
+    (
+        LessonId::NuRaft185,
+        &[RefusesToStart, Damage, Truncates, Leads, Learns, Restart, Crash, Partition, HealAll],
+    ),
     || Setup {
         rules: Rules { bug: Bug::DamageTakenForTorn, ..Rules::default() },
         ..led_by_a(Options { servers: 3, ..options(1) })
@@ -386,7 +401,7 @@ const NURAFT: Lesson = incident(
 
 /// The leader confirms a purchase as soon as it has its own copy.
 const MONGODB: Lesson = incident(
-    LessonId::MongoDbW1,
+    (LessonId::MongoDbW1, &[Truncates, Learns, Commits, Appends, Leads, HealAll, Partition]),
     || Setup { rules: Rules { quorum: Quorum::One, ..Rules::default() }, ..led_by_a(options(1)) },
     || {
         vec![
@@ -414,7 +429,7 @@ const MONGODB: Lesson = incident(
 /// The first of the three cases in Ongaro's announcement. One leader adds a server and the next removes
 /// one. Neither knows the other's configuration, and the two configurations have disjoint majorities.
 const RAFT: Lesson = incident(
-    LessonId::Raft2015,
+    (LessonId::Raft2015, &[RemoveServer, Truncates, Commits, Leads, ChangesMembers]),
     || Setup {
         rules: Rules { first_change: FirstChange::AtOnce, ..Rules::default() },
         ..led_by_a(Options { servers: 4, ..options(1) })

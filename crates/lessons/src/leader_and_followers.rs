@@ -3,7 +3,8 @@
 //! second.
 
 use model::command::Command;
-use model::frame::ChallengeTask;
+use model::frame::EventKind::{Buy, Learns, Redirects, Sees};
+use model::frame::{self, ChallengeTask, EpisodeLine, Fact};
 use model::ids::{ClientId, Endpoint, Index, ReadNumber, ServerId};
 use model::lesson::LessonId;
 use model::promise::PromiseId;
@@ -11,10 +12,13 @@ use model::rules::{Rule, Rules, Writes};
 use model::shop::{Item, Owner};
 use model::sorted::{SortedMap, SortedSet};
 use model::time::Span;
+use narration::episode::Narration;
 use raft::shop::{Account, Outcome};
 use raft::{Note, ReadResult};
 use simulation::sim::{Answer, Detail, Options, Sim, TraceEvent};
 
+use super::claims::{Claims, Names};
+use super::cluster_state::do_accounts_differ;
 use super::game::{breaks, good_ending};
 use super::goal::task;
 use super::helpers::{A, B, CHEOLSU, D, E, buy, client_got_reply};
@@ -64,6 +68,8 @@ pub(crate) const LESSON: Lesson = Lesson {
             Chapter::fix(&["ask-a"], &[Cue::resume("read", has_answer_from_b)]),
         ],
         ending,
+        claims: Claims { check, is_pointless: has_other_orders, ..Claims::NONE },
+        narration: Narration::of(&[Learns, Redirects, Buy, Sees]),
         speed_percent: None,
     },
     second_game: None,
@@ -143,6 +149,39 @@ fn ending(now: &Situation) -> Option<&'static str> {
         Writes::AnyServer => is_refused.then_some("too-slow"),
         Writes::LeaderOnly => is_refused.then_some("ask-a"),
     }
+}
+
+/// The question is about both orders, and every move sends both.
+fn has_other_orders(now: &Situation) -> bool {
+    ![0, 2].contains(&now.requests(CHEOLSU).len())
+}
+
+fn check(ending: &str, now: &Situation, lines: &[EpisodeLine]) -> Option<Names> {
+    if ending == "two-sold" && !do_accounts_differ(now) {
+        return None;
+    }
+    deciders(ending, lines)
+}
+
+/// The servers that have answered Cheolsu's two orders.
+fn deciders(ending: &str, lines: &[EpisodeLine]) -> Option<Names> {
+    let sender = |wanted: frame::Answer, item: Option<Item>| {
+        lines.iter().find_map(|line| {
+            let Fact::Tells { server, answer, named, .. } = line.fact else { return None };
+            let is_of_item = item.is_none_or(|item| named == Some((item, 1)));
+            (answer == wanted && is_of_item).then_some(server)
+        })
+    };
+    if ending == "two-sold" {
+        let seller = sender(frame::Answer::Done, Some(Item::LegendarySword))?;
+        let other = sender(frame::Answer::Done, Some(Item::MagicShield))?;
+        return Some(vec![("seller", vec![seller]), ("other", vec![other])]);
+    }
+
+    let seller = sender(frame::Answer::Done, None)?;
+    let refuser = sender(frame::Answer::NotEnoughMoney, None)?;
+    let is_true = if ending == "ask-a" { seller == refuser } else { seller != refuser };
+    is_true.then(|| vec![("seller", vec![seller]), ("other", vec![refuser])])
 }
 
 /// How up to date an account was when a server showed it.

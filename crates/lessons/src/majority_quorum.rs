@@ -3,7 +3,8 @@
 //! never ends.
 
 use model::command::Command;
-use model::frame::ChallengeTask;
+use model::frame::EventKind::{Commits, Crash, GivesUp, Leads, Learns, RefusesVote};
+use model::frame::{ChallengeTask, EpisodeLine};
 use model::ids::{ClientId, Endpoint, Index, RequestNumber, ServerId};
 use model::lesson::LessonId;
 use model::promise::PromiseId;
@@ -11,10 +12,13 @@ use model::rules::{Quorum, Rules};
 use model::shop::Item;
 use model::sorted::SortedSet;
 use model::time::Span;
+use narration::episode::Narration;
 use raft::Note;
 use simulation::promise::has_request;
 use simulation::sim::{Answer, Detail, Options, Sim, TraceEvent};
 
+use super::claims::{Claims, Names};
+use super::cluster_state::{down, holders, order_at_leader};
 use super::game::{breaks, good_ending};
 use super::goal::task;
 use super::helpers::{A, B, C, CHEOLSU, D, E, buy, client_got_reply, rack_fails};
@@ -83,6 +87,8 @@ pub(crate) const LESSON: Lesson = Lesson {
             },
         ],
         ending,
+        claims: Claims { check, ..Claims::NONE },
+        narration: Narration::of(&[Leads, RefusesVote, Commits, Crash, GivesUp, Learns]),
         speed_percent: None,
     },
     second_game: None,
@@ -164,12 +170,44 @@ fn ending(now: &Situation) -> Option<&'static str> {
     }
     // The game rests at the election, before the winner has copied its log to its voters.
     let leader = now.winner().filter(|leader| *leader != A)?;
-    let has_sword = has_request(now.sim, leader, (CHEOLSU, RequestNumber(1)));
+    let has_sword = has_request(now.sim, leader, (CHEOLSU, ORDER));
     Some(match now.ledger.confirmed(CHEOLSU) {
         _ if bought == 1 && !has_sword => "too-early",
         Some(3..) => "safe",
         _ => "lucky",
     })
+}
+
+const ORDER: RequestNumber = RequestNumber(1);
+
+fn check(ending: &str, now: &Situation, _: &[EpisodeLine]) -> Option<Names> {
+    if now.requests(CHEOLSU).len() != 1 {
+        return None;
+    }
+    match ending {
+        "too-early" => lost_copies(now),
+        "forever" => missing_copy(now),
+        _ => (now.has_rack_failed() && order_at_leader(now, ORDER).is_some()).then(Names::new),
+    }
+}
+
+/// The servers that had the purchase, if all of them are down.
+fn lost_copies(now: &Situation) -> Option<Names> {
+    let mut holders = holders(now, ORDER);
+    // Before any disk has the purchase, it is in the leader's memory.
+    if holders.is_empty() {
+        holders.push(A);
+    }
+    let is_true = holders.iter().all(|server| !now.is_up(*server));
+    is_true.then(|| vec![("holders", holders)])
+}
+
+/// The follower that is down, if only its copy was missing.
+fn missing_copy(now: &Situation) -> Option<Names> {
+    let [missing] = down(now)[..] else { return None };
+    let holders = holders(now, ORDER);
+    let is_true = missing != A && now.sim.nodes().all(|(id, _)| holders.contains(&id));
+    is_true.then(|| vec![("down", vec![missing])])
 }
 
 /// The challenge: a client gives up, and its request is applied later.

@@ -3,13 +3,18 @@
 //! before removing them loses the quorum permanently.
 
 use model::command::Command;
+use model::frame::EventKind::{ChangesMembers, Crash, GivesUp, Leads, SwitchedOff};
+use model::frame::{EpisodeLine, Fact};
 use model::ids::ServerId;
 use model::lesson::LessonId;
 use model::shop::Item;
 use model::time::Span;
+use narration::episode::{Narration, goods_of};
 use raft::decisions::is_majority;
 use simulation::sim::{Answer, Options, Sim};
 
+use super::claims::{Claims, Names};
+use super::cluster_state::{are_running_members_connected, down};
 use super::game::{bad_ending, good_ending};
 use super::helpers::{A, B, C, CHEOLSU, buy};
 use super::{Chapter, Cue, Game, Lesson, LessonStep, Move, Question, Situation, led_by_a};
@@ -70,6 +75,11 @@ pub(crate) const LESSON: Lesson = Lesson {
             },
         ],
         ending,
+        claims: Claims { check, ..Claims::NONE },
+        narration: Narration {
+            retell,
+            ..Narration::of(&[GivesUp, Crash, SwitchedOff, ChangesMembers, Leads])
+        },
         speed_percent: None,
     },
     second_game: None,
@@ -124,4 +134,26 @@ fn ending(now: &Situation) -> Option<&'static str> {
         // The quorum is lost, but Cheolsu's request has not timed out yet.
         _ => None,
     }
+}
+
+fn check(ending: &str, now: &Situation, _: &[EpisodeLine]) -> Option<Names> {
+    let is_true = match ending {
+        "closed" => down(now).into_iter().all(|server| is_scrapped(now, server)),
+        _ => are_running_members_connected(now),
+    };
+    is_true.then(Names::new)
+}
+
+fn is_scrapped(now: &Situation, server: ServerId) -> bool {
+    now.done.iter().any(|timed| timed.command == Command::Damage { server, index: Some(0) })
+}
+
+/// A shield comes with each change of members, only to keep the shop busy.
+fn retell(sim: &Sim, fact: Fact) -> Option<Fact> {
+    if let Fact::Tells { client, number, .. } = fact
+        && matches!(goods_of(sim, client, number), Some((Item::MagicShield, _)))
+    {
+        return None;
+    }
+    Some(fact)
 }

@@ -3,14 +3,16 @@
 //! cluster.
 
 use model::command::{Command, Timed};
-use model::frame::ChallengeTask;
+use model::frame::{ChallengeTask, EpisodeLine};
 use model::ids::ServerId;
 use model::lesson::LessonId;
 use model::shop::Item;
 use model::time::{Span, Time};
+use narration::episode::Narration;
 use simulation::sim::{Options, Sim, TraceEvent};
 use std::ops::RangeInclusive;
 
+use super::claims::{Claims, Names};
 use super::game::{bad_ending, good_ending};
 use super::goal::{task, task_with_count};
 use super::helpers::buy;
@@ -58,6 +60,8 @@ pub(crate) const LESSON: Lesson = Lesson {
         ],
         chapters: &[Chapter::failure(&["fire"], &[])],
         ending,
+        claims: Claims { check, ..Claims::NONE },
+        narration: Narration::of(&[]),
         // Play faster when the measurement takes longer.
         speed_percent: Some(|now| match now.sim.options().users {
             ..95_000 => 1_500,
@@ -136,6 +140,18 @@ fn ending(now: &Situation) -> Option<&'static str> {
         95_000..=99_999 if is_measured(now, 95_000..=99_999) => Some("slow"),
         _ => None,
     }
+}
+
+fn check(ending: &str, now: &Situation, _: &[EpisodeLine]) -> Option<Names> {
+    let is_true = ending != "fire" || !is_crashed_under_present_load(now);
+    is_true.then(Names::new)
+}
+
+fn is_crashed_under_present_load(now: &Situation) -> bool {
+    let newest_first = now.done.iter().rev().map(|timed| &timed.command);
+    newest_first
+        .take_while(|command| !matches!(command, Command::Users { .. }))
+        .any(|command| matches!(command, Command::Crash { .. }))
 }
 
 /// The minimum number of users that solves the challenge. With slightly more, the 99th percentile

@@ -5,16 +5,19 @@
 
 use model::clock::ClockRate;
 use model::command::Command;
-use model::frame::{OperationPair, OperationResult};
+use model::frame::EventKind::{self, ConfirmsLead, Leads, Learns, Partition, Sees, ViewStock};
+use model::frame::{EpisodeLine, OperationPair, OperationResult, OrderVerdict};
 use model::ids::ServerId;
 use model::lesson::LessonId;
 use model::promise::PromiseId;
 use model::rules::{CheckQuorum, Reads, Rule, Rules};
 use model::shop::Item;
 use model::time::Span;
+use narration::episode::Narration;
 use raft::TimerKind;
 use simulation::sim::{Cause, Options, Sim};
 
+use super::claims::{Claims, Names};
 use super::game::{breaks, good_ending};
 use super::helpers::{A, B, C, CHEOLSU, YEONGHUI, buy};
 use super::{Chapter, Cue, Game, Lesson, LessonStep, Move, Setup, Situation, led_by_a};
@@ -52,6 +55,8 @@ pub(crate) const LESSON: Lesson = Lesson {
         ],
         chapters: &[Chapter::failure(&["stale"], &[STALE]), Chapter::fix(&["confirmed"], &[WAITS, FRESH])],
         ending,
+        claims: Claims { check, ..Claims::NONE },
+        narration: NARRATION,
         speed_percent: None,
     },
     second_game: Some(Game {
@@ -114,6 +119,8 @@ pub(crate) const LESSON: Lesson = Lesson {
             },
         ],
         ending: lease_ending,
+        claims: Claims { check, ..Claims::NONE },
+        narration: NARRATION,
         speed_percent: None,
     }),
     challenge: None,
@@ -124,6 +131,9 @@ pub(crate) const LESSON: Lesson = Lesson {
         ("Herlihy and Wing: Linearizability (1990)", "https://cs.brown.edu/~mph/HerlihyW90/p463-herlihy.pdf"),
     ],
 };
+
+const NARRATION: Narration =
+    Narration::of(&[Sees, ConfirmsLead, EventKind::ClockRate, Learns, ViewStock, Leads, Partition]);
 
 const BUY: Move = Move {
     name: "buy",
@@ -260,4 +270,28 @@ fn lease_ending(now: &Situation) -> Option<&'static str> {
         [OperationResult::Bought, OperationResult::Stock { swords: 0, .. }] => Some("expired"),
         _ => None,
     }
+}
+
+fn check(ending: &str, now: &Situation, _: &[EpisodeLine]) -> Option<Names> {
+    let is_true = match ending {
+        "stale" | "slow-clock" => is_explained(now) == Some(false),
+        "overlap" => is_explained(now) == Some(true),
+        "lucky" => !now.did(|command| matches!(command, Command::ViewStock { server: Some(A), .. })),
+        "confirmed" => !now.has_crashed(A) && is_explained(now) == Some(true),
+        // Once A hears of the new leader, it steps down whatever its lease says.
+        "expired" => {
+            !now.has_crashed(A) && !has_healed_before_read(now) && !now.is_broken(PromiseId::LeaseIsExclusive)
+        }
+        _ => true,
+    };
+    is_true.then(Names::new)
+}
+
+/// Whether some sequence of events explains the two replies of the timeline. `None` if it has no purchase.
+fn is_explained(now: &Situation) -> Option<bool> {
+    Some(now.ledger.last_operations(now.sim)?.orders?.contains(&OrderVerdict::Fits))
+}
+
+fn has_healed_before_read(now: &Situation) -> bool {
+    !now.before_healing().any(|command| matches!(command, Command::ViewStock { .. }))
 }

@@ -3,13 +3,15 @@
 //! not.
 
 use model::command::Command;
-use model::frame::ChallengeTask;
+use model::frame::{ChallengeTask, EpisodeLine};
 use model::ids::ServerId;
 use model::lesson::LessonId;
 use model::time::{Span, Time};
+use narration::episode::Narration;
 use simulation::load::Machines;
 use simulation::sim::{Detail, Sim, TraceEvent};
 
+use super::claims::{Claims, Names};
 use super::game::{bad_ending, good_ending};
 use super::goal::task;
 use super::single_server::machines;
@@ -55,6 +57,8 @@ pub(crate) const LESSON: Lesson = Lesson {
             ],
         )],
         ending,
+        claims: Claims { check, ..Claims::NONE },
+        narration: Narration::of(&[]),
         speed_percent: Some(|_| 100),
     },
     second_game: None,
@@ -99,6 +103,14 @@ fn crashes(server: ServerId) -> LessonStep {
 
 fn web_servers(now: &Situation) -> u8 {
     now.sim.options().web_servers
+}
+
+fn check(ending: &str, now: &Situation, _: &[EpisodeLine]) -> Option<Names> {
+    let web_servers = || (1..=now.sim.options().web_servers).map(ServerId::web);
+    let has_crashed_one = web_servers().any(|id| now.has_crashed(id));
+    let has_one_left = now.sim.machines().is_some_and(|all| web_servers().any(|id| all.is_up(id)));
+    let is_true = ending != "web-server" || (has_crashed_one && has_one_left);
+    is_true.then(Names::new)
 }
 
 fn ending(now: &Situation) -> Option<&'static str> {

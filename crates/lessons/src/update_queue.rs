@@ -3,18 +3,21 @@
 //! second. The second game, on throughput, is in `batching.rs`.
 
 use model::command::Command;
-use model::frame::ChallengeTask;
+use model::frame::EventKind::{Buy, DecidesBeforeWriting, Learns, Queues};
+use model::frame::{ChallengeTask, EpisodeLine};
 use model::ids::{ClientId, RequestNumber};
 use model::lesson::LessonId;
 use model::promise::PromiseId;
 use model::rules::{Queue, Rule, Rules};
 use model::shop::Item;
 use model::sorted::SortedSet;
+use narration::episode::Narration;
 use raft::shop::{Outcome, Shop};
 use raft::{Note, Payload};
 use simulation::sim::{Answer, Detail, Sim, TraceEvent};
 
 use super::busy_shop::{BUYERS, QUEUE_LIMIT, shop_with};
+use super::claims::{Claims, Names};
 use super::game::{breaks, good_ending};
 use super::goal::{task, task_with_count};
 use super::helpers::{CHEOLSU, buy};
@@ -55,6 +58,8 @@ pub(crate) const LESSON: Lesson = Lesson {
             Chapter::fix(&["one-line"], &[Cue::press("twice", |_| true)]),
         ],
         ending,
+        claims: Claims { check, ..Claims::NONE },
+        narration: Narration::of(&[Learns, DecidesBeforeWriting, Queues, Buy]),
         speed_percent: None,
     },
     second_game: Some(batching::GAME),
@@ -92,6 +97,12 @@ fn ending(now: &Situation) -> Option<&'static str> {
         Queue::ManyWriters => "too-slow",
         _ => "one-line",
     })
+}
+
+fn check(ending: &str, now: &Situation, _: &[EpisodeLine]) -> Option<Names> {
+    let in_turn = [Outcome::Done, Outcome::NotEnoughMoney].map(|it| Some(Answer::Outcome(it)));
+    let is_true = ending == "debt" || now.answers(CHEOLSU).is_some_and(|answers| answers == in_turn);
+    is_true.then(Names::new)
 }
 
 /// The challenge: serve all buyers with a queue of at most [`QUEUE_LIMIT`] requests. A "done" reply counts

@@ -4,13 +4,16 @@
 
 use model::command::{Command, Timed};
 use model::frame::ChallengeTask;
+use model::frame::EventKind::{Applies, Buy, Complete, Crash, Learns, OverwritesInPlace, Recovers, Start};
 use model::lesson::LessonId;
 use model::promise::PromiseId;
 use model::rules::{LogRule, Rule, Rules};
 use model::shop::Item;
 use model::time::{Span, Time};
+use narration::episode::Narration;
 use simulation::sim::{Detail, Options, Sim, TraceEvent};
 
+use super::claims::{Claims, Names};
 use super::crash_challenge::{CrashChallenge, Stage};
 use super::game::{breaks, good_ending};
 use super::goal::task;
@@ -50,6 +53,20 @@ pub(crate) const LESSON: Lesson = Lesson {
         ],
         chapters: &[Chapter::failure(&["half"], CUES), Chapter::fix(&["all-or-nothing"], CUES)],
         ending,
+        claims: Claims {
+            check: |_, now, _| (now.requests(CHEOLSU).len() == 1).then(Names::new),
+            ..Claims::NONE
+        },
+        narration: Narration::of(&[
+            Complete,
+            Recovers,
+            Crash,
+            Start,
+            Applies,
+            OverwritesInPlace,
+            Learns,
+            Buy,
+        ]),
         speed_percent: None,
     },
     second_game: None,

@@ -324,7 +324,7 @@ pub fn newest_shop(sim: &Sim) -> Option<&Shop> {
 }
 
 /// The request ID of an entry, if the entry is a purchase.
-pub(super) fn purchase_of(entry: &Entry) -> Option<OrderId> {
+pub fn purchase_of(entry: &Entry) -> Option<OrderId> {
     match entry.payload {
         Payload::Request { client, number, trade: Trade::Buy(_), .. } => Some((client, number)),
         _ => None,

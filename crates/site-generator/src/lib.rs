@@ -6,6 +6,7 @@
 mod assets;
 mod films;
 mod home_film;
+mod lesson_table;
 mod minify;
 mod pages;
 mod preview;

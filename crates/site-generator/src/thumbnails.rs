@@ -8,7 +8,7 @@ use anyhow::{Result, anyhow, bail};
 use driver::Driver;
 use lessons::Lesson;
 use maud::{Markup, PreEscaped};
-use model::frame::{Entry, Frame, Packet, Role};
+use model::frame::{Entry, Frame, Packet};
 use model::lesson::LessonId;
 use model::time::{Span, Time};
 use model::wire::{Start, ToWorker};
@@ -17,30 +17,32 @@ use scene::cluster::bubble::bubble;
 use scene::cluster::customer::face;
 use scene::cluster::layout::{Form, Layout};
 use scene::cluster::majority::Majority;
+use scene::cluster::server_paint;
 use scene::export::svg;
 use scene::graphics::geometry::Point;
 use scene::graphics::shape::{Content, Shape, group, path_shape, translate};
 use scene::graphics::tile::Tile;
 use scene::story_view::draw;
-use scene::story_view::lesson_pictures::rows::servers_with_purchases;
 use scene::story_view::lesson_pictures::two_leaders::no_entry_sign;
 use scene::{Scene, paint};
+
+use crate::lesson_table::{Illustration, row};
 
 const WIDTH: u32 = 210;
 const HEIGHT: u32 = 126;
 
-/// One stage of a thumbnail's script: play `moves`, advance until `until` holds, then draw `figures`.
-struct Shot {
-    moves: &'static [&'static str],
-    until: fn(&Frame) -> bool,
-    figures: &'static [Figure],
+/// A thumbnail's script: play `moves`, advance until `until` holds, then draw `figures`.
+pub(crate) struct Shot {
+    pub moves: &'static [&'static str],
+    pub until: fn(&Frame) -> bool,
+    pub figures: &'static [Figure],
 }
 
 /// The subject of a figure, its x and y position, and its scale.
 type Figure = (Motif, f64, f64, f64);
 
 #[derive(Clone, Copy)]
-enum Motif {
+pub(crate) enum Motif {
     Server(u8),
     /// The lesson's own picture without its words, from this far left and top, and as much of it as fits.
     Picture(f64, f64),
@@ -56,93 +58,6 @@ enum Motif {
     Log,
 }
 
-use Motif::{Cheolsu, Copies, Log, Picture, Question, Refusal, Server, Yeonghui};
-use scene::cluster::server_paint;
-
-/// The script of each thumbnail, in lesson order.
-const SCRIPTS: [&[Shot]; LessonId::ALL.len()] = [
-    &[Shot {
-        moves: &["more", "more", "more", "more", "few", "million"],
-        until: |frame| frame.hosts[0].queue > 90_000,
-        figures: &[(Picture(136.0, 40.0), 0.0, 14.0, 0.375)],
-    }],
-    &[Shot {
-        moves: &["add", "add", "add"],
-        until: |frame| frame.hosts.last().is_some_and(|host| host.queue > 5_000),
-        figures: &[(Picture(130.0, 58.0), 0.0, 0.0, 0.372)],
-    }],
-    // The payment is on disk, but the sword is not.
-    &[Shot {
-        moves: &[],
-        until: |frame| frame.at >= Time::from_ms(1_310),
-        figures: &[(Picture(146.0, 46.0), 8.0, 0.0, 0.355)],
-    }],
-    &[Shot {
-        moves: &["at-once"],
-        until: Frame::has_ended,
-        figures: &[
-            (Server(1), 36.0, 62.0, 0.84),
-            (Cheolsu, 72.0, 36.0, 0.66),
-            (Server(3), 166.0, 62.0, 0.84),
-        ],
-    }],
-    &[Shot {
-        moves: &["crash"],
-        until: |frame| frame.servers[0].role == Role::Down,
-        figures: &[
-            (Server(4), 32.0, 62.0, 0.74),
-            (Server(1), 178.0, 62.0, 0.74),
-            (Server(0), 102.0, 56.0, 0.98),
-        ],
-    }],
-    &[Shot {
-        moves: &["return"],
-        until: |frame| frame.packets.iter().any(is_refusal),
-        figures: &[(Server(0), 42.0, 74.0, 0.8), (Refusal, 106.0, 74.0, 1.5), (Server(1), 166.0, 74.0, 0.8)],
-    }],
-    &[Shot {
-        moves: &[],
-        until: |frame| servers_with_purchases(frame, 1) > 2,
-        figures: &[(Server(0), 105.0, 52.0, 0.68), (Copies, 105.0, 104.0, 1.0)],
-    }],
-    &[Shot { moves: &["tell"], until: |_| true, figures: &[(Log, 25.0, 62.0, 1.25)] }],
-    &[Shot {
-        moves: &["twice"],
-        until: Frame::has_ended,
-        figures: &[(Picture(110.0, 74.0), 0.0, 0.0, 0.43)],
-    }],
-    &[Shot {
-        moves: &["catch"],
-        until: |_| true,
-        figures: &[(Cheolsu, 26.0, 10.0, 1.0), (Question, 160.0, 42.0, 1.5)],
-    }],
-    &[Shot {
-        moves: &["crash-a", "crash-b", "wake-e", "go"],
-        until: |frame| frame.servers[4].role == Role::Leader,
-        figures: &[
-            (Server(0), 20.0, 88.0, 0.5),
-            (Server(1), 60.0, 74.0, 0.5),
-            (Server(2), 100.0, 88.0, 0.5),
-            (Server(4), 164.0, 66.0, 0.94),
-        ],
-    }],
-    &[Shot {
-        moves: &["join", "join", "join", "scrap"],
-        until: Frame::has_ended,
-        figures: &[
-            (Server(3), 22.0, 62.0, 0.54),
-            (Server(4), 61.0, 62.0, 0.54),
-            (Server(5), 100.0, 62.0, 0.54),
-            (Cheolsu, 126.0, 26.0, 0.78),
-        ],
-    }],
-    &[Shot {
-        moves: &["cut", "buy", "read"],
-        until: |frame| frame.clients[1].last_stock.is_some(),
-        figures: &[(Server(0), 32.0, 72.0, 0.7), (Yeonghui, 62.0, 32.0, 0.68), (Server(1), 163.0, 72.0, 0.7)],
-    }],
-];
-
 /// A lesson's thumbnail as an inline `<svg>` element.
 pub(crate) fn picture(lesson: LessonId) -> Result<Markup> {
     let picture = svg::still("cluster still comic")
@@ -155,39 +70,34 @@ pub(crate) fn picture(lesson: LessonId) -> Result<Markup> {
 /// Many pages show the thumbnails, and they are the same in every language, so each lesson is played only
 /// once.
 pub(crate) fn shapes(lesson: LessonId) -> Result<Vec<Shape>> {
-    static PLAYED: [OnceLock<Result<Vec<Shape>>>; SCRIPTS.len()] = [const { OnceLock::new() }; SCRIPTS.len()];
+    static PLAYED: [OnceLock<Result<Vec<Shape>>>; LessonId::ALL.len()] =
+        [const { OnceLock::new() }; LessonId::ALL.len()];
     let shapes = PLAYED[usize::from(lesson.number()) - 1].get_or_init(|| play(lesson));
     shapes.as_ref().cloned().map_err(|why| anyhow!("the thumbnail of {lesson}: {why:#}"))
 }
 
 fn play(lesson: LessonId) -> Result<Vec<Shape>> {
+    let (chapter, shot) = match &row(lesson).illustration {
+        Illustration::Thumbnail(shot) => (0, shot),
+        Illustration::ThumbnailOfChapter(chapter, shot) => (*chapter, shot),
+        Illustration::Still(_) => bail!("an incident has a still instead"),
+    };
     let mut run = Run { driver: Driver::new(), now: Time::ZERO };
-    let mut frame = run.send(ToWorker::Load(start(lesson)));
-    let mut shapes = Vec::new();
-    for shot in SCRIPTS[usize::from(lesson.number()) - 1] {
-        for name in shot.moves {
-            let is_possible = |frame: &Frame| {
-                frame.game.as_ref().is_some_and(|game| game.moves.iter().any(|one| one == name))
-            };
-            run.advance_until(&mut frame, is_possible)?;
-            frame = run.send(ToWorker::Choose { name: name.to_string() });
-        }
-        run.advance_until(&mut frame, shot.until)?;
-        shapes.extend(shot.figures.iter().filter_map(|figure| draw_figure(&frame, figure)));
+    let mut frame = run.send(ToWorker::Load(start(lesson, chapter)));
+    for name in shot.moves {
+        let is_possible =
+            |frame: &Frame| frame.game.as_ref().is_some_and(|game| game.moves.iter().any(|one| one == name));
+        run.advance_until(&mut frame, is_possible)?;
+        frame = run.send(ToWorker::Choose { name: name.to_string() });
     }
-    Ok(shapes)
+    run.advance_until(&mut frame, shot.until)?;
+    Ok(shot.figures.iter().filter_map(|figure| draw_figure(&frame, figure)).collect())
 }
 
-/// Lessons 6 and 8 show their fix, which is the last chapter. The others show their first.
-fn start(lesson: LessonId) -> Start {
-    let first = Start { lesson: Some(lesson), seed: LessonId::SEED, ..Start::default() };
-    if !matches!(lesson, LessonId::GenerationClock | LessonId::HighWaterMark) {
-        return first;
-    }
+fn start(lesson: LessonId, chapter: usize) -> Start {
     let game = &Lesson::of(lesson).game;
-    let last = game.chapters.len() - 1;
-    let rules = if game.chapters[last].is_switched { Vec::from_iter(game.switch) } else { Vec::new() };
-    Start { chapter: last as u8, rules, ..first }
+    let rules = if game.chapters[chapter].is_switched { Vec::from_iter(game.switch) } else { Vec::new() };
+    Start { lesson: Some(lesson), seed: LessonId::SEED, chapter: chapter as u8, rules, ..Start::default() }
 }
 
 struct Run {
@@ -217,6 +127,7 @@ impl Run {
 }
 
 fn draw_figure(frame: &Frame, (motif, x, y, scale): &Figure) -> Option<Shape> {
+    use Motif::*;
     let words = Words::default();
     let clients: Vec<_> = frame.clients.iter().map(|client| client.id).collect();
     // The plain ring gives the servers their piles of purchases.
@@ -259,7 +170,7 @@ fn draw_figure(frame: &Frame, (motif, x, y, scale): &Figure) -> Option<Shape> {
     Some(group(&class, shapes).with("transform", placement))
 }
 
-fn is_refusal(packet: &Packet) -> bool {
+pub(crate) fn is_refusal(packet: &Packet) -> bool {
     packet.granted == Some(false)
 }
 

@@ -1,7 +1,7 @@
 //! Runs a lesson's game on top of the driver. It resolves the prepared opening, offers and executes the
 //! player's moves, and reports which ending was reached.
 
-use lessons::claims::{self, Names};
+use lessons::claims::Names;
 use lessons::{Game, Lesson, Move, Offer, Resolved, Situation, resolve};
 use model::command::Refusal;
 use model::frame::{self, EpisodeLine, Slider, Stride};
@@ -64,11 +64,11 @@ impl Driver {
 
     /// `None` without an ending, or if its texts are not true of the run.
     pub(super) fn names_of_ending(&self) -> Option<Names> {
-        claims::check(self.start.lesson?, self.ending()?, &self.situation(), self.episode_lines())
+        (self.game()?.claims.check)(self.ending()?, &self.situation(), self.episode_lines())
     }
 
     fn variant_of_ending(&self) -> Option<&'static str> {
-        claims::variant(self.start.lesson?, self.ending()?, &self.situation(), self.episode_lines())
+        (self.game()?.claims.variant)(self.ending()?, &self.situation(), self.episode_lines())
     }
 
     fn episode_lines(&self) -> &[EpisodeLine] {

@@ -1,6 +1,6 @@
 //! Determines what a lesson's main button does now, from the game's chapters and the state of the run.
 
-use lessons::{Chapter, Cue, Game, Lesson, Offer, claims};
+use lessons::{Chapter, Cue, Game, Lesson, Offer};
 use model::frame::MainButton;
 use model::wire::{Part, Start};
 
@@ -64,11 +64,11 @@ impl Driver {
 
     /// Whether the game has nothing left to offer or to wait for. An incident takes no commands.
     fn is_stalled(&self) -> bool {
-        let (Some(game), Some(lesson)) = (self.game(), self.start.lesson) else { return false };
+        let Some(game) = self.game() else { return false };
         let now = self.situation();
         let has_offer =
             self.planned_button().is_some() || self.offered_moves().any(|one| (one.has_its_servers)(&now));
-        !game.moves.is_empty() && !has_offer && claims::is_stalled(lesson, &now)
+        !game.moves.is_empty() && !has_offer && game.claims.is_stalled(&now)
     }
 
     /// Whether nothing can happen until the user restarts a server. A move that is due may well do that.

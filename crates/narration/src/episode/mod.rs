@@ -1,7 +1,7 @@
 //! Tells a run as an [`Episode`]: a question, lines, and a takeaway that answers the question.
 //!
 //! In free play, the press chooses the `question`, and what happens chooses the `lines`, by one `ranking`. A lesson's
-//! run is a single episode that lists its own `kinds` of fact, and so is a counterexample.
+//! run is a single episode that lists its own kinds of fact, and so is a counterexample.
 //!
 //! These decide, in this order, whether an event's fact appears as a line:
 //!
@@ -13,7 +13,7 @@
 //!    only `own_story.rs` and the limit apply to it.
 //! 5. `context.rs` drops what adds nothing to the earlier lines, and `own_story.rs` what is only a lesson's background.
 //! 6. `is_listed` asks `ranking.rs` in free play. Otherwise it decides on some copies, timers and refused votes itself,
-//!    and asks `kinds.rs` about the rest.
+//!    and asks the [`Narration`] about the rest.
 //! 7. `lines.rs` counts or drops a repetition, folds equal lines, and limits a long list.
 //! 8. In `scene`, `text/episode/trimming.rs` gives each line its `Prominence`, by rank and by [`Episode::deciding_line`].
 //! 9. A small layout hides some prominences, and `src/stage/fit_lines.rs` the least important lines that still do not fit.
@@ -45,14 +45,14 @@ use model::frame::{
     Reach,
 };
 use model::ids::{ClientId, RequestNumber, ServerId};
-use model::lesson::LessonId;
 use model::time::Time;
-use model::wire::Part;
 use raft::{Note, ReadResult};
 use simulation::order_tracker::OrderId;
 use simulation::sim::{Answer, Cause, Detail, Sim, TraceEvent};
 
 use super::ledger::Ledger;
+
+pub use own_story::{Narration, goods_of};
 
 const CHEOLSU: ClientId = ClientId::of_customer(1);
 
@@ -90,23 +90,27 @@ pub struct Episodes {
 /// What a run that is a single episode tells.
 #[derive(Clone, Copy, Debug)]
 struct Subject {
-    kinds: &'static [EventKind],
-    /// `None` for a counterexample.
-    lesson: Option<LessonId>,
+    narration: Narration,
+    /// Otherwise it is a counterexample.
+    is_lesson: bool,
     /// The end of the opening, which has no lines.
     opens: Time,
 }
 
 impl Episodes {
     /// The episode of a lesson's game, whose opening ends at `opens`. The default is free play.
-    pub fn of_game(lesson: LessonId, part: Part, opens: Time) -> Episodes {
-        let subject = Subject { kinds: kinds::of_lesson(lesson, part), lesson: Some(lesson), opens };
+    pub fn of_game(narration: Narration, opens: Time) -> Episodes {
+        let subject = Subject { narration, is_lesson: true, opens };
         Episodes { subject: Some(subject), ..Episodes::default() }
     }
 
     pub fn of_counterexample(self) -> Episodes {
         Episodes {
-            subject: Some(Subject { kinds: kinds::OF_COUNTEREXAMPLE, lesson: None, opens: Time::ZERO }),
+            subject: Some(Subject {
+                narration: Narration::of(kinds::OF_COUNTEREXAMPLE),
+                is_lesson: false,
+                opens: Time::ZERO,
+            }),
             ..self
         }
     }
@@ -136,7 +140,7 @@ impl Episodes {
     }
 
     fn is_counterexample(&self) -> bool {
-        self.subject.is_some_and(|subject| subject.lesson.is_none())
+        self.subject.is_some_and(|subject| !subject.is_lesson)
     }
 
     /// Whether the current episode has a line for this event.
@@ -272,9 +276,9 @@ impl Episodes {
     }
 
     fn in_own_story(&self, sim: &Sim, fact: Fact) -> Option<Fact> {
-        match self.subject.and_then(|subject| subject.lesson) {
-            Some(lesson) => own_story::fit(lesson, sim, fact),
-            None => Some(fact),
+        match self.subject {
+            Some(Subject { narration, is_lesson: true, .. }) => own_story::fit(narration, sim, fact),
+            _ => Some(fact),
         }
     }
 
@@ -313,7 +317,7 @@ impl Episodes {
 
     /// Whether the run is a lesson or a counterexample that is about this kind of fact.
     fn lists(&self, kind: EventKind) -> bool {
-        self.subject.is_some_and(|subject| subject.kinds.contains(&kind))
+        self.subject.is_some_and(|subject| subject.narration.kinds.contains(&kind))
     }
 
     /// A new takeaway waits for an instant after the newest line, so that the two are not read at once. Once no

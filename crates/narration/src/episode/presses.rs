@@ -24,7 +24,7 @@ impl Episodes {
         let is_first_election = is_time_out && event.at == Time::ZERO;
         if let Some(subject) = self.subject {
             self.is_crowd |= is_crowd;
-            return (subject.lesson.is_none() && !is_first_election).then_some(Origin::Press);
+            return (!subject.is_lesson && !is_first_election).then_some(Origin::Press);
         }
         // A press may come with a setting, and a run with the election that starts it.
         if (is_same_instant && matches!(command, Command::Option { .. })) || is_first_election {

@@ -454,7 +454,7 @@ mod tests {
     #[test]
     fn every_picture_shows_the_premise_of_its_question_and_not_the_ending() {
         for ClassQuestion { lesson, premise, last_frame, .. } in ClassQuestion::all().unwrap() {
-            assert!(question_picture::shows_premise(lesson.id, &premise), "{}", lesson.id);
+            assert!((crate::lesson_table::row(lesson.id).premise)(&premise), "{}", lesson.id);
             assert!(premise.at < last_frame.at, "{}", lesson.id);
         }
     }

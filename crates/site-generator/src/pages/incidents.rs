@@ -2,41 +2,20 @@
 //! implementation bugs. Each bug also gets its own page, which links to a run in the rulebook that
 //! reproduces it.
 
-use anyhow::{Context, Result};
+use anyhow::{Result, bail};
 use maud::{Markup, html};
 use model::lesson::LessonId;
-use model::time::Time;
 use model::words::Words;
 
+use crate::lesson_table::{Illustration, ROWS, row};
 use crate::routes::{BUGS, Bug};
 use crate::stills;
 
-/// Each incident, with the simulated time of its still picture in milliseconds.
-const INCIDENTS: [(LessonId, i64); LessonId::INCIDENTS.len()] = [
-    // A has stepped down, and Cheolsu finds no leader.
-    (LessonId::Cloudflare2020, 18_200),
-    // Each coast has its own leader, and both have sold the same sword.
-    (LessonId::GitHub2018, 17_000),
-    // A is the leader, but cannot write Yeonghui's order to disk.
-    (LessonId::RobustIrc2022, 12_000),
-    // Two servers have won the same election.
-    (LessonId::Zeebe5356, 13_000),
-    // The new leader has no entry for a purchase that A and C still have.
-    (LessonId::KafkaKip101, 21_000),
-    // The leader has crashed between two writes.
-    (LessonId::Etcd35, 4_000),
-    // B has restarted without the purchase, and asks C for its vote.
-    (LessonId::NuRaft185, 15_000),
-    // Only the old leader, which is cut off, has the purchase.
-    (LessonId::MongoDbW1, 6_000),
-    // Two leaders, each with a majority of its own configuration.
-    (LessonId::Raft2015, 19_500),
-];
-
 /// The page's content: a card for each incident, and a link for each bug.
 pub(super) fn cards(words: &Words) -> Markup {
+    let incidents = ROWS.iter().map(|row| row.id).filter(|id| LessonId::INCIDENTS.contains(id));
     html! {
-        ul.incidents { @for (id, _) in INCIDENTS { (card(id, words)) } }
+        ul.incidents { @for id in incidents { (card(id, words)) } }
         h2 #bugs { (words.text("happened.bugs")) }
         p { (words.text("happened.bugs-how")) }
         ul.symptoms {
@@ -49,8 +28,8 @@ pub(super) fn cards(words: &Words) -> Markup {
 
 /// The still picture of an incident, for the card of its question on the lecturers' page.
 pub(super) fn picture(id: LessonId, words: &Words) -> Result<Markup> {
-    let time = INCIDENTS.iter().find(|(one, _)| *one == id).map(|(_, time)| Time::from_ms(*time));
-    stills::of_incident(id, time.with_context(|| format!("{id} has no telling moment"))?, words)
+    let Illustration::Still(time) = row(id).illustration else { bail!("{id} is no incident") };
+    stills::of_incident(id, time, words)
 }
 
 /// The text `where` has the form "Kafka, until 2017 · from a proposal", and its last part is optional.

@@ -3,7 +3,7 @@
 
 use anyhow::Result;
 use driver::Driver;
-use model::frame::{Frame, Game, Role};
+use model::frame::{Frame, Game};
 use model::lesson::LessonId;
 use model::time::{Span, Time};
 use model::wire::{Start, ToWorker};
@@ -12,9 +12,9 @@ use scene::cluster::layout::{Form, Layout};
 use scene::graphics::shape::{Shape, group};
 use scene::story_view::describe_story;
 use scene::story_view::draw;
-use scene::story_view::lesson_pictures::rows::servers_with_purchases;
 use scene::{Scene, paint};
 
+use crate::lesson_table::row;
 use crate::stills;
 
 const SEARCH_STEP: Span = Span::from_ms(50);
@@ -22,46 +22,12 @@ const SEARCH_STEP: Span = Span::from_ms(50);
 /// The room around the stage, for the parts that reach beyond it, such as the leader's crown.
 const MARGIN: f64 = 12.0;
 
-/// Whether a frame shows what the lesson's question takes for granted.
-pub(super) fn shows_premise(lesson: LessonId, frame: &Frame) -> bool {
-    let count = |role| frame.servers.iter().filter(|server| server.role == role).count();
-    let is_cut = frame.links.iter().any(|link| link.cut);
-    let copies = servers_with_purchases(frame, 1);
-    match lesson {
-        LessonId::SingleServer => {
-            let measured = frame.load.as_ref().and_then(|load| load.point.as_ref());
-            measured.is_some_and(|point| point.users == 50_000 && point.ms >= 9_000)
-        }
-        LessonId::Heartbeat => count(Role::Down) > 0,
-        LessonId::GenerationClock => count(Role::Leader) == 2,
-        LessonId::MajorityQuorum => copies > 0,
-        LessonId::HighWaterMark => copies > 1,
-        LessonId::IdempotentReceiver => copies == frame.servers.len(),
-        LessonId::Boss => copies >= 3,
-        LessonId::NewMachines => frame.servers.iter().filter(|server| server.has_vote).count() == 6,
-        LessonId::Cloudflare2020 | LessonId::GitHub2018 => is_cut,
-        LessonId::MongoDbW1 => is_cut && copies > 0,
-        // These have no question, or their first frame already shows it.
-        LessonId::StatelessWebServers
-        | LessonId::WriteAheadLog
-        | LessonId::LeaderAndFollowers
-        | LessonId::UpdateQueue
-        | LessonId::StaleReads
-        | LessonId::Zeebe5356
-        | LessonId::KafkaKip101
-        | LessonId::Etcd35
-        | LessonId::RobustIrc2022
-        | LessonId::NuRaft185
-        | LessonId::Raft2015 => true,
-    }
-}
-
 /// The first frame of a run that shows the premise, or else its last frame, which is at `end`.
 pub(super) fn premise_frame(lesson: LessonId, run: &mut Driver, end: Time) -> Result<Frame> {
     // The run's own first frame would include the moves that are made at time zero.
     let start = Start { lesson: Some(lesson), seed: LessonId::SEED, ..Start::default() };
     let mut frame = stills::first_frame(start)?;
-    while !shows_premise(lesson, &frame) && frame.at < end {
+    while !(row(lesson).premise)(&frame) && frame.at < end {
         frame = stills::frame(run, ToWorker::Seek { at: frame.at + SEARCH_STEP })?;
     }
     Ok(frame)
