@@ -5,6 +5,7 @@
 //! A split file contains only code that is reachable from its function alone. Using one of these views
 //! directly anywhere else moves it back into the main wasm module.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use leptos::prelude::*;
@@ -21,7 +22,7 @@ use crate::selection::past_actions::PastActions;
 use crate::share::{self, slide_pictures};
 use crate::stage::chain::ChainView;
 use crate::stage::ring_and_logs::{QuestionPicture, RingAndLogs};
-use crate::stage::{self, counterexample, endings_pair};
+use crate::stage::{self, counterexample};
 use crate::store::Store;
 use crate::{controls, panels};
 use model::frame::Frame;
@@ -40,8 +41,8 @@ pub enum SharedView {
     Print(Option<ExportedRun>),
     OverflowMenu,
     Outcome,
-    /// The last pictures of a lesson's failure and of its fix.
-    Endings(Box<[Frame; 2]>),
+    /// A lesson's last screen, with the frames of its failure and of its fix.
+    Summary(Arc<[Frame]>),
 }
 
 /// Views that only a few pages use.
@@ -151,7 +152,7 @@ fn build(store: Store, part: SharedView) -> Result<AnyView, SplitLoaderError> {
         SharedView::Print(shared) => share::footer_content(store, shared).into_any(),
         SharedView::OverflowMenu => view! { <stage::MoreOpened store/> }.into_any(),
         SharedView::Outcome => view! { <counterexample::Outcome store/> }.into_any(),
-        SharedView::Endings(frames) => frames.map(|frame| endings_pair::figure(store, &frame)).into_any(),
+        SharedView::Summary(frames) => view! { <lesson::summary::Summary store frames/> }.into_any(),
     })
 }
 

@@ -29,8 +29,8 @@ pub fn read_visit(lang: &str, early: Early) -> Visit {
     // Include the URL in the session key, so that editing the URL opens the new run rather than the
     // saved one.
     settings.id = settings.id.map(|id| format!("{id} {}", location.href().unwrap_or_default()));
-    Visit {
-        session: session_state::read(&settings),
+    let visit = Visit {
+        session: None,
         data,
         settings,
         link,
@@ -38,7 +38,8 @@ pub fn read_visit(lang: &str, early: Early) -> Visit {
         early,
         code: None,
         url_may_have_own_code: own_code_in_url::is_possible(),
-    }
+    };
+    Visit { session: session_state::read(&visit), ..visit }
 }
 
 fn page_data() -> Option<PageData> {

@@ -1,7 +1,7 @@
 //! Saves and restores the run of an embedded page that has an `id` parameter. Slide decks unload the
 //! iframes of distant slides, so the player saves the run in `sessionStorage`, which lasts as long as
-//! the tab. It is restored at startup. A change of language takes the same way, and so does the
-//! sandbox's previous run, which is only offered.
+//! the tab. It is restored at startup. A change of language takes the same way, and so do a
+//! lesson that is reloaded and the sandbox's previous run, which is only offered.
 
 use js_sys::{JSON, Reflect};
 use leptos::prelude::*;
@@ -11,17 +11,30 @@ use web_sys::{Event, Storage};
 
 use super::page_config::{attribute, is_framed, pack_base64, unpack_base64};
 use super::session_storage;
-use player::Session;
-use player::host::url_params::Settings;
+use player::{Session, Visit};
 
 const SANDBOX_KEY: &str = "playground.sandbox";
 
 /// The key under which 1.9.0 stored the share string of that run.
 const SANDBOX_SHARE_KEY: &str = "playground.sandbox-run";
 
-/// The storage key of this iframe, or `None` if it has no `id`.
-fn storage_key(settings: &Settings) -> Option<String> {
-    settings.id.as_ref().map(|id| format!("playground {id}"))
+/// The storage key of this iframe or lesson. `None` if the page keeps no session.
+fn storage_key(visit: &Visit) -> Option<String> {
+    if let Some(id) = &visit.settings.id {
+        return Some(format!("playground {id}"));
+    }
+    let location = window().location();
+    let page = [location.pathname().ok()?, location.search().ok()?].concat();
+    visit
+        .keeps_place()
+        .then(|| format!("playground.place {page} {}", visit.link.as_deref().unwrap_or_default()))
+}
+
+/// Whether the browser has reloaded the page, or returned to it. A link to a lesson opens its beginning.
+fn is_return() -> bool {
+    let entry = window().performance().map(|it| it.get_entries_by_type("navigation").get(0));
+    let kind = entry.and_then(|entry| Reflect::get(&entry, &"type".into()).ok()?.as_string());
+    matches!(kind.as_deref(), Some("reload" | "back_forward"))
 }
 
 /// The property that holds the bookmark. No other build can read it, so it is named after this one.
@@ -29,13 +42,14 @@ fn bookmark_key() -> JsValue {
     format!("bookmark-{}", attribute("data-build").unwrap_or_default()).into()
 }
 
-pub fn read(settings: &Settings) -> Option<Session> {
-    let text = take_passed_on().or_else(|| session_storage()?.get_item(&storage_key(settings)?).ok()?)?;
-    from_json(&text)
+pub fn read(visit: &Visit) -> Option<Session> {
+    let resumes = visit.settings.id.is_some() || is_return();
+    let stored = || session_storage()?.get_item(&storage_key(visit).filter(|_| resumes)?).ok()?;
+    from_json(&take_passed_on().or_else(stored)?)
 }
 
-pub fn write(settings: &Settings, session: &Session) {
-    if let Some(key) = storage_key(settings) {
+pub fn write(visit: &Visit, session: &Session) {
+    if let Some(key) = storage_key(visit) {
         store(&key, session);
     }
 }

@@ -2,6 +2,7 @@
 //! hunt. The counterexample then plays beside the correct run, with a button to share it.
 
 use leptos::prelude::*;
+use player::episode::{self, Offer};
 use wasm_bindgen_futures::spawn_local;
 
 use crate::browser::fresh_saboteur_seed;
@@ -11,7 +12,7 @@ use crate::share::share_or_copy;
 use crate::stage::counterexample::WhyAtTheEnd;
 use crate::store::Store;
 use crate::store::hunt::HuntState;
-use crate::widgets::Icon;
+use crate::widgets::{Icon, frame_memo};
 use model::lesson::LessonId;
 use model::wire::HuntStatus;
 use player::{Action, ChangedWord};
@@ -22,9 +23,9 @@ fn next_word(word: Option<ChangedWord>) -> Option<&'static WrongChoice> {
     word.map_or(WRONG_CHOICES.first(), |changed| changed.word.next())
 }
 
-/// Shows the rule, "Sales count once 3 of 5 servers save them."
+/// The row below the answer. It has the rule, "Sales count when 3 of 5 servers save them", or a link to lesson 10.
 #[component]
-pub fn EditableRule(store: Store) -> impl IntoView {
+pub fn HomeOffer(store: Store) -> impl IntoView {
     let hunt_state = store.hunt_client.with_value(|client| client.state);
     Effect::new(move |_| {
         if let HuntState::Ended(HuntStatus { counterexample: Some(counterexample), .. }) = hunt_state.get() {
@@ -40,17 +41,23 @@ pub fn EditableRule(store: Store) -> impl IntoView {
             store.dispatch(Action::ChangeWord(None));
         }
     });
-    // In the story, the rule follows a crash and a retry, and does not interrupt their episodes. The URL may have
-    // set wrong rules, in which case the sentence would be false.
-    let is_last = store.settings.with_value(|settings| settings.opening.loses_receipt());
-    let is_due = Memo::new(move |was_due: Option<&bool>| {
-        let frame = store.frame.read();
-        let has_tried_both = frame.score.leaders_crashed > 0 && frame.score.requests_repeated > 0;
-        let is_calm = frame.episode.as_ref().is_some_and(|it| it.takeaway.is_some()) || !store.playing.get();
-        frame.rules.are_correct() && (!is_last || was_due == Some(&true) || has_tried_both && is_calm)
-    });
-    let is_shown = Memo::new(move |_| store.shows_episode() && is_due.get());
-    move || is_shown.get().then(|| view! { <Sentence store/> })
+    let offer = frame_memo(store, move |frame| episode::offer(frame, store.situation.get()));
+    move || {
+        offer.get().map(|offer| match offer {
+            Offer::Rule => view! { <Sentence store/> }.into_any(),
+            Offer::WithoutCache => view! { <WithoutCache store/> }.into_any(),
+        })
+    }
+}
+
+#[component]
+fn WithoutCache(store: Store) -> impl IntoView {
+    let href = format!("{}{}/", store.language_folder(), LessonId::IdempotentReceiver);
+    view! {
+        <p class="offer">
+            <a id="without-cache" href=href>{store.text("home.without-cache")}<span aria-hidden="true">" →"</span></a>
+        </p>
+    }
 }
 
 #[component]
@@ -61,7 +68,7 @@ fn Sentence(store: Store) -> impl IntoView {
     let [before, ending, after] = [&before, ending, after].map(str::to_string);
     let press = move |_| store.dispatch(Action::ChangeWord(next_word(None)));
     view! {
-        <div class="rule">
+        <div class="offer rule">
             <p>
                 <span>{before}</span>
                 <span class="one">

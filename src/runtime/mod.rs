@@ -87,7 +87,7 @@ impl Runtime {
             }
             Effect::Hunt(Some(start)) => store.hunt_client.get_value().begin(start, HuntBudget::default()),
             Effect::Hunt(None) => store.hunt_client.get_value().reset(),
-            Effect::Save(session) => session_state::write(&store.settings.read_value(), &session),
+            Effect::Save(session) => session_state::write(store.player.read_value().visit(), &session),
             Effect::KeepRun(session) => session_state::write_sandbox(&session),
             Effect::OfferKeptRun => offer_kept_run(store),
             Effect::Ready => crate::pages::mount_page(store),

@@ -15,7 +15,7 @@ use player::host::embed_code::{EmbedCode, EmbedTarget};
 use player::host::offer::{Choices, Destination, Export, Offer};
 use player::host::url_params::{Opening, Page, StageView};
 use player::{Action, Source};
-use scene::rulebook::note::unnamed_note;
+use scene::rulebook::note::note;
 use scene::text::explanation::{RuleLine, rule_line};
 use scene::text::labels;
 
@@ -194,7 +194,7 @@ fn file_name(store: Store) -> String {
 fn poster_caption(store: Store) -> Vec<String> {
     let frame = store.frame.read_untracked();
     let words = store.words();
-    let note = unnamed_note(&frame, &words).map(|note| note.text);
+    let note = note(&frame, &words).map(|note| note.text);
     let time = labels::time_short(frame.at, &words);
     // The outlines in a picture of the Raft view refer to the rule line.
     let explanation = if store.shows_raft.get_untracked() { rule_line(&frame, &words) } else { None };

@@ -31,7 +31,7 @@ pub fn end_choice(store: Store) {
 /// selection.
 pub(super) fn make_way_for(store: Store, action: &Action) {
     match action {
-        Action::Command(_) | Action::Crash | Action::BringBack => end_choice(store),
+        Action::Command(_) | Action::BringBack => end_choice(store),
         Action::Host(_, request) if request.moves_run() => end_choice(store),
         Action::MakeMove(_)
         | Action::ShowPress(_)

@@ -39,6 +39,7 @@ pub enum Speaker {
     ConflictingValues,
     CorrectResult,
     Headline,
+    Summary,
     Clock,
 }
 

@@ -10,7 +10,7 @@ use scene::selection::Selection;
 use search::Rng;
 use tests::{World, sample_size};
 
-use crate::support::hands::{BUY, WORDS, offered, server};
+use crate::support::hands::{BUY, CRASH, WORDS, offered, server};
 use crate::support::random_input::{pick, random_target};
 use crate::support::screen::Screen;
 
@@ -88,7 +88,7 @@ fn stepping_lists_every_step_and_stepping_back_visits_the_same_places() {
     let mut passed = 0;
     for seed in 0..10 {
         let mut screen = Screen::free_play(seed);
-        [Action::Pause, BUY, Action::Step, Action::Crash].into_iter().for_each(|it| _ = screen.press(it));
+        [Action::Pause, BUY, Action::Step, CRASH].into_iter().for_each(|it| _ = screen.press(it));
         let mut places = Vec::new();
         for _ in 0..8 {
             places.push((screen.frame.at, screen.frame.event_count));

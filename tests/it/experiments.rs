@@ -7,9 +7,9 @@ use player::{Action, Session, Visit};
 use scene::sandbox::experiments::{Experiment, NUMBERS};
 use tests::words;
 
-use crate::support::hands::{BUY, WORDS, in_flight};
+use crate::support::hands::{BUY, CRASH, WORDS, in_flight};
 use crate::support::screen::{Screen, visit};
-use crate::support::tasks::{Steps, TASKS, chosen, cut_one_link, has_leader};
+use crate::support::tasks::{Steps, TASKS, chosen, crash_three, cut_one_link, has_leader};
 
 #[test]
 fn each_task_shows_its_answer() {
@@ -54,7 +54,7 @@ fn the_words_name_the_extension_that_decides_an_experiment() {
         ("", |it| it.on('A', "Time out now"), Extension::PreVoteFailed, "Pre-vote kept A"),
         ("", |it| it.on('A', "Cut off"), Extension::PreVoteFailed, "Pre-vote kept A"),
         ("", cut_one_link, Extension::PreVoteFailed, "Pre-vote kept A"),
-        ("", |it| (0..3).try_for_each(|_| it.push(Action::Crash)), Extension::PreVoteFailed, "Pre-vote"),
+        ("", crash_three, Extension::PreVoteFailed, "Pre-vote"),
         ("", |it| it.split("ABE|CD"), Extension::QuorumMissed, "Check-quorum made C"),
         (only_check_quorum, cut_one_link, Extension::VotesWithheld, "refused A"),
     ];
@@ -66,7 +66,7 @@ fn the_words_name_the_extension_that_decides_an_experiment() {
         assert!(screen.episode(&WORDS).extension.contains(words), "{words}");
     }
     let mut screen = Screen::visited("", 1);
-    screen.push(Action::Crash).and_then(|()| screen.play_until(has_leader)).unwrap();
+    screen.push(CRASH).and_then(|()| screen.play_until(has_leader)).unwrap();
     assert_eq!(decided_by(&screen.frame), None, "this election ends as in the paper");
 }
 
@@ -91,7 +91,7 @@ fn a_link_opens_the_same_run_and_only_play_moves_it() {
     let mut screen =
         Screen::new(Visit { random_seed: 9, ..visit(&format!("sandbox{FREE_PLAY}&try=1&motion=reduce")) });
     assert_eq!(screen.player.opening(), chosen().player.opening());
-    screen.push(Action::Crash).unwrap();
+    screen.push(CRASH).unwrap();
     assert!(!screen.player.is_playing());
 }
 
@@ -109,7 +109,7 @@ fn only_a_touched_run_is_kept_for_the_next_visit() {
     let mut before = chosen();
     before.push(Action::Play).and_then(|()| before.push(Action::Pause)).unwrap();
     assert_eq!(before.kept_run, None);
-    before.push(Action::Crash).unwrap();
+    before.push(CRASH).unwrap();
 
     let mut screen = Screen::free_play(2);
     screen.press(before.kept_run.unwrap().into_action());
@@ -117,14 +117,14 @@ fn only_a_touched_run_is_kept_for_the_next_visit() {
     assert_eq!(screen.player.experiment(), before.player.experiment());
 
     let mut embedded = Screen::visited("?embed=1&paper=1", 1);
-    embedded.push(Action::Crash).unwrap();
+    embedded.push(CRASH).unwrap();
     assert_eq!(embedded.kept_run, None);
 }
 
 #[test]
 fn another_build_opens_the_kept_run_from_its_share_string() {
     for mut before in [chosen(), Screen::free_play(1), Screen::free_play(2)] {
-        before.push(Action::Crash).unwrap();
+        before.push(CRASH).unwrap();
         let session = Session { bookmark: None, ..before.kept_run.unwrap() };
 
         let mut screen = Screen::free_play(2);
@@ -141,7 +141,7 @@ fn a_task_offers_the_previous_run_only_if_the_user_has_acted_in_it() {
     let mut screen = chosen();
     assert!(screen.notice.is_none());
     assert!(screen.press(Action::StartExperiment(2)));
-    screen.push(Action::Crash).unwrap();
+    screen.push(CRASH).unwrap();
     screen.press(Action::StartExperiment(3));
     assert!(screen.notice.is_some());
 }
@@ -151,7 +151,7 @@ fn next_is_suggested_once_the_student_has_acted_in_a_step() {
     let mut screen = Screen::at("sandbox?view=raft&paper=1");
     screen.press(Action::StartExperiment(7));
     assert!(!screen.player.has_acted_in_experiment());
-    screen.press(Action::Crash);
+    screen.press(CRASH);
     assert!(screen.player.has_acted_in_experiment());
 
     screen.press(Action::ShowExperiment(Some(player::ExperimentPage { number: 7, step: 1 })));

@@ -76,28 +76,28 @@ fn a_shop_with_a_majority_is_not_closed_although_cheolsu_gives_up() {
 }
 
 #[test]
-fn the_main_button_alone_leads_through_failure_fix_and_name() {
+fn the_main_button_alone_leads_through_failure_and_fix_to_the_last_screen() {
     for lesson in Lesson::ALL.iter().chain(Lesson::INCIDENTS) {
         let mut steps = Vec::new();
-        for run in Driver::play_chapters(lesson.id, LessonId::SEED) {
+        for run in Driver::play_chapters(lesson.id) {
             let game = World::of(run).frame().game.expect("a game");
             let ending = lesson.endings().find(|ending| Some(ending.name) == game.ending.as_deref());
             let ending = ending.unwrap_or_else(|| panic!("{} has no ending: {game:?}", lesson.id));
             steps.push(if ending.is_bad || ending.name == "happened" { "failure" } else { "fix" });
-            steps.extend(game.is_complete().then_some("name"));
-            steps.extend((game.main_button == Some(MainButton::Explanation)).then_some("explanation"));
+            steps.extend(game.is_complete().then_some("done"));
+            steps.extend((game.main_button == Some(MainButton::Summary)).then_some("summary"));
         }
         let expected = match lesson.id {
             // These two pose the problem that the later lessons solve.
-            LessonId::SingleServer | LessonId::StatelessWebServers => "failure name",
-            // An ordinary election comes first.
-            LessonId::Heartbeat => "fix failure fix name",
+            LessonId::SingleServer | LessonId::StatelessWebServers => "failure done",
+            // One run has the silence and the election.
+            LessonId::Heartbeat => "fix done",
             // The second game first shows what a lease gains.
-            LessonId::StaleReads => "failure fix name fix failure fix name",
-            _ if lesson.second_game.is_some() => "failure fix name failure fix name",
-            _ => "failure fix name",
+            LessonId::StaleReads => "failure fix done fix failure fix done",
+            _ if lesson.second_game.is_some() => "failure fix done failure fix done",
+            _ => "failure fix done",
         };
-        assert_eq!(steps.join(" "), format!("{expected} explanation"), "{}", lesson.id);
+        assert_eq!(steps.join(" "), format!("{expected} summary"), "{}", lesson.id);
     }
 }
 
@@ -106,8 +106,8 @@ fn every_chapter_waits_for_the_first_press() {
     for lesson in Lesson::ALL {
         for part in [Part::Game, Part::SecondGame] {
             let Some(game) = lesson.game_of(part) else { continue };
-            for (chapter, Chapter { name, is_switched, .. }) in (0..).zip(game.chapters) {
-                let rules = game.switch.filter(|_| *is_switched).into_iter().collect();
+            for (chapter, Chapter { name, rule, .. }) in (0..).zip(game.chapters) {
+                let rules = Vec::from_iter(*rule);
                 let start = Start {
                     lesson: Some(lesson.id),
                     part,
@@ -117,7 +117,18 @@ fn every_chapter_waits_for_the_first_press() {
                     ..Start::default()
                 };
                 let shown = World::start(start).frame().game.expect("a game");
-                assert!(shown.waits && shown.main_button.is_some(), "{} {name}", lesson.id);
+                // Lesson 5 plays its heartbeats meanwhile, and the fix of lesson 10 replays the lost reply first.
+                let (waits, has_button) = match (lesson.id, chapter) {
+                    (LessonId::Heartbeat, 0) => (false, true),
+                    (LessonId::IdempotentReceiver, 1) => (false, false),
+                    _ => (true, true),
+                };
+                assert_eq!(
+                    (shown.waits, shown.main_button.is_some()),
+                    (waits, has_button),
+                    "{} {name}",
+                    lesson.id
+                );
                 assert_eq!(shown.chapter.as_deref(), Some(*name), "{}", lesson.id);
             }
         }

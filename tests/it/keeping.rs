@@ -10,6 +10,7 @@ use scene::panels::slide_draft::Draft;
 use scene::slide::panels::Panels;
 use simulation::share;
 
+use crate::support::hands::CRASH;
 use crate::support::opening::{SCRIPT, drop_file};
 use crate::support::screen::Screen;
 
@@ -116,6 +117,6 @@ fn the_edits_of_a_slide_outlast_the_playing_of_its_run() {
     later.resume(edited.edits());
     assert_eq!((same_run, later.edits()), (run, edited.edits()));
 
-    screen.press(Action::Crash);
+    screen.press(CRASH);
     assert_ne!(draft(&mut screen).0, run);
 }

@@ -5,6 +5,7 @@ use player::{Action, Input, rule_note};
 use scene::heading::{Context, Replay, heading, is_replay_over};
 use tests::words;
 
+use crate::support::hands::CRASH;
 use crate::support::screen::Screen;
 
 const ANSWER: u16 = 2;
@@ -102,7 +103,7 @@ fn a_what_if_tells_its_result_until_the_next_press() {
     let mut screen = Screen::at("sandbox?embed=1&view=raft&purchase=1&seed=1&presses=3");
     let told =
         |screen: &Screen| heading(&screen.frame, &screen.player.heading_context(None, ""), &words("en"));
-    screen.press(Action::Crash);
+    screen.press(CRASH);
     while screen.frame.episode.as_ref().is_some_and(|episode| episode.takeaway.is_none()) {
         screen.tick();
     }

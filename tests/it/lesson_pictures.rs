@@ -287,7 +287,7 @@ fn a_followers_answer_is_out_of_date_until_it_applies_the_purchase() {
 
 #[test]
 fn an_overwritten_purchase_lies_at_the_end_of_its_row() {
-    let frame = World::of(Driver::play_chapters(LessonId::Boss, LessonId::SEED).remove(0)).frame();
+    let frame = World::of(Driver::play_chapters(LessonId::Boss).remove(0)).frame();
     let rows = Picture::of(&frame).parts("row");
     assert_eq!(rows[2].texts(), ["term 3", "term 5", "term 1"]);
     let deleted = |row: &Picture| row.parts("deleted").iter().flat_map(|it| it.parts("goods")).count();

@@ -1,46 +1,82 @@
 //! The page's choices of words and buttons that no transcript shows.
 
+use tests::CHEOLSU;
+use driver::Driver;
+use model::command::Command;
 use model::lesson::LessonId;
+use model::rules::{Dedupe, Rule};
+use model::wire::{Start, ToWorker};
+use player::episode::Offer;
 use player::host::url_params::{FREE_PLAY, StageView};
 use player::lesson_buttons::SKIP;
-use player::{Action, ExperimentPage, episode, rule_note};
+use player::{Action, ExperimentPage, episode, rule_note, Hold};
 use scene::sandbox::experiments::{Experiment, NUMBERS, watched};
 
-use crate::support::hands::WORDS;
+use crate::support::hands::{BUY, CRASH, WORDS};
 use crate::support::screen::Screen;
 use crate::support::tasks::{TASKS, chosen};
 
-fn names_rule(screen: &Screen) -> bool {
-    rule_note::names_rule(&screen.frame, screen.player.situation())
-}
-
-fn play_to_ending(screen: &mut Screen) {
-    while !screen.frame.has_ended() {
-        screen.press(screen.main_press().expect("a main button"));
-        screen.press(Action::SkipToStop);
-    }
+fn note(screen: &Screen) -> Option<String> {
+    rule_note::note(&screen.frame, screen.player.situation(), None, &WORDS).map(|note| note.text)
 }
 
 #[test]
-fn a_note_never_gives_away_a_lessons_answer() {
-    let mut lesson = Screen::at("leader-and-followers");
-    assert!(!names_rule(&lesson));
-    play_to_ending(&mut lesson);
-    assert!(!names_rule(&lesson), "the page explains the rule");
+fn a_note_is_true_of_the_rules_and_never_gives_away_the_answer_to_a_question() {
+    assert_eq!(note(&Screen::at("leader-and-followers")).as_deref(), Some("Without a leader"));
+    let with_other_rule = note(&Screen::at("leader-and-followers?rule=quorum:one")).unwrap();
+    assert!(with_other_rule.starts_with("Changed on purpose: "), "{with_other_rule}");
 
-    let mut slide = Screen::at("leader-and-followers?embed=1");
-    assert!(!names_rule(&slide));
-    play_to_ending(&mut slide);
-    assert!(names_rule(&slide), "a slide has no other explanation");
-
-    let mut question = Screen::at("leader-and-followers?embed=1&ask=1");
-    assert!(question.frame.has_ended() && !names_rule(&question), "the answer is open behind the question");
+    let mut question = Screen::at("generation-clock?embed=1&ask=1");
+    assert!(
+        question.frame.has_ended() && note(&question).is_none(),
+        "the answer is open behind the question"
+    );
     question.press(Action::ShowPress(2));
-    question.press(Action::FinishAnswer);
-    assert!(names_rule(&question));
+    assert_eq!(note(&question).as_deref(), Some("With a term check"));
+}
 
-    assert!(names_rule(&Screen::at("leader-and-followers?rule=quorum:one")));
-    assert!(names_rule(&Screen::at("sandbox?rule=quorum:one")));
+#[test]
+fn only_the_plain_page_of_lesson_10_lacks_the_cache() {
+    let dedupe = |url| Screen::at(url).frame.rules.dedupe;
+    assert_eq!(dedupe("idempotent-receiver"), Dedupe::Off);
+    assert_eq!(dedupe("idempotent-receiver?embed=1"), Dedupe::Off);
+    assert_eq!(dedupe("idempotent-receiver?rule=dedupe:replicated"), Dedupe::Replicated);
+    assert_eq!(dedupe("idempotent-receiver?embed=1&ask=1&step=game"), Dedupe::LeaderMemory);
+}
+
+#[test]
+fn a_link_into_lesson_10_goes_on_in_the_chapter_of_its_run() {
+    let reopened = |mut run: Driver| {
+        let share = run.receive(ToWorker::Share).into_shared().share.unwrap();
+        let game = Screen::at(&format!("idempotent-receiver?s={share}")).frame.game.unwrap();
+        (game.chapter.unwrap(), game.main_button.and_then(|it| Some(it.name()?.to_string())))
+    };
+    for (rules, chapter) in [(vec![], "leader-only"), (vec![Rule::Dedupe(Dedupe::Replicated)], "everywhere")]
+    {
+        let mut run = Driver::new();
+        run.receive(ToWorker::Load(Start { rules, ..Start::of_lesson(LessonId::IdempotentReceiver) }));
+        run.follow_walkthrough("catch");
+        assert_eq!(reopened(run), (chapter.to_string(), Some("crash-first".to_string())));
+    }
+    let chapters = Driver::play_chapters(LessonId::IdempotentReceiver).into_iter().map(|run| reopened(run).0);
+    assert_eq!(Vec::from_iter(chapters), ["failure", "fix"]);
+}
+
+#[test]
+fn home_offers_the_lesson_after_a_retry_and_the_rule_after_another_purchase() {
+    let retry = Action::Command(Command::Retry { client: CHEOLSU });
+    let offers = |presses: [Action; 3]| {
+        let mut screen = Screen::at("home?motion=reduce");
+        presses.map(|press| {
+            screen.press(press);
+            episode::offer(&screen.frame, screen.player.situation())
+        })
+    };
+    assert_eq!(offers([CRASH, retry.clone(), BUY]), [None, Some(Offer::WithoutCache), Some(Offer::Rule)]);
+    assert_eq!(
+        offers([retry, CRASH, BUY]),
+        [Some(Offer::WithoutCache), Some(Offer::WithoutCache), Some(Offer::Rule)]
+    );
 }
 
 #[test]
@@ -53,7 +89,7 @@ fn the_sandbox_invites_until_a_press_asks_a_question() {
     let mut screen = Screen::visited(FREE_PLAY, 1);
     assert_eq!(said(&screen), ["what-if.invitation", "queue.hint-press"].map(|key| WORDS.text(key)));
 
-    screen.press(Action::Crash);
+    screen.press(CRASH);
     screen.press(Action::Play);
     assert_eq!(
         said(&screen),
@@ -82,12 +118,13 @@ fn a_move_on_a_server_gets_a_button_in_the_timeline() {
 }
 
 #[test]
-fn only_a_lessons_last_ending_links_to_the_next_page() {
-    let stops: Vec<Screen> = (0..).map_while(|stop| Screen::at_stop(LessonId::Heartbeat, stop)).collect();
-    let links: Vec<_> = stops.iter().map(|screen| screen.buttons().next_page.map(|link| link.href)).collect();
-    let (last, earlier) = links.split_last().unwrap();
-    assert_eq!(last.as_deref(), Some("../generation-clock/"));
-    assert!(earlier.iter().all(Option::is_none));
+fn the_last_screen_has_the_failure_and_the_fix_and_outlasts_a_reload() {
+    let mut screen = Screen::at_stop(LessonId::IdempotentReceiver, 4).unwrap();
+    screen.press(Action::SumUp);
+    let Some(Hold::Summary(frames)) = screen.player.hold().cloned() else { panic!("no last screen") };
+    assert_eq!(Vec::from_iter(frames.iter().map(|frame| frame.clients[0].account.money)), [80_000, 90_000]);
+    let reloaded = Screen::resumed("idempotent-receiver", screen.session.clone());
+    assert_eq!(reloaded.player.hold(), Some(&Hold::Summary(frames)));
 }
 
 #[test]

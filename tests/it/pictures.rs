@@ -189,8 +189,7 @@ fn the_endings_of_lessons_4_to_10_keep_their_evidence_drawn() {
     ];
     let (findings, phone) = (Findings::default(), Screen::Story(Form::Narrow));
     for (lesson, expected) in LessonId::ALL[3..].iter().zip(expected) {
-        let runs =
-            Driver::play_chapters(*lesson, LessonId::SEED).into_iter().map(|run| World::of(run).frame());
+        let runs = Driver::play_chapters(*lesson).into_iter().map(|run| World::of(run).frame());
         // Lesson 5 begins with an ordinary election.
         for (frame, expected) in runs.skip(usize::from(*lesson == LessonId::Heartbeat)).zip(expected) {
             let texts: Vec<String> =

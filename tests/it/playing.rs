@@ -15,10 +15,9 @@ use simulation::share::{self, SharedRun};
 use simulation::sim::ENGINE;
 use tests::World;
 
+use crate::support::hands::CRASH;
 use crate::support::opening::{ELECTION, OLD_LINK, SCRIPT, drop_file, host, load, reloaded};
 use crate::support::screen::{ONE_OF_FIVE, Screen, majority, visit, visit_with_warnings};
-
-const CRASH: Action = Action::Command(Command::CrashLeader);
 
 fn after(url: &str, actions: impl IntoIterator<Item = Action>) -> Screen {
     let mut screen = Screen::at(url);
@@ -229,9 +228,9 @@ fn only_a_host_command_that_moves_the_run_ends_a_wait() {
 
 #[test]
 fn starting_over_clears_a_rehearsal_but_keeps_the_shared_run() {
-    let prepared = after("sandbox?paper=1", [Action::Crash, Action::Seek(Time::from_ms(4_000))]);
+    let prepared = after("sandbox?paper=1", [CRASH, Action::Seek(Time::from_ms(4_000))]);
     let url = format!("sandbox?embed=1&id=a&s={}", World::of(prepared.driver).share());
-    let mut resumed = reloaded(&url, &after(&url, [Action::Crash]));
+    let mut resumed = reloaded(&url, &after(&url, [CRASH]));
     assert_ne!(resumed.hash(), Screen::at(&url).hash());
     resumed.press(Action::StartOver);
     assert_eq!(resumed.hash(), Screen::at(&url).hash());
@@ -280,13 +279,10 @@ fn only_the_first_crash_or_retry_recalls_the_lost_reply() {
         |url, actions: &[Action]| after(url, actions.to_vec()).frame.episode.unwrap().follows_lost_reply;
     let retry = Action::Command(Command::Retry { client: tests::CHEOLSU });
     for url in ["home", "home?embed=1"] {
-        assert!(recalls(url, &[Action::Crash]) && recalls(url, std::slice::from_ref(&retry)));
-        assert!(!recalls(url, &[]) && !recalls(url, &[Action::Crash, retry.clone()]));
+        assert!(recalls(url, &[CRASH]) && recalls(url, std::slice::from_ref(&retry)));
+        assert!(!recalls(url, &[]) && !recalls(url, &[CRASH, retry.clone()]));
     }
-    assert!(
-        !recalls("home?seed=7", &[Action::Seek(Time::from_ms(4_000)), Action::Crash]),
-        "this reply arrives"
-    );
+    assert!(!recalls("home?seed=7", &[Action::Seek(Time::from_ms(4_000)), CRASH]), "this reply arrives");
 }
 
 /// The parameters and their values come from the reference, so a new one is covered.

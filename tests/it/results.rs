@@ -9,7 +9,7 @@ use scene::selection::Selection;
 use scene::text::explanation::rule_line;
 use tests::CHEOLSU;
 
-use crate::support::hands::{BUY, WORDS, id, in_flight};
+use crate::support::hands::{BUY, CRASH, WORDS, id, in_flight};
 use crate::support::random_input::RETRY;
 use crate::support::screen::{Screen, View};
 
@@ -164,7 +164,7 @@ fn no_refused_vote_is_listed_while_too_few_servers_run() {
     let mut screen = home();
     screen.frame_ms = 100.0;
     for _ in 0..3 {
-        screen.press(Action::Crash);
+        screen.press(CRASH);
         screen.result();
     }
     screen.watch_for(&WORDS, 120);

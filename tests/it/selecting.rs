@@ -17,7 +17,7 @@ use scene::slide::panels::Panels;
 use search::Rng;
 use tests::{CHEOLSU, sample_size};
 
-use crate::support::hands::{BUY, WORDS, id, in_flight, offered};
+use crate::support::hands::{BUY, CRASH, WORDS, id, in_flight, offered};
 use crate::support::random_input::{pick, random_target};
 use crate::support::screen::Screen;
 
@@ -219,7 +219,7 @@ fn your_actions_leave_out_the_opening_survive_a_seek_and_follow_undo() {
         .and(screen.on('C', "Buy"))
         .and(screen.on('C', "Buy"))
         .unwrap();
-    screen.push(Action::Crash).unwrap();
+    screen.push(CRASH).unwrap();
     let all = actions(&mut screen);
     assert_eq!(
         Vec::from_iter(all.iter().map(|(_, text)| text)),

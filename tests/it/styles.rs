@@ -36,3 +36,22 @@ fn only_the_sheets_of_pages_lay_out_the_screen() {
         );
     }
 }
+
+#[test]
+fn a_page_does_not_restyle_the_dock_or_the_playback_row() {
+    let parts = [".dock", ".playback", ".big", ".press", ".step-forward", ".moves"];
+    let looks = ["background", "border", "box-shadow", "color", "font-weight"];
+    for (name, sheet) in sheets().into_iter().filter(|(name, _)| name.starts_with("layout/")) {
+        for (selector, declarations) in sheet.lines().filter_map(|line| line.split_once('{')) {
+            let subject = selector.split_whitespace().last().unwrap_or_default();
+            let is_part = subject.contains("#button-") || parts.iter().any(|part| subject.ends_with(part));
+            let is_in_stage = !selector.contains("#question");
+            let mut properties = declarations.split(';').map(str::trim_start);
+            let look = properties.find(|it| looks.iter().any(|look| it.starts_with(look)));
+            assert!(
+                !is_part || !is_in_stage || look.is_none(),
+                "{name}: move {look:?} of {selector} to its component"
+            );
+        }
+    }
+}

@@ -3,16 +3,13 @@
 
 use std::collections::BTreeSet;
 
-use lessons::{Game, Lesson, Offer};
+use lessons::{Chapter, Game, Lesson};
 use model::command::Command;
-use model::rules::Rule;
 use model::wire::{Part, Start};
 use model::words::placeholders;
 use scene::text::commands::describe_options;
 use simulation::sim::Options;
 
-use model::lesson::LessonId;
-use scene::graphics::label::regular_width;
 use tests::{CHEOLSU, World, rule, words};
 
 /// Plays an eventful run. Each line of its event list must have a text and all of its arguments.
@@ -106,18 +103,19 @@ fn length(lang: &str, text: &str) -> usize {
 
 /// The names of the texts that a game must have.
 fn needed_by(game: &Game) -> Vec<String> {
-    let mut names = vec!["opening".to_string(), "named".to_string()];
+    let mut names = vec!["opening".to_string()];
     let endings = game.endings.iter().map(|ending| format!("ending-{}", ending.name));
     names.extend(endings.flat_map(|key| [format!("{key}-more"), key]));
     names.extend(game.moves.iter().map(|one| format!("move-{}", one.name)));
-    names.extend(game.moves.iter().any(|one| one.offer == Offer::InExtra).then(|| "to-extra".to_string()));
+    names.extend(game.chapters.iter().any(Chapter::is_extra).then(|| "to-extra".to_string()));
     if game.moves.iter().any(|one| !one.slider_values.is_empty()) {
         names.extend(["slider", "place"].map(str::to_string));
     }
-    names.extend(game.switch.is_some_and(Rule::is_non_default).then(|| "off".to_string()));
+    names.extend(game.switch.map(|_| "switch".to_string()));
     let pauses = game.chapters.iter().flat_map(|chapter| chapter.cues).filter(|cue| !cue.is_move);
     names.extend(pauses.map(|cue| format!("move-{}", cue.name)));
-    let same_rule = game.chapters.windows(2).filter(|pair| pair[0].is_switched == pair[1].is_switched);
+    let same_rule =
+        game.chapters.windows(2).filter(|pair| pair[0].rule == pair[1].rule && !pair[1].is_extra());
     names.extend(same_rule.map(|pair| format!("to-{}", pair[1].name)));
     names
 }
@@ -156,12 +154,13 @@ fn lesson_texts_are_complete_and_short() {
             needed.extend(needed_by(game).into_iter().map(|name| format!("{table}.{name}")));
         }
         needed.extend(games().map(|(table, _)| format!("{table}.question")));
-        needed.extend(LessonId::ALL[1..].contains(&lesson.id).then(|| "lead-in".to_string()));
+        needed.insert("game.summary".to_string());
         needed.extend(lesson.second_game.as_ref().map(|_| "game.to-second".to_string()));
         let optional = |part: &str| {
             let in_game =
                 part.strip_prefix("game.second.").or(part.strip_prefix("game.")).unwrap_or_default();
-            let starts = ["ask-", "switch", "rule", "opening-more"];
+            let starts =
+                ["ask-", "hint-", "switch-back", "with-", "without-", "note-", "summary-", "opening-more"];
             starts.iter().any(|start| in_game.starts_with(start))
                 || part.strip_suffix("-follow-up").is_some_and(|ending| needed.contains(ending))
                 || part.starts_with("sketch.")
@@ -189,18 +188,6 @@ fn lesson_texts_are_complete_and_short() {
             }
             let name = words.text(&format!("pattern.{}", lesson.id)).to_string();
             assert!(text("link").ends_with(&format!(" · {name}")), "{lang} {}: one name", lesson.id);
-        }
-    }
-}
-
-#[test]
-fn a_lead_in_is_a_statement_that_fits_one_row_of_a_narrow_phone() {
-    const ROW_PX: f64 = 360.0 - 44.0;
-    for lang in ["en", "ko"] {
-        let words = words(lang);
-        for lesson in &LessonId::ALL[1..] {
-            let text = words.text(&format!("{lesson}.lead-in"));
-            assert!(!text.contains('?') && regular_width(text, 14.0) <= ROW_PX, "{text}");
         }
     }
 }

@@ -18,10 +18,12 @@ use super::game::{bad_ending, good_ending};
 use super::helpers::A;
 use super::{Chapter, Cue, Game, LessonStep, Move, Setup, Situation};
 
+const FIX: Rule = Rule::Queue(Queue::Batched);
+
 pub(super) const GAME: Game = Game {
     setup,
     opening: || vec![LessonStep::At(300)],
-    switch: Some(Rule::Queue(Queue::Batched)),
+    switch: Some(FIX),
     moves: &[
         Move {
             name: "crowd",
@@ -55,11 +57,13 @@ pub(super) const GAME: Game = Game {
         Chapter::fix(
             &["batched"],
             &[Cue::resume("write", is_only_accepted), Cue::resume("replicate", is_replicating_batch)],
-        ),
+        )
+        .with(FIX),
     ],
     ending,
     claims: Claims { check, ..Claims::NONE },
     narration: Narration::of(&[Learns, Burst, Crash, Leads]),
+    has_detours: false,
     speed_percent: None,
 };
 

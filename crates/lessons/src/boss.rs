@@ -20,7 +20,9 @@ use super::claims::{Claims, Names};
 use super::cluster_state::order_at_leader;
 use super::game::{breaks, good_ending};
 use super::helpers::{A, B, C, CHEOLSU, D, E, buy, client_got_reply, heartbeat_fired};
-use super::{Chapter, Cue, Game, Lesson, LessonStep, Move, Question, Setup, Situation};
+use super::{Chapter, Cue, Game, Lesson, LessonStep, Move, Question, Setup, Situation, Summary};
+
+const FIX: Rule = Rule::Commit(Commit::OwnTerm);
 
 pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::Boss,
@@ -28,7 +30,7 @@ pub(crate) const LESSON: Lesson = Lesson {
     game: Game {
         setup: || Setup { rules: Rules { commit: Commit::IndexOnly, ..Rules::default() }, ..setup() },
         opening,
-        switch: Some(Rule::Commit(Commit::OwnTerm)),
+        switch: Some(FIX),
         moves: &[
             // This move has no steps; it only resumes time.
             Move { name: "go", has_its_servers: |now| now.has_majority(), ..Move::BUTTON },
@@ -99,13 +101,15 @@ pub(crate) const LESSON: Lesson = Lesson {
             breaks(PromiseId::CommittedStays, "overwritten", "crash-a crash-b wake-e"),
             good_ending("nobody-lied", "switch crash-a crash-b wake-e"),
         ],
-        chapters: &[Chapter::failure(&["overwritten"], CUES), Chapter::fix(&["nobody-lied"], CUES)],
+        chapters: &[Chapter::failure(&["overwritten"], CUES), Chapter::fix(&["nobody-lied"], CUES).with(FIX)],
         ending,
         claims: Claims { check, ..Claims::NONE },
         narration: Narration::of(&[Leads, Truncates, Votes, Learns, RefusesVote, Restart, Crash]),
+        has_detours: false,
         speed_percent: None,
     },
     second_game: None,
+    summary: Summary::of("overwritten", "nobody-lied"),
     challenge: None,
     code: &["raft/decisions/mod.rs", "raft/high_water_mark.rs", "raft/election.rs"],
     example_url: "https://raft.github.io/raft.pdf",

@@ -4,16 +4,26 @@
 //! A chapter only suggests moves. The user may make others, and the simulation decides how the run ends.
 //! Playback pauses at a chapter's *cues*, which determine what the main button does (`main_button.rs` in `driver`).
 
+use model::frame::LessonPart;
 use model::ids::ServerId;
+use model::rules::Rule;
 
-use super::Situation;
+use super::{LessonStep, Situation};
 
 pub struct Chapter {
-    /// Selects texts: `to-<name>` labels the button that leads here if the rule stays the same, and
-    /// `ask-<move>-<name>` replaces the prompt of a move.
+    /// Selects texts: `to-<name>` labels the button that leads here if the game's `switch` stays the same,
+    /// `ask-<move>-<name>` replaces the prompt of a move, and `without-<name>`, `with-<name>` or `note-<name>` says how
+    /// the rules stand.
     pub name: &'static str,
-    /// Whether the game's `switch` is on.
-    pub is_switched: bool,
+    /// The rule that it adds to the game's set-up, usually the game's `switch`.
+    pub rule: Option<Rule>,
+    pub part: LessonPart,
+    /// Whether a chapter that begins with the problem has come to the fix.
+    pub is_fixed: fn(&Situation) -> bool,
+    /// Whether a run from a link is of this chapter, if a later one has the same rule.
+    pub fits: fn(&Situation) -> bool,
+    /// Steps that follow the game's opening by themselves, to reach the point at which the chapter differs.
+    pub replay: fn() -> Vec<LessonStep>,
     /// The main button offers the first cue that is due. If none is, it offers the first possible move that
     /// pauses time.
     pub cues: &'static [Cue],
@@ -26,12 +36,45 @@ pub struct Chapter {
 impl Chapter {
     /// The run under the wrong rule with which a game starts.
     pub(crate) const fn failure(endings: &'static [&'static str], cues: &'static [Cue]) -> Chapter {
-        Chapter { name: "failure", is_switched: false, cues, endings, viewpoint: |_| None }
+        Chapter {
+            name: "failure",
+            rule: None,
+            part: LessonPart::Problem,
+            is_fixed: |_| false,
+            fits: |_| true,
+            replay: Vec::new,
+            cues,
+            endings,
+            viewpoint: |_| None,
+        }
     }
 
-    /// The run with the game's rule switched on.
-    pub const fn fix(endings: &'static [&'static str], cues: &'static [Cue]) -> Chapter {
-        Chapter { name: "fix", is_switched: true, cues, endings, viewpoint: |_| None }
+    pub(crate) const fn fix(endings: &'static [&'static str], cues: &'static [Cue]) -> Chapter {
+        Chapter { name: "fix", part: LessonPart::Fix, ..Chapter::failure(endings, cues) }
+    }
+
+    pub(crate) const fn with(self, rule: Rule) -> Chapter {
+        Chapter { rule: Some(rule), ..self }
+    }
+
+    pub(crate) const fn in_extra(self) -> Chapter {
+        Chapter { part: LessonPart::Extra, ..self }
+    }
+
+    pub fn is_extra(&self) -> bool {
+        self.part == LessonPart::Extra
+    }
+}
+
+/// The two pictures of a lesson's last screen. Each names the first stop of the main path that has this ending or cue.
+pub struct Summary {
+    pub failure: &'static str,
+    pub fix: Option<&'static str>,
+}
+
+impl Summary {
+    pub(crate) const fn of(failure: &'static str, fix: &'static str) -> Summary {
+        Summary { failure, fix: Some(fix) }
     }
 }
 
@@ -42,6 +85,8 @@ pub struct Cue {
     /// Whether the button makes the move with that name. Otherwise it only resumes playback.
     pub is_move: bool,
     pub is_due: fn(&Situation) -> bool,
+    /// Whether the run plays on while the button waits for its press.
+    pub is_live: bool,
     /// Whether the servers are as its prompt says. Otherwise the game is off course.
     pub has_its_servers: fn(&Situation) -> bool,
 }
@@ -49,11 +94,11 @@ pub struct Cue {
 impl Cue {
     /// Offers a move, provided that it is possible.
     pub const fn press(name: &'static str, is_due: fn(&Situation) -> bool) -> Cue {
-        Cue { name, is_move: true, is_due, has_its_servers: |_| true }
+        Cue { name, is_move: true, is_due, is_live: false, has_its_servers: |_| true }
     }
 
     /// Offers to resume playback. While the cue stays due, its prompt stays on screen.
     pub const fn resume(name: &'static str, is_due: fn(&Situation) -> bool) -> Cue {
-        Cue { name, is_move: false, is_due, has_its_servers: |_| true }
+        Cue { name, is_move: false, is_due, is_live: false, has_its_servers: |_| true }
     }
 }

@@ -26,7 +26,7 @@ pub type Names = Vec<(&'static str, Vec<ServerId>)>;
 pub struct Claims {
     /// `None` if the ending's texts are not true of this run.
     pub check: fn(&str, &Situation, &[EpisodeLine]) -> Option<Names>,
-    /// Names the texts that say more about this run than the ending's general ones.
+    /// Names the texts that say more about this run than the general ones. It also gets the main button's move.
     pub variant: fn(&str, &Situation, &[EpisodeLine]) -> Option<&'static str>,
     /// Whether the run can no longer answer the game's question.
     pub is_pointless: fn(&Situation) -> bool,

@@ -35,6 +35,8 @@ pub struct Game {
     pub ending: fn(&Situation) -> Option<&'static str>,
     pub claims: Claims,
     pub narration: Narration,
+    /// Whether it goes on for long without a word. The other games are about their messages, and show each one.
+    pub has_detours: bool,
     /// The playback speed, in percent of real time. Only for machines under load, which have no steps.
     pub speed_percent: Option<fn(&Situation) -> u16>,
 }
@@ -44,12 +46,15 @@ impl Game {
     /// on.
     pub fn hint(&self, ending: &Ending, is_switched: bool, is_in_extra: bool) -> Hint {
         let Some(walkthrough) = ending.walkthrough else { return Hint::Chance };
+        let needs_switch = walkthrough.split_whitespace().any(|word| word == "switch");
         let mut of_extra = self.moves.iter().filter(|one| one.offer == Offer::InExtra);
-        if !is_in_extra && of_extra.any(|one| walkthrough.split_whitespace().any(|word| one.has_choice(word)))
-        {
+        let has_move_of_extra =
+            of_extra.any(|one| walkthrough.split_whitespace().any(|word| one.has_choice(word)));
+        let has_rules_of_extra = !needs_switch && self.chapters[0].rule.is_some();
+        if !is_in_extra && (has_move_of_extra || has_rules_of_extra) {
             return Hint::Extra;
         }
-        if walkthrough.split_whitespace().any(|word| word == "switch") != is_switched {
+        if needs_switch != is_switched {
             return Hint::Switch;
         }
         // The same moves can lead to different endings, depending on timing or the slider position.
@@ -104,8 +109,9 @@ pub struct Move {
 /// its steps.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Offer {
-    InChapters,
-    /// Only in the *extra*, a run outside the chapters that a side button of the last ending starts.
+    Always,
+    InMainPath,
+    /// Only in the *extra*, the chapters that a link on the last screen starts.
     InExtra,
 }
 
@@ -117,7 +123,7 @@ impl Move {
         server: None,
         is_live: false,
         outlasts_ending: false,
-        offer: Offer::InChapters,
+        offer: Offer::Always,
         is_possible: |_| true,
         has_its_servers: |_| true,
         steps: |_, _| Vec::new(),
@@ -183,6 +189,8 @@ pub struct Situation<'a> {
     pub later: &'a [Timed],
     pub promises: &'a Promises,
     pub ledger: &'a Ledger,
+    /// The name of the chapter that the run was loaded for. A link has the first one.
+    pub chapter: &'static str,
     /// Whether a game may end at its deciding event, before the cluster has settled. Not on a slide:
     /// an ending is one of its steps, and saved slides keep theirs.
     pub may_end_early: bool,

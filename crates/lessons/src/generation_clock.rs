@@ -24,11 +24,14 @@ use super::game::{breaks, good_ending};
 use super::goal::task;
 use super::helpers::{A, B, C, CHEOLSU, D, E, buy_at, client_got_reply};
 use super::{
-    Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, led_by_a,
+    Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, Summary,
+    led_by_a,
 };
 
 /// The story clock reads 10:00 at time zero. One story minute lasts six simulated seconds.
 pub(super) const CLOCK: StoryClock = StoryClock { start_minute: 10 * 60, minute: Span::from_ms(6_000) };
+
+const FIX: Rule = Rule::TermRule(TermRule::Checked);
 
 pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::GenerationClock,
@@ -39,7 +42,7 @@ pub(crate) const LESSON: Lesson = Lesson {
             Setup { rules: Rules { term: TermRule::Ignored, ..setup.rules }, ..setup }
         },
         opening,
-        switch: Some(Rule::TermRule(TermRule::Checked)),
+        switch: Some(FIX),
         moves: &[
             Move {
                 name: "return",
@@ -65,7 +68,7 @@ pub(crate) const LESSON: Lesson = Lesson {
         ],
         chapters: &[
             Chapter::failure(&["two-truths"], &[]),
-            Chapter::fix(&["stepped-down"], &[Cue::resume("answer", is_refused_by_all)]),
+            Chapter::fix(&["stepped-down"], &[Cue::resume("answer", is_refused_by_all)]).with(FIX),
         ],
         ending,
         claims: Claims { check, variant, ..Claims::NONE },
@@ -73,9 +76,11 @@ pub(crate) const LESSON: Lesson = Lesson {
             retell,
             ..Narration::of(&[RejectsOldTerm, StepsDown, Learns, HealAll, Appends, Truncates])
         },
+        has_detours: false,
         speed_percent: None,
     },
     second_game: None,
+    summary: Summary::of("two-truths", "answer"),
     challenge: Some(Challenge {
         setup: two_leaders,
         goal: || Goal::new(TwoLeadersChallenge::observe, TwoLeadersChallenge::tasks),

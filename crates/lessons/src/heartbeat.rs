@@ -1,6 +1,6 @@
-//! Lesson 5: heartbeat and leader election. The user crashes the leader and then bets on its successor,
-//! or makes several servers campaign at once. That splits the vote or, if servers may vote more than
-//! once, elects two leaders.
+//! Lesson 5: heartbeat and leader election. The user crashes the leader, and may bet on its successor. In the extra,
+//! several servers campaign at once. That elects two leaders if servers may vote more than once, and otherwise splits
+//! the vote.
 
 use model::command::Command;
 use model::frame::EventKind::{self, Campaigns, Crash, Leads, RefusesVote};
@@ -22,16 +22,20 @@ use super::game::{breaks, good_ending, random_ending};
 use super::goal::task;
 use super::helpers::{A, B, C, D, E};
 use super::{
-    Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, led_by_a,
+    Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Offer, Question, Setup, Situation,
+    Summary, led_by_a,
 };
+
+const MANY_VOTES: Rule = Rule::Votes(Votes::Many);
 
 pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::Heartbeat,
     question: Some(Question { right: 2, walkthrough: "crash 2000 b" }),
     game: Game {
         setup,
-        opening: || vec![LessonStep::At(1_400)],
-        switch: Some(Rule::Votes(Votes::Many)),
+        // A round of heartbeats is half way.
+        opening: || vec![LessonStep::At(1_050)],
+        switch: Some(MANY_VOTES),
         moves: &[
             Move {
                 name: "crash",
@@ -61,6 +65,7 @@ pub(crate) const LESSON: Lesson = Lesson {
             },
             Move {
                 has_its_servers: |now| [B, C, D, E].into_iter().all(|id| now.is_up(id)),
+                offer: Offer::InExtra,
                 ..bet("together", together)
             },
         ],
@@ -75,26 +80,27 @@ pub(crate) const LESSON: Lesson = Lesson {
         chapters: &[
             Chapter {
                 name: "election",
+                is_fixed: has_new_term,
                 ..Chapter::failure(
                     &["elected", "missed", "guessed"],
-                    &[Cue::resume("watch", is_watching), Cue::resume("elect", may_bet)],
+                    &[WATCH, CRASH, Cue::resume("elect", may_bet)],
                 )
             },
-            Chapter { is_switched: true, ..Chapter::failure(&["two-winners"], &[TOGETHER]) },
-            Chapter {
-                is_switched: false,
-                ..Chapter::fix(
-                    &["second-round"],
-                    &[TOGETHER, Cue::resume("retry", |now| ending(now) == Some("split"))],
-                )
-            },
+            Chapter::failure(&["two-winners"], &[TOGETHER]).with(MANY_VOTES).in_extra(),
+            Chapter::fix(
+                &["second-round"],
+                &[TOGETHER, Cue::resume("retry", |now| ending(now) == Some("split"))],
+            )
+            .in_extra(),
         ],
         ending,
         claims: Claims { check, ..Claims::NONE },
         narration: Narration::of(&[Leads, EventKind::Votes, RefusesVote, Campaigns, Crash]),
+        has_detours: false,
         speed_percent: None,
     },
     second_game: None,
+    summary: Summary::of("elect", "elected"),
     challenge: Some(Challenge {
         setup,
         goal: || Goal::new(SplitVoteChallenge::observe, SplitVoteChallenge::tasks),
@@ -126,9 +132,15 @@ pub(crate) const LESSON: Lesson = Lesson {
 
 const TOGETHER: Cue = Cue::press("together", |_| true);
 
-/// Whether the first three heartbeats are still being shown.
-fn is_watching(now: &Situation) -> bool {
-    now.is_up(A) && now.sim.now() < Time::from_ms(4_400)
+/// The heartbeats keep flying until the user presses.
+const CRASH: Cue = Cue { is_live: true, ..Cue::press("crash", |now| now.may_end_early) };
+
+/// A slide has a step after the first three heartbeats.
+const WATCH: Cue =
+    Cue::resume("watch", |now| !now.may_end_early && now.is_up(A) && now.sim.now() < Time::from_ms(4_400));
+
+fn has_new_term(now: &Situation) -> bool {
+    now.sim.nodes().any(|(_, node)| node.term() > Term(1))
 }
 
 /// Turns off jitter, so that vote requests sent at the same time also arrive at the same time.

@@ -25,8 +25,10 @@ use super::goal::task;
 use super::helpers::{A, B, C, CHEOLSU, D, E, YEONGHUI, buy, client_got_reply, heartbeat_fired, rack_fails};
 use super::{
     Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Offer, Question, Setup, Situation,
-    led_by_a,
+    Summary, led_by_a,
 };
+
+const APPLY_EARLY: Rule = Rule::CommitIndexRule(CommitIndexRule::ApplyOnAppend);
 
 pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::HighWaterMark,
@@ -40,7 +42,7 @@ pub(crate) const LESSON: Lesson = Lesson {
             Setup { rules, sessions: vec![CHEOLSU, YEONGHUI], ..led_by_a(options) }
         },
         opening,
-        switch: Some(Rule::CommitIndexRule(CommitIndexRule::ApplyOnAppend)),
+        switch: Some(APPLY_EARLY),
         moves: &[
             Move {
                 name: "final",
@@ -53,6 +55,7 @@ pub(crate) const LESSON: Lesson = Lesson {
             },
             Move {
                 name: "show",
+                offer: Offer::InMainPath,
                 has_its_servers: has_a_and_b,
                 is_possible: |now| is_undecided(now) && applies_early(now.sim),
                 steps: |_, _| [announce_and_read(), fail_after_read()].concat(),
@@ -60,6 +63,7 @@ pub(crate) const LESSON: Lesson = Lesson {
             },
             Move {
                 name: "tell",
+                offer: Offer::InMainPath,
                 has_its_servers: has_all_servers,
                 is_possible: |now| is_undecided(now) && !applies_early(now.sim),
                 steps: |_, _| announce_and_read(),
@@ -73,24 +77,24 @@ pub(crate) const LESSON: Lesson = Lesson {
             breaks(PromiseId::SameOrder, "impatient", "switch final-4"),
             bad_ending("shown", "switch show"),
             good_ending("told", "tell"),
+            good_ending("caught-up", "tell 3000"),
         ],
         chapters: &[
             // A link stores no chapter, so a run of the fix opens in this one.
             Chapter {
                 name: "opening",
                 viewpoint: |now| viewpoint(now, B, is_undecided(now)),
-                ..Chapter::failure(&[], &[Cue { has_its_servers: has_a_and_b, ..TELL }, SEND])
+                ..Chapter::failure(&[], &[Cue { has_its_servers: has_a_and_b, ..TELL }, SEND, CATCH_UP])
             },
             Chapter {
-                is_switched: true,
                 viewpoint: |now| viewpoint(now, B, true),
-                ..Chapter::failure(&["shown", "impatient"], &[Cue::press("show", |_| true)])
+                ..Chapter::failure(&["shown", "impatient"], &[Cue::press("show", |_| true)]).with(APPLY_EARLY)
             },
             Chapter {
-                is_switched: false,
                 viewpoint: |now| viewpoint(now, A, is_undecided(now)),
-                ..Chapter::fix(&["told", "announced"], &[TELL, SEND])
+                ..Chapter::fix(&["caught-up"], &[TELL, SEND, CATCH_UP])
             },
+            Chapter { name: "extra", ..Chapter::fix(&["announced"], &[]).in_extra() },
         ],
         ending,
         claims: Claims { check, variant, ..Claims::NONE },
@@ -98,9 +102,11 @@ pub(crate) const LESSON: Lesson = Lesson {
             retell,
             ..Narration::of(&[Leads, Commits, LearnsCommitIndex, Partition, Crash, Sees])
         },
+        has_detours: false,
         speed_percent: None,
     },
     second_game: None,
+    summary: Summary::of("shown", "told"),
     challenge: Some(Challenge {
         setup: || led_by_a(Options { customers: 1, ..Options::default() }),
         goal: || Goal::new(UnannouncedCommitChallenge::observe, UnannouncedCommitChallenge::tasks),
@@ -136,6 +142,7 @@ const MAJORITY: Command = Command::Rule(Rule::Quorum(Quorum::Majority));
 const READ_AT_B: Command = Command::View { client: CHEOLSU, server: Some(B) };
 const TELL: Cue = Cue::press("tell", |_| true);
 const SEND: Cue = Cue { has_its_servers: has_all_servers, ..Cue::resume("send", only_a_knows) };
+const CATCH_UP: Cue = Cue::resume("catch-up", |now| now.may_end_early && ending(now) == Some("told"));
 
 /// Makes five purchases. As far as A knows, B has all five, C has four, D three and E two.
 fn opening() -> Vec<LessonStep> {
@@ -284,6 +291,7 @@ fn ending_of_read(now: &Situation) -> Option<&'static str> {
     now.sim.clients().first()?.reading.filter(|read| read.waiting.is_none() && now.is_up(B))?;
     match now.sim.rules().commit_index {
         CommitIndexRule::ApplyOnAppend => now.sim.leader().filter(|id| ![A, B].contains(id)).map(|_| "shown"),
+        _ if now.may_end_early && all_know(now.sim, 5) && now.answers(CHEOLSU).is_some() => Some("caught-up"),
         _ => Some("told"),
     }
 }
@@ -296,6 +304,7 @@ fn all_know(sim: &Sim, nth: usize) -> bool {
 fn check(ending: &str, now: &Situation, lines: &[EpisodeLine]) -> Option<Names> {
     let is_true = match ending {
         "told" => has_told_everybody(now),
+        "caught-up" => has_all_servers(now) && has_told_everybody(now),
         "shown" => now.has_crashed(A) && has_b_shown_sword(lines) && is_sword_only_on_rack(now),
         "too-far" | "impatient" => now.has_rack_failed() && is_sword_only_on_rack(now),
         _ => now.has_rack_failed(),

@@ -1,6 +1,5 @@
-//! Lesson 10: idempotent receiver. The user drops a reply, so Cheolsu retries his purchase. If the reply
-//! cache exists only in the leader's memory, a crash before the retry makes him pay twice; a replicated
-//! cache prevents that.
+//! Lesson 10: idempotent receiver. The user drops a reply, so Cheolsu retries his purchase. Without a reply cache he
+//! pays twice. In the extra, only the leader has a cache, so a crash before the retry has the same effect.
 
 use model::command::Command;
 use model::frame::EventKind::{
@@ -15,6 +14,7 @@ use model::rules::{Dedupe, Rule, Rules};
 use model::shop::Item;
 use narration::episode::Narration;
 use raft::Note;
+use raft::shop::Shop;
 use simulation::sim::{Detail, Options, Sim, TraceEvent};
 
 use super::claims::{Claims, Names};
@@ -23,8 +23,11 @@ use super::game::{breaks, good_ending};
 use super::goal::task;
 use super::helpers::{A, CHEOLSU, appended, buy, client_got_reply, heartbeat_fired};
 use super::{
-    Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, led_by_a,
+    Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Offer, Question, Setup, Situation,
+    Summary, led_by_a,
 };
+
+const FIX: Rule = Rule::Dedupe(Dedupe::Replicated);
 
 pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::IdempotentReceiver,
@@ -43,16 +46,12 @@ pub(crate) const LESSON: Lesson = Lesson {
                 LessonStep::Later(20),
             ]
         },
-        switch: Some(Rule::Dedupe(Dedupe::Replicated)),
+        switch: Some(FIX),
         moves: &[
             Move {
                 name: "catch",
                 is_possible: |now| reply_in_flight(now.sim).is_some() && !has_asked_again(now),
-                steps: |_, _| {
-                    vec![LessonStep::Choose(|sim| {
-                        reply_in_flight(sim).map(|message| Command::Drop { message })
-                    })]
-                },
+                steps: |_, _| vec![drop_reply()],
                 ..Move::BUTTON
             },
             Move {
@@ -66,16 +65,8 @@ pub(crate) const LESSON: Lesson = Lesson {
             Move {
                 name: "crash-first",
                 is_possible: has_to_decide,
-                // Wait for a heartbeat, so that the followers apply the sale too. Cheolsu then retries
-                // on his own until a server replies.
-                steps: |_, _| {
-                    vec![
-                        LessonStep::Open,
-                        LessonStep::After(heartbeat_fired),
-                        LessonStep::Later(400),
-                        LessonStep::Do(Command::Crash { server: A }),
-                    ]
-                },
+                offer: Offer::InExtra,
+                steps: crash_first,
                 ..Move::BUTTON
             },
         ],
@@ -84,9 +75,21 @@ pub(crate) const LESSON: Lesson = Lesson {
             breaks(PromiseId::AtMostOnce, "twice", "catch crash-first"),
             good_ending("receipt", "switch catch crash-first"),
         ],
-        chapters: &[Chapter::failure(&["twice"], CUES), Chapter::fix(&["receipt"], CUES)],
+        chapters: &[
+            Chapter {
+                rule: LessonId::IdempotentReceiver.opening_rule(),
+                ..Chapter::failure(&["twice"], &[])
+            },
+            Chapter {
+                fits: is_without_crash,
+                replay: || vec![LessonStep::Open, drop_reply()],
+                ..Chapter::fix(&["receipt"], &[]).with(FIX)
+            },
+            Chapter { name: "leader-only", ..Chapter::failure(&["twice"], CRASH_FIRST).in_extra() },
+            Chapter { name: "everywhere", ..Chapter::fix(&["receipt"], CRASH_FIRST).with(FIX).in_extra() },
+        ],
         ending,
-        claims: Claims { check, ..Claims::NONE },
+        claims: Claims { check, variant, ..Claims::NONE },
         narration: Narration::of(&[
             AnswersFromCache,
             Commits,
@@ -98,9 +101,11 @@ pub(crate) const LESSON: Lesson = Lesson {
             TriesAgain,
             Redirects,
         ]),
+        has_detours: true,
         speed_percent: None,
     },
     second_game: None,
+    summary: Summary::of("twice", "receipt"),
     challenge: Some(Challenge {
         setup: one_customer,
         goal: || Goal::new(ExactlyOnceChallenge::observe, ExactlyOnceChallenge::tasks),
@@ -146,7 +151,7 @@ pub(crate) const LESSON: Lesson = Lesson {
     ],
 };
 
-const CUES: &[Cue] = &[Cue::press("crash-first", |_| true)];
+const CRASH_FIRST: &[Cue] = &[Cue::press("crash-first", |_| true)];
 
 fn one_customer() -> Setup {
     let options = Options { customers: 1, ..Options::default() };
@@ -160,12 +165,47 @@ fn reply_in_flight(sim: &Sim) -> Option<u64> {
     sim.network().flights().find(|(_, flight)| to_cheolsu(flight)).map(|(id, _)| id.0)
 }
 
+fn drop_reply() -> LessonStep {
+    LessonStep::Choose(|sim| reply_in_flight(sim).map(|message| Command::Drop { message }))
+}
+
+/// Cheolsu then retries on his own until a server replies.
+fn crash_first(sim: &Sim, _: u32) -> Vec<LessonStep> {
+    let crash = LessonStep::Do(Command::Crash { server: A });
+    if has_told_followers(sim) {
+        return vec![LessonStep::Open, LessonStep::Later(300), crash];
+    }
+    vec![LessonStep::Open, LessonStep::After(heartbeat_fired), LessonStep::Later(400), crash]
+}
+
+/// Whether each running server has applied the sale.
+fn has_told_followers(sim: &Sim) -> bool {
+    let has_sold = |shop: &Shop| {
+        shop.accounts().get(&CHEOLSU.owner()).is_some_and(|it| it.count(Item::LegendarySword) > 0)
+    };
+    sim.nodes().all(|(_, node)| has_sold(node.shop()))
+}
+
 fn has_asked_again(now: &Situation) -> bool {
     now.did(|command| matches!(command, Command::Retry { .. } | Command::Crash { .. }))
 }
 
 fn has_to_decide(now: &Situation) -> bool {
-    now.did(|command| matches!(command, Command::Drop { .. })) && !has_asked_again(now)
+    let is_dropped = now.did(|command| matches!(command, Command::Drop { .. }));
+    is_dropped && !has_asked_again(now) && !waits_for_heartbeat(now)
+}
+
+/// The picture of the main path compares the servers' reply caches, which fill when the next heartbeat arrives. A
+/// slide has its step at the drop.
+fn waits_for_heartbeat(now: &Situation) -> bool {
+    let is_compared = now.may_end_early && (now.sim.rules().dedupe == Dedupe::Off || now.chapter == "fix");
+    is_compared && !has_told_followers(now.sim) && !now.idle_for(1_500)
+}
+
+/// Whether the run has gone past the moment at which the extra offers its crash.
+fn is_without_crash(now: &Situation) -> bool {
+    let mut commands = now.done.iter().chain(now.later);
+    has_told_followers(now.sim) && !commands.any(|timed| matches!(timed.command, Command::Crash { .. }))
 }
 
 fn ending(now: &Situation) -> Option<&'static str> {
@@ -189,6 +229,14 @@ fn check(ending: &str, now: &Situation, lines: &[EpisodeLine]) -> Option<Names> 
         _ => now.is_broken(PromiseId::AtMostOnce),
     };
     (is_true && now.requests(CHEOLSU).len() == 1).then(Names::new)
+}
+
+fn variant(stop: &str, now: &Situation, _: &[EpisodeLine]) -> Option<&'static str> {
+    match stop {
+        "twice" => (now.sim.rules().dedupe == Dedupe::Off).then_some("no-cache"),
+        "ask-again" => (now.bought(CHEOLSU) == Some(1)).then_some("answered"),
+        _ => None,
+    }
 }
 
 /// The challenge: crash the leader at each stage of a purchase. No purchase may be applied twice, and at

@@ -21,7 +21,7 @@ use simulation::sim::{Options, Sim};
 use super::claims::Claims;
 use super::game::{breaks, good_ending};
 use super::helpers::{A, B, C, CHEOLSU, D, E, YEONGHUI, client_got_reply, heartbeat_fired};
-use super::{Chapter, Ending, Game, Lesson, LessonStep, Question, Setup, Situation, led_by_a};
+use super::{Chapter, Ending, Game, Lesson, LessonStep, Question, Setup, Situation, Summary, led_by_a};
 
 pub(crate) const ALL: &[Lesson] = &[
     with_question(3, CLOUDFLARE),
@@ -40,22 +40,22 @@ const fn incident(
     (id, kinds): (LessonId, &'static [EventKind]),
     setup: fn() -> Setup,
     opening: fn() -> Vec<LessonStep>,
-    fix: Rule,
+    chapters: &'static [Chapter; 2],
     endings: &'static [Ending],
     ending: fn(&Situation) -> Option<&'static str>,
     sources: &'static [(&'static str, &'static str)],
 ) -> Lesson {
-    const CHAPTERS: &[Chapter] = &[Chapter::failure(&["happened"], &[]), Chapter::fix(&["cured"], &[])];
     let game = Game {
         setup,
         opening,
-        switch: Some(fix),
+        switch: chapters[1].rule,
         moves: &[],
         endings,
-        chapters: CHAPTERS,
+        chapters,
         ending,
         claims: Claims::NONE,
         narration: Narration::of(kinds),
+        has_detours: true,
         speed_percent: None,
     };
     Lesson {
@@ -63,11 +63,16 @@ const fn incident(
         question: None,
         game,
         second_game: None,
+        summary: Summary::of("happened", "cured"),
         challenge: None,
         code: &[],
         example_url: "",
         sources,
     }
+}
+
+const fn fixed_by(rule: Rule) -> [Chapter; 2] {
+    [Chapter::failure(&["happened"], &[]), Chapter::fix(&["cured"], &[]).with(rule)]
 }
 
 /// Adds a classroom question about how the incident ends.
@@ -135,7 +140,7 @@ const CLOUDFLARE: Lesson = incident(
             buy(CHEOLSU, SWORD, None),
         ]
     },
-    Rule::PreVote(PreVote::On),
+    &fixed_by(Rule::PreVote(PreVote::On)),
     &[good_ending("happened", ""), good_ending("cured", "switch")],
     |now| {
         let has_sword = now.bought(CHEOLSU)? == 1;
@@ -178,7 +183,7 @@ const GITHUB: Lesson = incident(
             LessonStep::Do(Command::HealAll),
         ]
     },
-    Rule::Quorum(Quorum::Majority),
+    &fixed_by(Rule::Quorum(Quorum::Majority)),
     &[breaks(PromiseId::DoneIsKept, "happened", ""), good_ending("cured", "switch")],
     |now| ends(now, 4, 6_000, now.is_broken(PromiseId::DoneIsKept)),
     &[(
@@ -206,7 +211,7 @@ const ROBUSTIRC: Lesson = incident(
             buy(YEONGHUI, Item::MagicShield, None),
         ]
     },
-    Rule::Bug(Bug::None),
+    &fixed_by(Rule::Bug(Bug::None)),
     &[good_ending("happened", ""), good_ending("cured", "switch")],
     |now| {
         let has_shield = now.bought(YEONGHUI)? == 1;
@@ -250,7 +255,7 @@ const ZEEBE: Lesson = incident(
             buy(CHEOLSU, SWORD, Some(B)),
         ]
     },
-    Rule::Votes(Votes::OneDurable),
+    &fixed_by(Rule::Votes(Votes::OneDurable)),
     &[breaks(PromiseId::OneLeaderPerTerm, "happened", ""), good_ending("cured", "switch")],
     |now| ends(now, 5, 4_000, now.is_broken(PromiseId::OneLeaderPerTerm)),
     &[
@@ -308,7 +313,7 @@ const KAFKA: Lesson = incident(
             LessonStep::Do(Command::HealAll),
         ]
     },
-    Rule::Bug(Bug::None),
+    &fixed_by(Rule::Bug(Bug::None)),
     &[breaks(PromiseId::DoneIsKept, "happened", ""), good_ending("cured", "switch")],
     |now| ends(now, 8, 6_000, now.is_broken(PromiseId::DoneIsKept)),
     &[(
@@ -339,7 +344,7 @@ const ETCD: Lesson = incident(
             view(Some(A)),
         ]
     },
-    Rule::LogRule(LogRule::Ahead),
+    &fixed_by(Rule::LogRule(LogRule::Ahead)),
     &[breaks(PromiseId::MoneyAndGoods, "happened", ""), good_ending("cured", "switch")],
     |now| ends(now, 5, 2_500, now.is_broken(PromiseId::MoneyAndGoods)),
     &[
@@ -384,7 +389,7 @@ const NURAFT: Lesson = incident(
             LessonStep::Do(Command::HealAll),
         ]
     },
-    Rule::Bug(Bug::None),
+    &fixed_by(Rule::Bug(Bug::None)),
     &[breaks(PromiseId::DoneIsKept, "happened", ""), good_ending("cured", "switch")],
     |now| ends(now, 7, 6_000, now.is_broken(PromiseId::DoneIsKept)),
     &[
@@ -414,7 +419,7 @@ const MONGODB: Lesson = incident(
             LessonStep::Do(Command::HealAll),
         ]
     },
-    Rule::Quorum(Quorum::Majority),
+    &fixed_by(Rule::Quorum(Quorum::Majority)),
     &[breaks(PromiseId::DoneIsKept, "happened", ""), good_ending("cured", "switch")],
     |now| ends(now, 3, 5_000, now.is_broken(PromiseId::DoneIsKept)),
     &[
@@ -454,7 +459,7 @@ const RAFT: Lesson = incident(
             LessonStep::Do(Command::HealAll),
         ]
     },
-    Rule::FirstChange(FirstChange::AfterOwnEntry),
+    &fixed_by(Rule::FirstChange(FirstChange::AfterOwnEntry)),
     &[breaks(PromiseId::DoneIsKept, "happened", ""), good_ending("cured", "switch")],
     |now| ends(now, 8, 6_000, now.is_broken(PromiseId::DoneIsKept)),
     &[

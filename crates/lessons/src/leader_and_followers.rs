@@ -23,8 +23,11 @@ use super::game::{breaks, good_ending};
 use super::goal::task;
 use super::helpers::{A, B, CHEOLSU, D, E, buy, client_got_reply};
 use super::{
-    Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, led_by_a,
+    Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, Summary,
+    led_by_a,
 };
+
+const FIX: Rule = Rule::Writes(Writes::LeaderOnly);
 
 pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::LeaderAndFollowers,
@@ -32,7 +35,7 @@ pub(crate) const LESSON: Lesson = Lesson {
     game: Game {
         setup: || Setup { rules: Rules { writes: Writes::AnyServer, ..Rules::default() }, ..poor_cheolsu() },
         opening: || vec![LessonStep::At(500)],
-        switch: Some(Rule::Writes(Writes::LeaderOnly)),
+        switch: Some(FIX),
         moves: &[
             Move {
                 name: "at-once",
@@ -65,14 +68,16 @@ pub(crate) const LESSON: Lesson = Lesson {
         ],
         chapters: &[
             Chapter::failure(&["two-sold"], &[]),
-            Chapter::fix(&["ask-a"], &[Cue::resume("read", has_answer_from_b)]),
+            Chapter::fix(&["ask-a"], &[Cue::resume("read", has_answer_from_b)]).with(FIX),
         ],
         ending,
         claims: Claims { check, is_pointless: has_other_orders, ..Claims::NONE },
         narration: Narration::of(&[Learns, Redirects, Buy, Sees]),
+        has_detours: false,
         speed_percent: None,
     },
     second_game: None,
+    summary: Summary::of("two-sold", "ask-a"),
     challenge: Some(Challenge {
         setup: || {
             // Messages from A reach E late, so E serves stale reads.

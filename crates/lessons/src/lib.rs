@@ -40,7 +40,7 @@ use model::wire::{Part, Start};
 use simulation::sim::{Options, Sim, TraceEvent};
 use simulation::work::Budget;
 
-pub use chapter::{Chapter, Cue};
+pub use chapter::{Chapter, Cue, Summary};
 pub use game::{Ending, Game, Move, Offer, Situation};
 pub use goal::Goal;
 pub use steps::{LessonStep, Resolved, resolve};
@@ -53,6 +53,7 @@ pub struct Lesson {
     pub game: Game,
     /// A second part, with its own failure and fix. Its texts are under `<lesson>.game.second`.
     pub second_game: Option<Game>,
+    pub summary: Summary,
     /// `None` for the boss level, the levels after it and the incidents.
     pub challenge: Option<Challenge>,
     /// The source files that implement the pattern. `raft/…` is in the crate `raft`, and the others are in

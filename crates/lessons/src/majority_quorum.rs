@@ -23,7 +23,8 @@ use super::game::{breaks, good_ending};
 use super::goal::task;
 use super::helpers::{A, B, C, CHEOLSU, D, E, buy, client_got_reply, rack_fails};
 use super::{
-    Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, led_by_a,
+    Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, Summary,
+    led_by_a,
 };
 
 pub(crate) const LESSON: Lesson = Lesson {
@@ -75,23 +76,22 @@ pub(crate) const LESSON: Lesson = Lesson {
                     Cue::press("bought", |now| copies(now) == Some(2)),
                 ],
             ),
-            Chapter {
-                is_switched: false,
-                ..Chapter::fix(
-                    &["safe"],
-                    &[
-                        Cue::resume("start", |now| matches!(copies(now), Some(..3))),
-                        Cue::press("bought", |now| copies(now) == Some(3)),
-                    ],
-                )
-            },
+            Chapter::fix(
+                &["safe"],
+                &[
+                    Cue::resume("start", |now| matches!(copies(now), Some(..3))),
+                    Cue::press("bought", |now| copies(now) == Some(3)),
+                ],
+            ),
         ],
         ending,
         claims: Claims { check, ..Claims::NONE },
         narration: Narration::of(&[Leads, RefusesVote, Commits, Crash, GivesUp, Learns]),
+        has_detours: false,
         speed_percent: None,
     },
     second_game: None,
+    summary: Summary::of("too-early", "safe"),
     challenge: Some(Challenge {
         setup: || led_by_a(Options { customers: 1, ..Options::default() }),
         goal: || Goal::new(LateCommitChallenge::observe, LateCommitChallenge::tasks),

@@ -17,7 +17,7 @@ use super::claims::{Claims, Names};
 use super::cluster_state::{are_running_members_connected, down};
 use super::game::{bad_ending, good_ending};
 use super::helpers::{A, B, C, CHEOLSU, buy};
-use super::{Chapter, Cue, Game, Lesson, LessonStep, Move, Question, Situation, led_by_a};
+use super::{Chapter, Cue, Game, Lesson, LessonStep, Move, Question, Situation, Summary, led_by_a};
 
 /// The old machines, in the order in which they are removed. The leader goes last.
 const OLD: [ServerId; 3] = [C, B, A];
@@ -69,10 +69,7 @@ pub(crate) const LESSON: Lesson = Lesson {
         ],
         chapters: &[
             Chapter::failure(&["closed"], &[JOIN, Cue::press("scrap", |_| true)]),
-            Chapter {
-                is_switched: false,
-                ..Chapter::fix(&["moved"], &[JOIN, Cue::press("leave", |_| true)])
-            },
+            Chapter::fix(&["moved"], &[JOIN, Cue::press("leave", |_| true)]),
         ],
         ending,
         claims: Claims { check, ..Claims::NONE },
@@ -80,9 +77,11 @@ pub(crate) const LESSON: Lesson = Lesson {
             retell,
             ..Narration::of(&[GivesUp, Crash, SwitchedOff, ChangesMembers, Leads])
         },
+        has_detours: true,
         speed_percent: None,
     },
     second_game: None,
+    summary: Summary::of("closed", "moved"),
     challenge: None,
     code: &["raft/members.rs", "sim/operator.rs"],
     example_url: "https://etcd.io/docs/v3.5/faq/",

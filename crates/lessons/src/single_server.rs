@@ -16,7 +16,7 @@ use super::claims::{Claims, Names};
 use super::game::{bad_ending, good_ending};
 use super::goal::{task, task_with_count};
 use super::helpers::buy;
-use super::{Challenge, Chapter, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation};
+use super::{Challenge, Chapter, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, Summary};
 
 pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::SingleServer,
@@ -62,6 +62,7 @@ pub(crate) const LESSON: Lesson = Lesson {
         ending,
         claims: Claims { check, ..Claims::NONE },
         narration: Narration::of(&[]),
+        has_detours: false,
         // Play faster when the measurement takes longer.
         speed_percent: Some(|now| match now.sim.options().users {
             ..95_000 => 1_500,
@@ -70,6 +71,7 @@ pub(crate) const LESSON: Lesson = Lesson {
         }),
     },
     second_game: None,
+    summary: Summary { failure: "fire", fix: None },
     challenge: Some(Challenge {
         setup: || machines(0, 1_000),
         goal: || Goal::new(HighestLoadChallenge::observe, HighestLoadChallenge::tasks),

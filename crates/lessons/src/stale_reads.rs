@@ -20,7 +20,9 @@ use simulation::sim::{Cause, Options, Sim};
 use super::claims::{Claims, Names};
 use super::game::{breaks, good_ending};
 use super::helpers::{A, B, C, CHEOLSU, YEONGHUI, buy};
-use super::{Chapter, Cue, Game, Lesson, LessonStep, Move, Setup, Situation, led_by_a};
+use super::{Chapter, Cue, Game, Lesson, LessonStep, Move, Setup, Situation, Summary, led_by_a};
+
+const FIX: Rule = Rule::Reads(Reads::Confirmed);
 
 pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::StaleReads,
@@ -28,7 +30,7 @@ pub(crate) const LESSON: Lesson = Lesson {
     game: Game {
         setup: || last_sword(Reads::Unconfirmed),
         opening,
-        switch: Some(Rule::Reads(Reads::Confirmed)),
+        switch: Some(FIX),
         moves: &[
             Move {
                 name: "cut",
@@ -53,10 +55,14 @@ pub(crate) const LESSON: Lesson = Lesson {
             good_ending("lucky", "cut buy read-new"),
             good_ending("confirmed", "switch cut buy read"),
         ],
-        chapters: &[Chapter::failure(&["stale"], &[STALE]), Chapter::fix(&["confirmed"], &[WAITS, FRESH])],
+        chapters: &[
+            Chapter::failure(&["stale"], &[STALE]),
+            Chapter::fix(&["confirmed"], &[WAITS, FRESH]).with(FIX),
+        ],
         ending,
         claims: Claims { check, ..Claims::NONE },
         narration: NARRATION,
+        has_detours: false,
         speed_percent: None,
     },
     second_game: Some(Game {
@@ -113,16 +119,15 @@ pub(crate) const LESSON: Lesson = Lesson {
         chapters: &[
             Chapter { name: "speed", ..Chapter::failure(&["faster"], &[]) },
             Chapter::failure(&["slow-clock"], &[Cue::press("slow", |_| true), STALE]),
-            Chapter {
-                is_switched: false,
-                ..Chapter::fix(&["expired"], &[Cue::press("drift", |_| true), WAITS, FRESH])
-            },
+            Chapter::fix(&["expired"], &[Cue::press("drift", |_| true), WAITS, FRESH]),
         ],
         ending: lease_ending,
         claims: Claims { check, ..Claims::NONE },
         narration: NARRATION,
+        has_detours: false,
         speed_percent: None,
     }),
+    summary: Summary::of("stale", "confirmed"),
     challenge: None,
     code: &["raft/reads.rs", "raft/lease.rs"],
     example_url: "https://etcd.io/docs/v3.5/learning/api_guarantees/",

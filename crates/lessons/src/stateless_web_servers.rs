@@ -15,7 +15,7 @@ use super::claims::{Claims, Names};
 use super::game::{bad_ending, good_ending};
 use super::goal::task;
 use super::single_server::machines;
-use super::{Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Situation};
+use super::{Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Situation, Summary};
 
 pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::StatelessWebServers,
@@ -49,19 +49,24 @@ pub(crate) const LESSON: Lesson = Lesson {
             good_ending("web-server", "add add add crash-web-1"),
             bad_ending("database", "add add add crash-database"),
         ],
-        chapters: &[Chapter::failure(
-            &["database"],
-            &[
-                Cue::resume("start", |now| now.done.is_empty() && now.sim.now() < QUEUE_HAS_GROWN),
-                Cue::press("add", |now| now.done.is_empty() || now.idle_for(2_500)),
-            ],
-        )],
+        chapters: &[Chapter {
+            is_fixed: |now| now.sim.options().web_servers > 1,
+            ..Chapter::failure(
+                &["database"],
+                &[
+                    Cue::resume("start", |now| now.done.is_empty() && now.sim.now() < QUEUE_HAS_GROWN),
+                    Cue::press("add", |now| now.done.is_empty() || now.idle_for(2_500)),
+                ],
+            )
+        }],
         ending,
         claims: Claims { check, ..Claims::NONE },
         narration: Narration::of(&[]),
+        has_detours: false,
         speed_percent: Some(|_| 100),
     },
     second_game: None,
+    summary: Summary::of("add", "web-server"),
     challenge: Some(Challenge {
         setup: || machines(5, 100_000),
         goal: || Goal::new(FewestWebServersChallenge::observe, FewestWebServersChallenge::tasks),

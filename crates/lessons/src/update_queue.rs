@@ -22,8 +22,11 @@ use super::game::{breaks, good_ending};
 use super::goal::{task, task_with_count};
 use super::helpers::{CHEOLSU, buy};
 use super::{
-    Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, batching,
+    Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, Summary,
+    batching,
 };
+
+const FIX: Rule = Rule::Queue(Queue::Batched);
 
 pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::UpdateQueue,
@@ -31,7 +34,7 @@ pub(crate) const LESSON: Lesson = Lesson {
     game: Game {
         setup: || Setup { rules: Rules { queue: Queue::ManyWriters, ..Rules::default() }, ..shop_with(1) },
         opening: || vec![LessonStep::At(300)],
-        switch: Some(Rule::Queue(Queue::Batched)),
+        switch: Some(FIX),
         moves: &[
             Move {
                 name: "buy",
@@ -55,14 +58,16 @@ pub(crate) const LESSON: Lesson = Lesson {
         ],
         chapters: &[
             Chapter::failure(&["debt"], &[Cue::press("twice", |_| true)]),
-            Chapter::fix(&["one-line"], &[Cue::press("twice", |_| true)]),
+            Chapter::fix(&["one-line"], &[Cue::press("twice", |_| true)]).with(FIX),
         ],
         ending,
         claims: Claims { check, ..Claims::NONE },
         narration: Narration::of(&[Learns, DecidesBeforeWriting, Queues, Buy]),
+        has_detours: false,
         speed_percent: None,
     },
     second_game: Some(batching::GAME),
+    summary: Summary::of("debt", "one-line"),
     challenge: Some(Challenge {
         setup: || shop_with(BUYERS),
         goal: || Goal::new(ServeAllChallenge::observe, ServeAllChallenge::tasks),

@@ -18,7 +18,11 @@ use super::crash_challenge::{CrashChallenge, Stage};
 use super::game::{breaks, good_ending};
 use super::goal::task;
 use super::helpers::{A, CHEOLSU, appended, buy, client_got_reply};
-use super::{Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation};
+use super::{
+    Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, Summary,
+};
+
+const FIX: Rule = Rule::LogRule(LogRule::Ahead);
 
 pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::WriteAheadLog,
@@ -28,7 +32,7 @@ pub(crate) const LESSON: Lesson = Lesson {
         opening: || {
             vec![LessonStep::Open, LessonStep::At(ORDER_MS), LessonStep::Do(buy(Item::LegendarySword, None))]
         },
-        switch: Some(Rule::LogRule(LogRule::Ahead)),
+        switch: Some(FIX),
         moves: &[
             Move {
                 name: "pull",
@@ -51,7 +55,7 @@ pub(crate) const LESSON: Lesson = Lesson {
             good_ending("too-late", "3500 pull"),
             good_ending("all-or-nothing", "switch 1200 pull"),
         ],
-        chapters: &[Chapter::failure(&["half"], CUES), Chapter::fix(&["all-or-nothing"], CUES)],
+        chapters: &[Chapter::failure(&["half"], CUES), Chapter::fix(&["all-or-nothing"], CUES).with(FIX)],
         ending,
         claims: Claims {
             check: |_, now, _| (now.requests(CHEOLSU).len() == 1).then(Names::new),
@@ -67,9 +71,11 @@ pub(crate) const LESSON: Lesson = Lesson {
             Learns,
             Buy,
         ]),
+        has_detours: false,
         speed_percent: None,
     },
     second_game: None,
+    summary: Summary::of("half", "all-or-nothing"),
     challenge: Some(Challenge {
         setup: || slow_disk(100),
         goal: || Goal::new(observe, tasks),

@@ -6,6 +6,8 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
+use crate::rules::{Dedupe, Rule};
+
 macro_rules! lessons {
     ({ $($variant:ident $name:literal,)* } { $($incident:ident $its_name:literal,)* }) => {
         /// Each lesson teaches one pattern, and the boss level combines all of them. An incident
@@ -83,6 +85,14 @@ impl LessonId {
     /// `None` for the last lesson and for an incident.
     pub fn next(self) -> Option<LessonId> {
         LessonId::ALL.get(usize::from(self.number())).copied()
+    }
+
+    /// A rule that the lesson's page adds to the set-up. Stored runs build on the set-up, so that cannot change.
+    pub const fn opening_rule(self) -> Option<Rule> {
+        match self {
+            LessonId::IdempotentReceiver => Some(Rule::Dedupe(Dedupe::Off)),
+            _ => None,
+        }
     }
 
     /// The extra views that the page shows for this lesson.

@@ -84,6 +84,12 @@ impl Start {
         Start { servers: Some(servers), commands, at: Start::PURCHASED_AT, ..self }
     }
 
+    /// The run with which a lesson's page opens.
+    pub fn of_lesson(lesson: LessonId) -> Start {
+        let rules = Vec::from_iter(lesson.opening_rule());
+        Start { lesson: Some(lesson), seed: LessonId::SEED, rules, ..Start::default() }
+    }
+
     /// The home page's story. Cheolsu's receipt is lost, so that both buttons have a motive.
     pub fn lost_receipt() -> Start {
         // With this seed, the election timers stay far enough apart for a single candidate.

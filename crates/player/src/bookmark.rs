@@ -27,6 +27,7 @@ enum SavedHold {
     Line { event_number: u64, resumes_at: Time },
     Stop(usize),
     Press,
+    Summary,
 }
 
 impl Bookmark {
@@ -54,6 +55,7 @@ impl Player {
             }
             Hold::Stop(_, nth) => SavedHold::Stop(*nth),
             Hold::Press(_) => SavedHold::Press,
+            Hold::Summary(_) => SavedHold::Summary,
         });
         let source = self.source.clone();
         let opening = self.opening.clone();
@@ -81,6 +83,7 @@ impl Player {
             }
             Some(SavedHold::Stop(nth)) => self.ask_for_chain(nth),
             Some(SavedHold::Press) => self.then(Task::HoldPress),
+            Some(SavedHold::Summary) => self.sum_up(),
             None => {}
         }
         // A hunt does not outlive its page.
@@ -94,7 +97,7 @@ impl Player {
         if !self.worker.abilities.share || !self.tasks.is_empty() {
             return;
         }
-        if self.visit.settings.id.is_some() {
+        if self.visit.settings.id.is_some() || (self.visit.keeps_place() && self.worker.is_loaded) {
             self.tasks.push_back(Task::Send(ToWorker::Save, Purpose::Session));
         } else if self.keeps_run() && self.worker.is_loaded {
             self.tasks.push_back(Task::Send(ToWorker::Save, Purpose::KeepRun));

@@ -1,6 +1,6 @@
 //! Chooses what the page shows of an episode: its lines, its heading, and the notes below the answer.
 
-use model::frame::{Frame, Stride};
+use model::frame::{Frame, Stride, Suggestion, Takeaway};
 use model::words::Words;
 use scene::sandbox::experiments::{self, Experiment};
 use scene::text::description::Detail;
@@ -114,6 +114,34 @@ pub fn hint(episode: &EpisodeView, situation: Situation, words: &Words) -> Strin
         words.text("episode.hint.reasons").to_string()
     } else {
         String::new()
+    }
+}
+
+/// An offer that takes the hint's place on the home page.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Offer {
+    /// A link to the lesson in which the same retry is charged.
+    WithoutCache,
+    /// The rule with the word that can be changed. It explains the tally of a purchase.
+    Rule,
+}
+
+/// The URL may have set wrong rules, under which both offers would be false.
+pub fn offer(frame: &Frame, situation: Situation) -> Option<Offer> {
+    let episode = frame.episode.as_ref()?;
+    let takeaway = episode.takeaway?;
+    let needs_hint = matches!(episode.suggestion, Some(Suggestion::BringBack | Suggestion::Retry));
+    let has_bought_another = frame.clients.first().is_some_and(|client| client.requests.len() > 1);
+    if !situation.is_full(Page::Home) || !situation.shows_episode || !frame.rules.are_correct() {
+        None
+    } else if takeaway == Takeaway::SavedReceipt {
+        Some(Offer::WithoutCache)
+    } else if has_bought_another && matches!(takeaway, Takeaway::Bought { .. }) {
+        Some(Offer::Rule)
+    } else if needs_hint || frame.score.requests_repeated == 0 {
+        None
+    } else {
+        Some(Offer::WithoutCache)
     }
 }
 

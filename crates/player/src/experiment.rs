@@ -37,7 +37,7 @@ impl Player {
         use Action::*;
         match action {
             ShowExperiment(_) => self.has_acted_in_experiment = false,
-            Command(_) | Commands(_) | Crash | BringBack | StartEmpty | SetUp { .. } | Play | Step => {
+            Command(_) | Commands(_) | BringBack | StartEmpty | SetUp { .. } | Play | Step => {
                 self.has_acted_in_experiment = true;
             }
             _ => {}

@@ -1,5 +1,5 @@
-//! Chooses the buttons below a lesson's picture. The main button comes first and leads through the whole lesson.
-//! The others offer the remaining moves or, after an ending, another try.
+//! Chooses the buttons of a lesson. The main button comes first and leads through the whole lesson. The others offer
+//! the remaining moves or, after an ending, another try.
 
 use model::frame::{Frame, Game, MainButton};
 use model::lesson::LessonId;
@@ -20,8 +20,6 @@ const GO: &str = "go";
 pub struct Buttons {
     pub main: Option<Button>,
     pub others: Vec<Button>,
-    /// Present at the last ending of a lesson of the course.
-    pub next_page: Option<Link>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -29,7 +27,6 @@ pub struct Button {
     pub id: String,
     pub icon: &'static str,
     pub label: String,
-    pub note: Option<String>,
     pub press: Press,
 }
 
@@ -38,14 +35,6 @@ pub enum Press {
     Dispatch(Action),
     /// Makes the move with this name, with the slider's value.
     SubmitSlider(String),
-    /// Scrolls to the article below the stage.
-    ShowExplanation,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Link {
-    pub href: String,
-    pub label: String,
 }
 
 /// There are none outside a game. `slider_value` matters only while the game has a slider.
@@ -58,26 +47,27 @@ pub fn buttons(frame: &Frame, situation: Situation, slider_value: u32, words: &W
         Some(MainButton::Move(_)) if game.slider.is_some() => others.remove(0),
         _ => lesson.main_button(),
     };
-    others.extend(lesson.extra());
-
-    // A phone has room for one side button with words. The rule's switch takes that place once it is free.
-    let is_over = lesson.is_stuck() || (game.ending.is_some() && others.is_empty());
-    if is_over && game.switch.is_some() {
-        others.push(lesson.switch(Action::SwitchRule));
+    let rests_on_the_way = matches!(game.main_button, Some(MainButton::Resume(_)));
+    let is_over = lesson.is_stuck() || (game.ending.is_some() && others.is_empty() && !rests_on_the_way);
+    if is_over && let Some(start) = game.switched.clone() {
+        others.push(lesson.switch(start));
     }
     // An incident always ends the same way, so do not offer to play it again.
     if (is_over || game.is_complete()) && !LessonId::INCIDENTS.contains(&game.lesson) {
         others.push(lesson.again());
     }
     others.retain(|other| other.id != main.id);
-    Buttons { main: Some(main), others, next_page: lesson.next_page() }
+    // A question slide goes on with its answer.
+    let ends_question = situation.question_step.is_some() && game.main_button == Some(MainButton::Summary);
+    Buttons { main: (!ends_question).then_some(main), others }
 }
 
-/// The label of the button that switches the rule. A game can override the default text.
+/// The label of the button that switches the rule.
 pub fn switch_label(frame: &Frame, game: &Game, words: &Words) -> String {
-    let is_on = game.switch.is_some_and(|rule| frame.rules.has(rule));
-    let name = if is_on { "switch-back" } else { "switch" };
-    words.get(&game.text_key(name)).unwrap_or_else(|| words.text(&format!("game.{name}"))).to_string()
+    if !game.switch.is_some_and(|rule| frame.rules.has(rule)) {
+        return words.text(&game.text_key("switch")).to_string();
+    }
+    words.get(&game.text_key("switch-back")).unwrap_or_else(|| words.text("game.switch-back")).to_string()
 }
 
 /// The number under which the picture shows the purchase that the slider has chosen.
@@ -90,7 +80,7 @@ pub fn number_in_picture(frame: &Frame, situation: Situation, slider_value: u32)
 
 impl Button {
     fn new(id: &str, label: &str, press: Press) -> Button {
-        Button { id: id.to_string(), icon: "", label: label.to_string(), note: None, press }
+        Button { id: id.to_string(), icon: "", label: label.to_string(), press }
     }
 
     fn of_action(id: &str, label: &str, action: Action) -> Button {
@@ -128,11 +118,11 @@ impl Lesson<'_> {
             Some(MainButton::Move(name)) => self.of_move(&name, Action::MakeMove(name.clone())),
             Some(MainButton::Resume(name)) => self.of_move(&name, Action::Play),
             Some(MainButton::Again) => self.again(),
-            Some(MainButton::Switch(start)) => self.switch(Action::LoadChapter(start)),
+            Some(MainButton::Switch(start)) => self.switch(start),
             Some(MainButton::Chapter(name, start)) => self.to_chapter(&name, start),
             Some(MainButton::SecondGame(start)) => self.to_chapter("second", start),
-            Some(MainButton::Explanation) => {
-                Button::new("explain", self.words.text("game.explain"), Press::ShowExplanation)
+            Some(MainButton::Summary) => {
+                Button::of_action("sum-up", self.words.text("game.sum-up"), Action::SumUp)
             }
         }
     }
@@ -155,23 +145,6 @@ impl Lesson<'_> {
             }
         }
         buttons
-    }
-
-    fn extra(&self) -> Option<Button> {
-        Some(Button { id: "extra".to_string(), ..self.to_chapter("extra", self.game.extra.clone()?) })
-    }
-
-    /// The next lesson or, at the end of the course, the sandbox.
-    fn next_page(&self) -> Option<Link> {
-        let is_in_course = LessonId::ALL.contains(&self.game.lesson) && !self.situation.is_embedded;
-        if !is_in_course || !matches!(self.game.main_button, Some(MainButton::Explanation)) {
-            return None;
-        }
-        let (href, key) = match self.game.lesson.next() {
-            Some(next) => (format!("../{next}/"), "goal.next"),
-            None => ("../sandbox/?paper=1".to_string(), "game.to-sandbox"),
-        };
-        Some(Link { href, label: self.words.text(key).to_string() })
     }
 
     /// Advances a paused game that is not waiting for a move, normally by one step. If the lesson has a label for
@@ -198,19 +171,15 @@ impl Lesson<'_> {
     }
 
     fn again(&self) -> Button {
-        Button {
-            icon: "retry",
-            ..Button::of_action("again", self.words.text("game.again"), Action::PlayAgain)
-        }
+        Button::of_action("again", self.words.text("game.again"), Action::PlayAgain)
     }
 
     fn skip(&self) -> Button {
         Button { icon: "skip", ..Button::of_action(SKIP, self.words.text("game.skip"), Action::SkipToStop) }
     }
 
-    fn switch(&self, action: Action) -> Button {
+    fn switch(&self, start: Box<Start>) -> Button {
         let label = switch_label(self.frame, self.game, self.words);
-        let note = self.words.get(&self.game.text_key("rule")).map(str::to_string);
-        Button { note, ..Button::of_action("switch", &label, action) }
+        Button::of_action("switch", &label, Action::LoadChapter(start))
     }
 }

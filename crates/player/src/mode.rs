@@ -4,7 +4,8 @@
 use std::sync::Arc;
 
 use model::chain::Chain;
-use model::frame::Stride;
+use model::frame::{Frame, Stride};
+use model::lesson::LessonId;
 use model::time::Time;
 use model::wire::Counterexample;
 use scene::rulebook::home_rule::{WRONG_CHOICES, WrongChoice};
@@ -40,6 +41,8 @@ pub enum Hold {
     /// A counterexample's chain, and the position in it.
     Stop(Arc<Chain>, usize),
     Press(Caption),
+    /// A lesson's last screen, with the frames of its failure and of its fix.
+    Summary(Arc<[Frame]>),
 }
 
 /// A line of an episode whose moment is shown again.
@@ -131,13 +134,19 @@ impl Player {
         let has_room = match self.page() {
             Page::Home => !self.shows_raft(),
             _ if self.visit.settings.is_embedded => false,
-            Page::Lesson(_) => !self.shows_raft(),
+            Page::Lesson(_) => !self.shows_raft() && self.lists_lines(),
             Page::Sandbox => !self.shows_raft() || !is_stepped,
             Page::Rulebook | Page::Write | Page::Recording => false,
         };
         let is_alone = self.frame.comparison.is_none()
             && !matches!(self.mode, Mode::Question(_) | Mode::WrongWord { .. });
         has_room && is_alone && self.frame.episode.is_some()
+    }
+
+    /// A lesson's game has one sentence instead. The Timeline numbers the lines, and an incident is a sequence of events.
+    fn lists_lines(&self) -> bool {
+        let Some(game) = &self.frame.game else { return true };
+        self.view == StageView::Timeline || LessonId::INCIDENTS.contains(&game.lesson)
     }
 
     /// The steps at which "Step forward" and the clicker stop.

@@ -20,7 +20,6 @@
 
 use model::frame::{Episode, Fact, Frame, Outlook, Packet, Role, Stride};
 use model::ids::Endpoint;
-use model::lesson::LessonId;
 use model::time::{Span, Time};
 use model::wire::ToWorker;
 
@@ -236,12 +235,9 @@ impl Pacer {
     }
 }
 
-/// The other lessons are about their messages, so they show each one.
 fn is_detour(sentence: Sentence, frame: &Frame) -> bool {
     let Some(game) = &frame.game else { return false };
-    let has_detours = matches!(game.lesson, LessonId::IdempotentReceiver | LessonId::NewMachines)
-        || LessonId::INCIDENTS.contains(&game.lesson);
-    has_detours && game.ending.is_none() && sentence.shown_ms > DETOUR_AFTER_MS
+    game.has_detours && game.ending.is_none() && sentence.shown_ms > DETOUR_AFTER_MS
 }
 
 fn counts_customers(frame: &Frame) -> bool {

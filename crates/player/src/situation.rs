@@ -5,18 +5,20 @@ use model::time::Time;
 use scene::heading::{Context, Replay};
 
 use crate::host::url_params::Page;
+use crate::mode::Hold;
 use crate::{ExperimentPage, Mode, Player, QuestionStep};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Situation {
     pub page: Page,
     pub is_embedded: bool,
-    pub has_rules_from_url: bool,
     /// The lesson of the run, also during its challenge.
     pub lesson: Option<LessonId>,
     pub shows_raft: bool,
     pub shows_timeline: bool,
     pub shows_episode: bool,
+    /// A lesson's last screen takes the place of the stage.
+    pub shows_summary: bool,
     pub experiment: Option<ExperimentPage>,
     pub question_step: Option<QuestionStep>,
     /// The run may stand at its answer, which nobody must hear yet.
@@ -34,11 +36,11 @@ impl Situation {
         Situation {
             page,
             is_embedded: false,
-            has_rules_from_url: false,
             lesson: if let Page::Lesson(lesson) = page { Some(lesson) } else { None },
             shows_raft: false,
             shows_timeline: false,
-            shows_episode: matches!(page, Page::Home | Page::Sandbox | Page::Lesson(_)),
+            shows_episode: matches!(page, Page::Home | Page::Sandbox),
+            shows_summary: false,
             experiment: None,
             question_step: None,
             hides_run: false,
@@ -59,11 +61,11 @@ impl Player {
         Situation {
             page: self.page(),
             is_embedded: self.visit.settings.is_embedded,
-            has_rules_from_url: !self.visit.settings.rules.is_empty(),
             lesson: self.opening.lesson,
             shows_raft: self.shows_raft(),
             shows_timeline: self.worker.has_timeline,
             shows_episode: self.shows_episode(),
+            shows_summary: matches!(self.hold, Some(Hold::Summary(_))),
             experiment: self.experiment,
             question_step: self.question_step(),
             hides_run: self.hides_run(),

@@ -4,7 +4,7 @@
 use model::frame::{EventKind, Fact, Frame, Stride};
 use model::lesson::LessonId;
 use model::time::Time;
-use model::words::{Words, plain};
+use model::words::Words;
 
 use crate::lesson_prompt;
 use crate::story_view::lesson_pictures::bet::bet_headline;
@@ -12,7 +12,6 @@ use crate::text::Wording;
 use crate::text::episode::{EpisodeView, LineView};
 use crate::text::explanation::rule_line;
 use crate::text::headline::headline;
-use crate::text::labels::args;
 use crate::text::log_marks;
 
 /// What the page knows beyond the frame.
@@ -57,22 +56,6 @@ pub fn heading(frame: &Frame, context: &Context, words: &Words) -> Wording {
         .unwrap_or_else(|| opening(frame, context, words));
     let [of_bet, below] = context.bet.map(|bet| bet_headline(bet, frame, words)).unwrap_or_default();
     Wording { sentence: of_bet.unwrap_or(usual.sentence), explanation: below.unwrap_or(usual.explanation) }
-}
-
-/// The note below a lesson's heading. At the last chapter's ending it names the lesson's pattern; before that, it
-/// says whether the rule has been switched. Incidents have neither text.
-pub fn note(frame: &Frame, words: &Words) -> Option<String> {
-    let game = frame.game.as_ref()?;
-    let optional_text = |part: &str| words.get(&game.text_key(part)).map(str::to_string);
-    if game.ending.is_some() {
-        return if game.is_complete() { optional_text("named") } else { None };
-    }
-
-    let rule = game.switch.filter(|rule| frame.rules.has(*rule))?;
-    if rule.is_non_default() {
-        return optional_text("off");
-    }
-    Some(words.fill("game.rule-on", &args([("rule", plain(optional_text("rule")?))])))
 }
 
 /// Whether the heading's explanation is a line of the episode. Above that list, it is only read aloud.

@@ -76,13 +76,15 @@ pub(crate) fn without_follow_up(frame: &Frame, words: &Words) -> Option<Wording>
     if has_resumed || is_measuring {
         return None;
     }
-    // A decision may have its own prompt: for the main button in this chapter, for this number of web servers, for
+    // A decision may have its own prompt: for this variant, for the main button in this chapter, for this number of web servers, for
     // this speed of the first server's clock, or for the move in general.
     let of_clock = frame.servers.first().map(|server| format!("ask-{first}-{}", server.clock_rate.percent()));
     let of_machines = frame.load.as_ref().map(|load| format!("ask-{first}-{}", load.web_servers));
     let of_chapter =
         game.chapter.iter().filter(|_| main.is_some()).map(|chapter| format!("ask-{first}-{chapter}"));
-    for key in of_chapter.chain(of_machines).chain(of_clock).chain([format!("ask-{first}")]) {
+    let of_variant = game.variant.iter().map(|variant| format!("ask-{first}-{variant}"));
+    for key in of_variant.chain(of_chapter).chain(of_machines).chain(of_clock).chain([format!("ask-{first}")])
+    {
         if let Some(question) = optional_text(&key) {
             return Some(Wording {
                 sentence: question,
@@ -95,6 +97,13 @@ pub(crate) fn without_follow_up(frame: &Frame, words: &Words) -> Option<Wording>
         return None;
     }
     Some(opening())
+}
+
+/// Tells of the moves that the picture itself takes. A slide leaves it out.
+pub fn hint<'a>(frame: &Frame, words: &'a Words) -> Option<&'a str> {
+    let game = frame.game.as_ref().filter(|game| game.waits)?;
+    let stop = game.ending.as_deref().or(game.main_button.as_ref()?.name())?;
+    words.get(&game.text_key(&format!("hint-{stop}")))
 }
 
 /// The question that stands above a lesson's lines while it plays. An incident begins with its opening.
@@ -155,7 +164,12 @@ mod tests {
             part: model::wire::Part::Game,
             chapter: None,
             main_button: None,
+            parts: Vec::new(),
+            current_part: model::frame::LessonPart::Problem,
             extra: None,
+            switched: None,
+            has_foreign_rules: false,
+            has_detours: false,
             viewpoint: None,
             variant: None,
             endings: Vec::new(),

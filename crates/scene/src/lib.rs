@@ -32,6 +32,7 @@
 //! | | [`timeline`] | The Timeline view, with one lane per customer and server |
 //! | | [`exercise`] | The picture and the answers of "Could these logs occur?" |
 //! | 7 | [`ring_and_logs`] | The Raft view, and the sandbox's Story view: the ring, the logs and the reply caches |
+//! | | [`lesson_summary`] | A lesson's last screen |
 //! | | [`chain`] | The stops of a counterexample, and what its customer was told |
 //! | | [`panels`] | The tabs of "Look inside", and the dialog "Make a slide" |
 //!
@@ -47,6 +48,7 @@ pub mod export;
 pub mod graphics;
 pub mod heading;
 pub mod lesson_prompt;
+pub mod lesson_summary;
 pub mod paint;
 pub mod panels;
 pub mod playback;

@@ -95,9 +95,8 @@ fn play(lesson: LessonId) -> Result<Vec<Shape>> {
 }
 
 fn start(lesson: LessonId, chapter: usize) -> Start {
-    let game = &Lesson::of(lesson).game;
-    let rules = if game.chapters[chapter].is_switched { Vec::from_iter(game.switch) } else { Vec::new() };
-    Start { lesson: Some(lesson), seed: LessonId::SEED, chapter: chapter as u8, rules, ..Start::default() }
+    let rules = Vec::from_iter(Lesson::of(lesson).game.chapters[chapter].rule);
+    Start { chapter: chapter as u8, rules, ..Start::of_lesson(lesson) }
 }
 
 struct Run {

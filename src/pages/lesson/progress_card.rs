@@ -7,7 +7,7 @@ use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 
-use super::progress::stored_endings;
+use super::stored_progress::stored_endings;
 use crate::browser::image_export;
 use crate::browser::site;
 use crate::share::share_or_copy;

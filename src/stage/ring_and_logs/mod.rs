@@ -70,7 +70,7 @@ pub fn RingAndLogs(store: Store) -> impl IntoView {
         <Show when=move || !store.shows_episode() fallback=move || view! { <Episode store/> }>
             <div class="raft-heading">
                 {store.abilities().act.then(|| view! { <h1 class="unseen">{name(store)}</h1> })}
-                <Headline store progress=|_| ().into_any()>
+                <Headline store>
                     <RuleLine store is_shown=is_explained/>
                 </Headline>
             </div>

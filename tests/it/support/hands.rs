@@ -19,6 +19,7 @@ use super::screen::{Screen, visit};
 
 pub static WORDS: LazyLock<Words> = LazyLock::new(|| words("en"));
 
+pub const CRASH: Action = Action::Command(Command::CrashLeader);
 pub const BUY: Action = Action::Command(Command::buy(CHEOLSU, Item::LegendarySword));
 
 pub fn id(letter: char) -> ServerId {

@@ -2,7 +2,7 @@
 
 use player::Action;
 
-use super::hands::BUY;
+use super::hands::{BUY, CRASH};
 use super::random_input::RETRY;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -18,7 +18,7 @@ use Button::{Back, Buy, Crash, Retry};
 impl Button {
     pub fn action(self) -> Action {
         match self {
-            Crash => Action::Crash,
+            Crash => CRASH,
             Retry => Action::Command(RETRY),
             Buy => BUY,
             Back => Action::BringBack,

@@ -13,7 +13,7 @@ use super::screen::Screen;
 /// Plays each chapter of a lesson by its main button, and passes each frame after an event to `look`.
 pub fn play_lesson(lesson: LessonId, mut look: impl FnMut(&Frame)) {
     let mut driver = driver::Driver::new();
-    driver.receive(ToWorker::Load(Start { lesson: Some(lesson), seed: LessonId::SEED, ..Start::default() }));
+    driver.receive(ToWorker::Load(Start::of_lesson(lesson)));
     // Lessons 1 and 2 have no cluster.
     while let FromWorker::Done(done) = driver.receive(ToWorker::State)
         && done.frame.episode.is_some()
@@ -51,9 +51,9 @@ impl Screen {
         lesson_buttons::buttons(&self.frame, self.player.situation(), 0, &WORDS)
     }
 
-    /// `None` at the end of the lesson.
+    /// `None` at the last ending of the lesson.
     pub fn main_press(&self) -> Option<Action> {
-        action(&self.buttons().main?)
+        action(&self.buttons().main?).filter(|press| *press != Action::SumUp)
     }
 
     /// The moves that are not on the main button, also those on a server or the slider, and the other buttons.

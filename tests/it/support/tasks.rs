@@ -9,7 +9,7 @@ use scene::cluster::partition::suggested_groups;
 use scene::selection::Selection;
 use tests::CHEOLSU;
 
-use super::hands::{BUY, WORDS, id, in_flight, leaders, server, terms};
+use super::hands::{BUY, CRASH, WORDS, id, in_flight, leaders, server, terms};
 use super::screen::Screen;
 
 /// Returns `None` as soon as a step is impossible or has another result.
@@ -49,7 +49,7 @@ fn the_first_timer_to_expire_wins(screen: &mut Screen) -> Option<()> {
 fn an_entry_that_only_the_leader_has_is_overwritten(screen: &mut Screen) -> Option<()> {
     buy_until_sent(screen)?;
     (0..4).try_for_each(|_| screen.drop_first(Append))?;
-    screen.push(Action::Crash)?;
+    screen.push(CRASH)?;
     screen.play_until(has_leader)?;
     expect(terms(&screen.frame, 'C') == [1; 4])?;
     expect(screen.frame.servers.iter().all(|it| it.commit_index <= 3))?;
@@ -58,8 +58,14 @@ fn an_entry_that_only_the_leader_has_is_overwritten(screen: &mut Screen) -> Opti
     screen.play_until(|frame| frame.clients[0].account.items.get(&Item::LegendarySword) == Some(&2))
 }
 
+pub fn crash_three(screen: &mut Screen) -> Option<()> {
+    screen.push(CRASH)?;
+    screen.on('A', "Crash")?;
+    screen.on('B', "Crash")
+}
+
 fn terms_rise_without_a_leader_until_a_majority_is_back(screen: &mut Screen) -> Option<()> {
-    (0..3).try_for_each(|_| screen.push(Action::Crash))?;
+    crash_three(screen)?;
     screen.play_until(|frame| has_leader(frame) || server(frame, 'E').term >= 4)?;
     expect(!has_leader(&screen.frame))?;
     screen.push(Action::BringBack)?;
@@ -107,7 +113,7 @@ fn the_entry_of_a_leader_in_the_minority_is_replaced(screen: &mut Screen) -> Opt
 
 fn two_candidates_split_the_vote(screen: &mut Screen) -> Option<()> {
     let candidates = ['A', 'B'];
-    screen.push(Action::Crash)?;
+    screen.push(CRASH)?;
     for candidate in candidates {
         screen.on(candidate, "Time out now")?;
     }
@@ -147,12 +153,12 @@ fn figure_8_overwrites_an_entry_that_a_majority_has(screen: &mut Screen) -> Opti
     screen.split("BC|ADE")?;
     screen.push(BUY)?;
     screen.step_until(|frame| fourth(frame) == [0, 1, 1, 0, 0])?;
-    screen.push(Action::Crash)?;
+    screen.push(CRASH)?;
 
     screen.on('E', "Time out now")?;
     screen.step_until(|frame| leaders(frame) == ['E'])?;
     screen.split("ABC|D|E")?;
-    screen.push(Action::Crash)?;
+    screen.push(CRASH)?;
     screen.push(Action::BringBack)?;
 
     time_out_twice(screen, 'C')?;
@@ -161,7 +167,7 @@ fn figure_8_overwrites_an_entry_that_a_majority_has(screen: &mut Screen) -> Opti
     screen.step_until(|frame| fourth(frame) == [1, 1, 1, 0, 2])?;
 
     screen.push(Action::BringBack)?;
-    screen.push(Action::Crash)?;
+    screen.push(CRASH)?;
     screen.push(HEAL)?;
     time_out_twice(screen, 'E')?;
     screen.play_until(|frame| fourth(frame) == [2, 2, 1, 2, 2])?;

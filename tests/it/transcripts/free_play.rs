@@ -63,10 +63,7 @@ fn rows(frame: &Frame, situation: Situation, words: &Words) -> Vec<Row> {
 /// The button that has made an action on this frame. `None` if it only controls the playback.
 fn label(action: &Action, frame: &Frame) -> Option<String> {
     Some(match action {
-        Action::Crash => match frame.crashed_instead_of_leader() {
-            Some(server) => format!("Crash {server}"),
-            None => "Crash leader".into(),
-        },
+        Action::Command(Command::CrashLeader) => "Crash leader".into(),
         Action::BringBack => format!("Bring {} back", frame.server_ids().find(|id| frame.is_down(*id))?),
         Action::StartEmpty => "Start with empty logs".into(),
         Action::Command(Command::Buy { .. }) => "Buy another".into(),

@@ -4,8 +4,9 @@ use model::frame::Frame;
 use model::lesson::LessonId;
 use model::words::Words;
 use player::lesson_buttons::Buttons;
-use player::{Action, episode};
-use scene::heading::{self, heading};
+use player::{Action, Hold, episode, rule_note};
+use scene::heading::heading;
+use scene::lesson_summary::summary;
 
 use super::{Row, Transcript, account, in_both_languages};
 use crate::support::hands::{WORDS, id};
@@ -42,6 +43,10 @@ fn of_lessons(lessons: &[LessonId]) -> Transcript {
             let Some(press) = screen.main_press() else { break };
             transcript.press(&format!("{}. {}", stop + 1, label(&press, &screen)));
             transcript.play(&mut screen, press);
+        }
+        transcript.last_screen(lesson, &mut screen);
+        if let Some(extra) = screen.frame.game.clone().and_then(|game| game.extra) {
+            transcript.extra(lesson, &mut screen, Action::LoadChapter(extra));
         }
         for (stop, press) in detours {
             detour(&mut transcript, lesson, stop, press);
@@ -89,21 +94,48 @@ fn election_without_majority(transcript: &mut Transcript) {
 
 /// The endings of lesson 8's extra, of which the last has the wrong rule.
 fn handle_of_the_mark(transcript: &mut Transcript) {
-    let mut screen = Screen::at_stop(LessonId::HighWaterMark, 5).expect("the last ending");
+    let mut screen = Screen::at_stop(LessonId::HighWaterMark, 6).expect("the last ending");
     let extra = Action::LoadChapter(screen.frame.game.clone().and_then(|game| game.extra).expect("an extra"));
-    let runs = [(extra, 3), (Action::PlayAgain, 5), (Action::PlayAgain, 4), (Action::SwitchRule, 4)];
     transcript.begin_case("high-water-mark, with the handle");
-    for (start, mark) in runs {
-        for press in [start, Action::MakeMove(format!("final-{mark}"))] {
-            transcript.press(&label(&press, &screen));
-            transcript.play(&mut screen, press);
+    screen.press(extra);
+    for (mark, next) in [(3, "again"), (5, "again"), (4, "switch"), (4, "")] {
+        let declare = Action::MakeMove(format!("final-{mark}"));
+        transcript.press(&label(&declare, &screen));
+        transcript.play(&mut screen, declare);
+        let Buttons { main, others } = screen.buttons();
+        if let Some(button) = main.into_iter().chain(others).find(|button| button.id == next) {
+            transcript.press(&button.label);
+            transcript.play(&mut screen, action(&button).expect("it is no slider"));
         }
     }
 }
 
 impl Transcript {
+    fn last_screen(&mut self, lesson: LessonId, screen: &mut Screen) {
+        self.press(&label(&Action::SumUp, screen));
+        screen.press(Action::SumUp);
+        let Some(Hold::Summary(frames)) = screen.player.hold() else { panic!("{lesson} has no last screen") };
+        self.episode(&in_both_languages(|words| {
+            let summary = summary(lesson, frames, words);
+            let mut rows = vec![("answer", summary.name), ("", summary.sentence)];
+            rows.extend(
+                summary.figures.iter().map(|it| ("kept", format!("{}: {}", it.caption, it.description))),
+            );
+            rows
+        }));
+    }
+
+    fn extra(&mut self, lesson: LessonId, screen: &mut Screen, first: Action) {
+        self.begin_case(&format!("{lesson}, the extra"));
+        self.play(screen, first);
+        while let Some(press) = screen.main_press() {
+            self.press(&label(&press, screen));
+            self.play(screen, press);
+        }
+    }
+
     fn play(&mut self, screen: &mut Screen, press: Action) {
-        let starts_anew = matches!(press, Action::LoadChapter(_) | Action::PlayAgain | Action::SwitchRule);
+        let starts_anew = matches!(press, Action::LoadChapter(_) | Action::PlayAgain);
         let before = screen.frame.clone();
         screen.press(press);
         screen.press(Action::SkipToStop);
@@ -136,7 +168,8 @@ fn rows(before: Option<&Frame>, screen: &Screen, words: &Words) -> Vec<Row> {
     let heading = heading(frame, &screen.player.heading_context(None, ""), words);
     rows.push((if frame.has_ended() { "answer" } else { "prompt" }, heading.sentence));
     rows.push(("", heading.explanation));
-    rows.push(("", heading::note(frame, words).unwrap_or_default()));
+    let note = rule_note::note(frame, screen.player.situation(), None, words);
+    rows.push(("", note.map(|note| format!("[{}]", note.text)).unwrap_or_default()));
     rows
 }
 

@@ -9,7 +9,7 @@ use scene::selection::Selection;
 use tests::CHEOLSU;
 
 use super::{Transcript, in_both_languages};
-use crate::support::hands::{BUY, WORDS, id, in_flight, server, terms};
+use crate::support::hands::{BUY, CRASH, WORDS, id, in_flight, server, terms};
 use crate::support::random_input::RETRY;
 use crate::support::screen::Screen;
 use crate::support::tasks::{HEAL, Steps, TASKS, chosen};
@@ -71,17 +71,17 @@ const WITH_TWO_SEEDS: &[(&str, Steps)] = &[
     }),
     ("A crash before the order arrives", |screen| {
         screen.press(BUY);
-        screen.push(Action::Crash)
+        screen.push(CRASH)
     }),
     ("A crash while the leader copies an order", |screen| {
         buy_until_stored(screen, 'C')?;
-        screen.push(Action::Crash)
+        screen.push(CRASH)
     }),
 ];
 
 const EXPERIMENTS: &[(&str, Steps)] = &[
     ("A crash, a retry and a return", |screen| {
-        in_turn(screen, [Action::Crash, Action::Command(RETRY), Action::BringBack])
+        in_turn(screen, [CRASH, Action::Command(RETRY), Action::BringBack])
     }),
     ("Three quick purchases", |screen| (0..3).try_for_each(|_| screen.push(BUY))),
     ("A lost reply", |screen| {
@@ -95,7 +95,7 @@ const EXPERIMENTS: &[(&str, Steps)] = &[
     ("A dropped reply and a crash", |screen| {
         buy_until_committed(screen)?;
         screen.drop_first(Answer)?;
-        screen.push(Action::Crash)
+        screen.push(CRASH)
     }),
     ("A retry as a new request", |screen| {
         buy_until_committed(screen)?;
@@ -133,7 +133,7 @@ const EXPERIMENTS: &[(&str, Steps)] = &[
     ("A candidate with an old log", |screen| {
         screen.on('A', "Crash")?;
         in_turn(screen, [BUY, Action::Pause])?;
-        screen.push(Action::Crash)?;
+        screen.push(CRASH)?;
         screen.on('A', "Restart")?;
         screen.on('A', "Time out now")
     }),

@@ -4,7 +4,7 @@
 use lessons::claims::Names;
 use lessons::{Game, Lesson, Move, Offer, Resolved, Situation, resolve};
 use model::command::Refusal;
-use model::frame::{self, EpisodeLine, Slider, Stride};
+use model::frame::{self, EpisodeLine, MainButton, Slider, Stride};
 use model::time::{Span, Time};
 use model::wire::{Part, Start};
 use narration::episode::Episodes;
@@ -25,6 +25,7 @@ impl Driver {
             later: &self.commands[*commands_done..],
             promises,
             ledger,
+            chapter: self.started_chapter().map_or("", |chapter| chapter.name),
             may_end_early: !self.is_slide,
         }
     }
@@ -49,8 +50,16 @@ impl Driver {
     /// The possible moves that the page offers. An ending withdraws most of them.
     pub(super) fn offered_moves(&self) -> impl Iterator<Item = &'static Move> {
         let has_ended = self.ending().is_some();
-        let offer = if self.is_in_extra() { Offer::InExtra } else { Offer::InChapters };
-        self.possible_moves().filter(move |it| it.offer == offer && (it.outlasts_ending || !has_ended))
+        let elsewhere = if self.is_in_extra() { Offer::InMainPath } else { Offer::InExtra };
+        self.possible_moves().filter(move |it| it.offer != elsewhere && (it.outlasts_ending || !has_ended))
+    }
+
+    /// Whether time stands still until the user presses.
+    pub(super) fn waits(&self) -> bool {
+        match self.cue() {
+            Some(cue) => !cue.is_live,
+            None => self.offered_moves().any(|chosen| !chosen.is_live),
+        }
     }
 
     /// Whether a move with this name is possible now.
@@ -67,8 +76,9 @@ impl Driver {
         (self.game()?.claims.check)(self.ending()?, &self.situation(), self.episode_lines())
     }
 
-    fn variant_of_ending(&self) -> Option<&'static str> {
-        (self.game()?.claims.variant)(self.ending()?, &self.situation(), self.episode_lines())
+    fn variant(&self, main_button: Option<&MainButton>) -> Option<&'static str> {
+        let stop = self.ending().or(main_button.and_then(MainButton::name))?;
+        (self.game()?.claims.variant)(stop, &self.situation(), self.episode_lines())
     }
 
     fn episode_lines(&self) -> &[EpisodeLine] {
@@ -100,18 +110,26 @@ impl Driver {
             name: ending.name.to_string(),
             hint: game.hint(ending, is_switched, self.is_in_extra()),
         });
+        let lesson = Lesson::of(self.start.lesson?);
+        let (parts, current_part) = self.progress(lesson);
+        let main_button = self.main_button();
         Some(frame::Game {
-            lesson: self.start.lesson?,
+            lesson: lesson.id,
             part: self.start.part,
             chapter: chapter.map(|chapter| chapter.name.to_string()),
-            main_button: self.main_button(),
-            extra: self.extra(),
+            parts,
+            current_part,
+            extra: self.extra(main_button.as_ref()),
+            switched: self.switched(game),
+            has_foreign_rules: self.has_foreign_rules(game),
+            variant: self.variant(main_button.as_ref()).map(str::to_string),
+            main_button,
             viewpoint: chapter.and_then(|chapter| (chapter.viewpoint)(&now)),
             endings: endings.collect(),
             switch: game.switch,
             commands: self.run.commands_done,
             last_command: now.done.last().map_or(Time::ZERO, |timed| timed.at),
-            waits: self.cue().is_some() || self.offered_moves().any(|chosen| !chosen.is_live),
+            waits: self.waits(),
             moves: moves.iter().flat_map(|chosen| chosen.choices()).map(|(name, _)| name).collect(),
             touch: moves
                 .iter()
@@ -119,10 +137,10 @@ impl Driver {
                 .collect(),
             slider,
             ending,
-            variant: self.variant_of_ending().map(str::to_string),
             named_servers: names.into_iter().map(|(name, servers)| (name.to_string(), servers)).collect(),
             is_off_course: self.is_off_course(),
             speed_percent: game.speed_percent.map(|speed| speed(&now)),
+            has_detours: game.has_detours,
             pauses: false,
         })
     }
@@ -170,5 +188,6 @@ fn game_of(start: &Start) -> Option<&'static Game> {
 /// Resolves the game's prepared opening. `None` if the run is not a game or already has commands.
 pub(super) fn opening(start: &Start, run: &Run) -> Option<Resolved> {
     let game = game_of(start).filter(|_| start.commands.is_empty())?;
-    Some(resolve(run.sim.clone(), (game.opening)()))
+    let replay = game.chapters.get(usize::from(start.chapter)).map(|chapter| (chapter.replay)());
+    Some(resolve(run.sim.clone(), [(game.opening)(), replay.unwrap_or_default()].concat()))
 }

@@ -1,39 +1,85 @@
 //! Determines what a lesson's main button does now, from the game's chapters and the state of the run.
 
-use lessons::{Chapter, Cue, Game, Lesson, Offer};
-use model::frame::MainButton;
+use lessons::{Chapter, Cue, Game, Lesson};
+use model::frame::{LessonPart, MainButton};
 use model::wire::{Part, Start};
 
 use super::Driver;
-
-/// `Start::chapter` of a game's extra.
-const EXTRA: u8 = u8::MAX;
 
 impl Driver {
     /// The chapter that is being played, with its index. A link does not store it and the user can switch the
     /// rule at any ending, so the rule and the ending take precedence over `Start::chapter`.
     pub(super) fn chapter(&self) -> Option<(usize, &'static Chapter)> {
-        let (game, ending) = (self.game()?, self.ending());
-        if self.is_in_extra() && ending.is_none() {
-            return None;
-        }
-        let is_switched = self.is_switched(game);
-        let candidates = game.chapters.iter().enumerate().filter(|(_, one)| one.is_switched == is_switched);
-        candidates.min_by_key(|(index, chapter)| {
+        let game = self.game()?;
+        let ending = self.ending();
+        let mut rules = game.chapters.iter().filter_map(|one| one.rule);
+        let rule = rules.find(|rule| self.run.sim.rules().has(*rule));
+        let candidates = game.chapters.iter().enumerate().filter(|(_, one)| one.rule == rule);
+        let (index, chapter) = candidates.min_by_key(|(index, chapter)| {
             let is_complete = ending.is_some_and(|ending| chapter.endings.contains(&ending));
-            (!is_complete, *index != usize::from(self.start.chapter))
-        })
+            let is_started = *index == usize::from(self.start.chapter);
+            let is_in_same_part = chapter.is_extra() == self.has_started_extra();
+            (!is_complete, !is_started, !(chapter.fits)(&self.situation()), !is_in_same_part)
+        })?;
+        // An extra may have no chapter for the rule that the user has switched to.
+        let is_foreign = self.has_started_extra() && !chapter.is_extra() && ending.is_none();
+        (!is_foreign).then_some((index, chapter))
+    }
+
+    /// The chapter that the run was loaded for.
+    pub(super) fn started_chapter(&self) -> Option<&'static Chapter> {
+        self.game()?.chapters.get(usize::from(self.start.chapter))
+    }
+
+    fn has_started_extra(&self) -> bool {
+        self.started_chapter().is_some_and(Chapter::is_extra)
     }
 
     pub(super) fn is_in_extra(&self) -> bool {
-        self.start.chapter == EXTRA
+        self.has_started_extra() || self.chapter().is_some_and(|(_, chapter)| chapter.is_extra())
     }
 
-    /// The start of the game's extra, once its chapters are over.
-    pub(super) fn extra(&self) -> Option<Box<Start>> {
-        let has_extra = self.game()?.moves.iter().any(|one| one.offer == Offer::InExtra);
-        let is_due = has_extra && !self.is_in_extra() && self.main_button() == Some(MainButton::Explanation);
-        is_due.then(|| Box::new(Start { chapter: EXTRA, ..self.start.without_commands() }))
+    /// The start of the game's extra, once a last chapter is over.
+    pub(super) fn extra(&self, main_button: Option<&MainButton>) -> Option<Box<Start>> {
+        let game = self.game().filter(|_| main_button == Some(&MainButton::Summary))?;
+        Some(self.start_of_chapter(game, game.chapters.iter().position(Chapter::is_extra)?))
+    }
+
+    /// The start of the run in which the game's rule is set the other way.
+    pub(super) fn switched(&self, game: &Game) -> Option<Box<Start>> {
+        let rule = game.switch?;
+        let is_wanted = !self.is_switched(game);
+        let is_in_extra = self.is_in_extra();
+        let fits = |one: &Chapter| one.is_extra() == is_in_extra && (one.rule == Some(rule)) == is_wanted;
+        if let Some(index) = game.chapters.iter().position(fits) {
+            return Some(self.start_of_chapter(game, index));
+        }
+        let extra = game.chapters.iter().position(Chapter::is_extra).filter(|_| is_in_extra)?;
+        let mut start = self.start_of_chapter(game, extra);
+        start.rules.push(rule);
+        Some(start)
+    }
+
+    /// Whether the run has a rule that no chapter sets.
+    pub(super) fn has_foreign_rules(&self, game: &Game) -> bool {
+        self.start.rules.iter().any(|rule| game.chapters.iter().all(|one| one.rule != Some(*rule)))
+    }
+
+    /// The parts of the lesson in their order, and the one that is being played.
+    pub(super) fn progress(&self, lesson: &Lesson) -> (Vec<LessonPart>, LessonPart) {
+        let current = match self.chapter() {
+            _ if self.is_in_extra() => LessonPart::Extra,
+            _ if self.start.part == Part::SecondGame => LessonPart::SecondGame,
+            Some((_, chapter)) if (chapter.is_fixed)(&self.situation()) => LessonPart::Fix,
+            Some((_, chapter)) => chapter.part,
+            None => LessonPart::Problem,
+        };
+        let mut parts = vec![LessonPart::Problem];
+        parts.extend(lesson.summary.fix.map(|_| LessonPart::Fix));
+        parts.extend(lesson.second_game.as_ref().map(|_| LessonPart::SecondGame));
+        parts.push(LessonPart::Pattern);
+        parts.extend((current == LessonPart::Extra).then_some(current));
+        (parts, current)
     }
 
     pub(super) fn is_switched(&self, game: &Game) -> bool {
@@ -97,7 +143,7 @@ impl Driver {
                 |it| chapter.endings.contains(&it),
             )
         {
-            return Some(self.button_to_chapter(game, index + 1));
+            return Some(self.button_after(game, index));
         }
         if ending.is_none() && self.has_stopped() {
             return Some(MainButton::Again);
@@ -109,10 +155,7 @@ impl Driver {
         if let Some(due) = self.offered_moves().find(|one| !one.is_live) {
             return due.choices().into_iter().next().map(|(name, _)| MainButton::Move(name));
         }
-        ending.map(|_| match chapter {
-            Some(_) => MainButton::Again,
-            None => self.button_to_chapter(game, self.start.chapter.into()),
-        })
+        ending.map(|_| MainButton::Again)
     }
 
     /// Whether every server of the cluster is down, and no command will restart one.
@@ -123,25 +166,32 @@ impl Driver {
             && self.run.commands_done == self.commands.len()
     }
 
-    /// The button that loads a chapter with the same seed, or that leads on if the game has no more chapters.
-    fn button_to_chapter(&self, game: &Game, index: usize) -> MainButton {
-        // Keep any other rules that the URL has set.
-        let mut start = Box::new(self.start.clone());
-        start.rules.retain(|rule| Some(*rule) != game.switch);
-        let has_second_game = start.lesson.is_some_and(|lesson| Lesson::of(lesson).second_game.is_some());
-        let Some(chapter) = game.chapters.get(index) else {
-            return match start.part == Part::Game && has_second_game {
-                true => {
-                    MainButton::SecondGame(Box::new(Start { part: Part::SecondGame, chapter: 0, ..*start }))
-                }
-                false => MainButton::Explanation,
-            };
-        };
-        start.chapter = index as u8;
-        start.rules.extend(game.switch.filter(|_| chapter.is_switched));
-        match chapter.is_switched == self.is_switched(game) {
-            true => MainButton::Chapter(chapter.name.to_string(), start),
-            false => MainButton::Switch(start),
+    /// The button that loads the next chapter, or that leads on after the last one.
+    fn button_after(&self, game: &Game, index: usize) -> MainButton {
+        let is_extra = game.chapters[index].is_extra();
+        if let Some(next) = game.chapters.get(index + 1).filter(|next| next.is_extra() == is_extra) {
+            let start = self.start_of_chapter(game, index + 1);
+            let is_switched = game.switch.is_some() && next.rule == game.switch;
+            if is_switched == self.is_switched(game) {
+                return MainButton::Chapter(next.name.to_string(), start);
+            }
+            return MainButton::Switch(start);
         }
+        let has_second_game =
+            self.start.lesson.is_some_and(|lesson| Lesson::of(lesson).second_game.is_some());
+        if self.start.part == Part::Game && has_second_game {
+            let first = self.start_of_chapter(game, 0);
+            return MainButton::SecondGame(Box::new(Start { part: Part::SecondGame, ..*first }));
+        }
+        MainButton::Summary
+    }
+
+    /// It has the same seed, and keeps the rules of the URL that are about something else.
+    fn start_of_chapter(&self, game: &Game, index: usize) -> Box<Start> {
+        let mut start = Box::new(Start { chapter: index as u8, ..self.start.clone() });
+        let own_rules = game.chapters.iter().filter_map(|one| one.rule);
+        start.rules.retain(|rule| own_rules.clone().all(|own| own.pattern() != rule.pattern()));
+        start.rules.extend(game.chapters[index].rule);
+        start
     }
 }

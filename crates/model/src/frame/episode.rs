@@ -314,6 +314,4 @@ pub enum Suggestion {
     Crash,
     Retry,
     BringBack,
-    /// The word in the home page's rule.
-    Rule,
 }

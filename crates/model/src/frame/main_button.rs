@@ -1,6 +1,7 @@
-//! The button that leads through a lesson: to the failure, the fix, the pattern's name and the explanation.
+//! The button that leads through a lesson: to the failure, the fix and the last screen.
 
 use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
 
 use crate::start::Start;
 
@@ -20,8 +21,8 @@ pub enum MainButton {
     Chapter(String, Box<Start>),
     /// Loads the lesson's second game.
     SecondGame(Box<Start>),
-    /// Goes to the explanation, because the last chapter is over.
-    Explanation,
+    /// Shows the last screen, because the last chapter is over.
+    Summary,
 }
 
 impl MainButton {
@@ -42,4 +43,17 @@ impl MainButton {
             _ => None,
         }
     }
+}
+
+/// A part of a lesson, as its progress names it. The text key is `progress.<name>`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+pub enum LessonPart {
+    Problem,
+    Fix,
+    SecondGame,
+    /// The last screen.
+    Pattern,
+    /// The chapters that a link on the last screen starts.
+    Extra,
 }

@@ -51,7 +51,7 @@ pub use event_kind::EventKind;
 pub use explanation::{Document, Explanation, Ground, Pin, ProgressMarks, Section};
 pub use fact::{AccountChange, Fact, Objection, Obstacle, Reach, RecoveredLog};
 pub use machines::{Crash, Host, HostKind, Load, Point, Service};
-pub use main_button::MainButton;
+pub use main_button::{LessonPart, MainButton};
 pub use marks::{Branch, MARKS_MAX, Mark, MarkKind, SliderTrack};
 pub use message_kind::MessageKind;
 pub use operations::{Operation, OperationPair, OperationResult, OrderVerdict};
@@ -214,12 +214,6 @@ impl Frame {
         self.game.as_ref().is_some_and(|game| game.ending.is_some())
     }
 
-    /// The server that the large button crashes while there is no leader.
-    pub fn crashed_instead_of_leader(&self) -> Option<ServerId> {
-        self.crash_leader_refusal?;
-        self.servers.iter().find(|server| server.role != Role::Down).map(|server| server.id)
-    }
-
     /// The number of voting members.
     pub fn voters(&self) -> u8 {
         self.servers.iter().filter(|server| server.has_vote).count() as u8
@@ -274,8 +268,15 @@ pub struct Game {
     pub chapter: Option<String>,
     /// Absent while the run plays towards the next decision.
     pub main_button: Option<MainButton>,
-    /// The run outside the chapters that a side button of the last ending starts.
+    /// The parts of the lesson in their order, and the one that is being played.
+    pub parts: Vec<LessonPart>,
+    pub current_part: LessonPart,
+    /// The first run of the lesson's extra. Present at the last ending of the other chapters.
     pub extra: Option<Box<Start>>,
+    /// The run with `switch` set the other way. Present while the user may choose it.
+    pub switched: Option<Box<Start>>,
+    /// Whether the run has rules that its chapter does not set, such as those of a URL.
+    pub has_foreign_rules: bool,
     /// The server whose knowledge the picture shows, instead of the whole truth.
     pub viewpoint: Option<ServerId>,
     pub endings: Vec<Ending>,
@@ -295,7 +296,7 @@ pub struct Game {
     pub waits: bool,
     /// The name of the ending that was reached.
     pub ending: Option<String>,
-    /// Selects other texts for the ending, where they exist: `ending-<name>-<variant>`.
+    /// Selects other texts, where they exist: `ending-<name>-<variant>` and `ask-<move>-<variant>`.
     pub variant: Option<String>,
     /// The servers that the ending's texts name, by placeholder.
     pub named_servers: Vec<(String, Vec<ServerId>)>,
@@ -304,6 +305,8 @@ pub struct Game {
     /// The playback speed of lessons 1 and 2: simulated time as a percentage of real time. Other lessons
     /// are paced by their steps.
     pub speed_percent: Option<u16>,
+    /// Whether the game goes on for long without a word, so that the pacer may hurry through that.
+    pub has_detours: bool,
     /// The run has just reached a choice or an ending, so playback should pause.
     pub pauses: bool,
 }
@@ -315,9 +318,9 @@ impl Game {
         format!("{}.game.{part}{name}", self.lesson)
     }
 
-    /// Whether the last chapter has reached its ending, at which the pattern is named.
+    /// Whether the last chapter has reached its ending.
     pub fn is_complete(&self) -> bool {
-        matches!(self.main_button, Some(MainButton::SecondGame(_) | MainButton::Explanation))
+        matches!(self.main_button, Some(MainButton::SecondGame(_) | MainButton::Summary))
     }
 
     /// Whether about 30 seconds of real time have passed since the last command. If the game plays

@@ -307,7 +307,7 @@ pub(super) fn requests(sim: &Sim, id: ClientId) -> &[Request] {
     sim.clients().iter().find(|client| client.id == id).map_or(&[], |client| &client.requests)
 }
 
-/// Leads through a crash and a retry, in either order, and then to the rule.
+/// Leads through a crash and a retry, in either order.
 pub(super) fn suggestion(sim: &Sim, ledger: &Ledger, takeaway: Takeaway) -> Option<Suggestion> {
     let score = ledger.score();
     let needs_retry =
@@ -319,6 +319,6 @@ pub(super) fn suggestion(sim: &Sim, ledger: &Ledger, takeaway: Takeaway) -> Opti
         Takeaway::Stuck(_) | Takeaway::PaidAgain { .. } | Takeaway::SaleLost => None,
         _ if score.leaders_crashed == 0 => sim.leader().map(|_| Suggestion::Crash),
         _ if newest_request(sim, CHEOLSU).is_some_and(needs_retry) => Some(Suggestion::Retry),
-        _ => sim.rules().are_correct().then_some(Suggestion::Rule),
+        _ => None,
     }
 }

@@ -54,7 +54,8 @@ impl Player {
             Request::Reset => self.start_over(Asker::Host),
             Request::Load { share: Some(share), .. } => self.then(Task::Open(Source::Link(share))),
             Request::Load { lesson, share: None } => {
-                let start = Start { lesson, seed: LessonId::SEED, ..Start::default() };
+                let start =
+                    lesson.map_or(Start { seed: LessonId::SEED, ..Start::default() }, Start::of_lesson);
                 self.then(Task::Open(Source::Prepared(start)));
             }
         }

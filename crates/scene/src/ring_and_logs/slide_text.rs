@@ -16,7 +16,7 @@ use model::words::Words;
 
 use crate::graphics::label::{Anchor, Label, bold_width, regular_width, wrap};
 use crate::graphics::shape::{Shape, units};
-use crate::rulebook::note::slide_note;
+use crate::rulebook::note::{Tone, slide_note};
 use crate::text::explanation::{Reason, RuleLine};
 use crate::text::slide::Caption;
 
@@ -170,7 +170,11 @@ impl Footer {
             for (lines_below, text) in lines.iter().rev().enumerate() {
                 highest_y = LAST_LINE_Y - FOOTER_LINE * lines_below as f64;
                 let label = Label::new(text, MARGIN, highest_y).size(FOOTER_SIZE).anchor(Anchor::Start);
-                labels.push(if note.is_warning { label.bold().class("alarm") } else { label.faint() });
+                labels.push(if note.tone == Tone::Wrong {
+                    label.bold().class("alarm")
+                } else {
+                    label.faint()
+                });
             }
         }
 

@@ -3,13 +3,11 @@
 
 use model::clause::Clause;
 use model::frame::{Frame, Verdict};
-use model::lesson::LessonId;
 use model::promise::{PromiseId, PromiseKind};
 use model::rules::{CheckQuorum, PAPER, PreVote, Reads, Rule, Rules};
 use model::words::{Words, plain};
 
 use super::harmful_sentences;
-use crate::queries::is_commit_manual;
 use crate::text::labels::args;
 
 const PAPER_KEY: &str = "variant.paper";
@@ -17,20 +15,30 @@ const PAPER_KEY: &str = "variant.paper";
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RuleNote {
     pub text: String,
-    pub is_warning: bool,
-    /// It only says that this is Raft as in the paper, which needs less room than other notes.
-    pub is_paper: bool,
+    pub tone: Tone,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Tone {
+    Wrong,
+    /// A lesson has got the rule that it lacked.
+    Fixed,
+    /// A lesson explains its own rules, which are neither.
+    Neutral,
+    Variant,
+    /// The variant that is Raft as in the paper, which needs less room than other notes.
+    Paper,
 }
 
 impl RuleNote {
     /// The CSS class of its element.
     pub fn class(&self) -> &'static str {
-        if self.is_warning {
-            "wrong"
-        } else if self.is_paper {
-            "variant paper"
-        } else {
-            "variant"
+        match self.tone {
+            Tone::Wrong => "rule-note wrong",
+            Tone::Fixed => "rule-note fixed",
+            Tone::Neutral => "rule-note",
+            Tone::Variant => "rule-note variant",
+            Tone::Paper => "rule-note variant paper",
         }
     }
 }
@@ -65,58 +73,52 @@ fn variant_key(rules: &Rules) -> Option<&'static str> {
     })
 }
 
-/// The note for a lesson or a question, which must not give away which rule is wrong.
-pub fn unnamed_note(frame: &Frame, words: &Words) -> Option<RuleNote> {
-    note(frame, words, || words.text("alert.wrong-unnamed").to_string())
+/// A lesson's chapter has a few words of its own for its rules. Any other run states the wrong ones.
+pub fn note(frame: &Frame, words: &Words) -> Option<RuleNote> {
+    if let Some(game) = frame.game.as_ref().filter(|game| !game.has_foreign_rules)
+        && let Some(chapter) = &game.chapter
+    {
+        let tones = [("without", Tone::Wrong), ("with", Tone::Fixed), ("note", Tone::Neutral)];
+        return tones.into_iter().find_map(|(prefix, tone)| {
+            let text = words.get(&game.text_key(&format!("{prefix}-{chapter}")))?;
+            Some(RuleNote { text: text.to_string(), tone })
+        });
+    }
+    if !mistakes(&frame.rules).is_empty() {
+        return Some(RuleNote { text: warning(frame, words), tone: Tone::Wrong });
+    }
+    let key = variant_key(&frame.rules)?;
+    Some(RuleNote {
+        text: words.text(key).to_string(),
+        tone: if key == PAPER_KEY { Tone::Paper } else { Tone::Variant },
+    })
 }
 
-/// The note that states the wrong rules.
-pub fn named_note(frame: &Frame, words: &Words) -> Option<RuleNote> {
-    note(frame, words, || {
-        // The paper's own rules would bury the wrong one.
-        let mut changed = frame.rules.non_default();
-        if PAPER.iter().all(|rule| changed.contains(rule)) {
-            changed.retain(|rule| !PAPER.contains(rule));
-        }
-        let has_two_winners = frame
-            .promises
-            .iter()
-            .any(|it| it.name == PromiseId::OneLeaderPerTerm && it.verdict == Verdict::Broken);
-        let rules =
-            harmful_sentences(&changed, frame.servers.len(), &frame.function_names, has_two_winners, words);
-        words.fill("alert.wrong", &args([("rules", plain(rules))]))
-    })
+fn warning(frame: &Frame, words: &Words) -> String {
+    // The paper's own rules would bury the wrong one.
+    let mut changed = frame.rules.non_default();
+    if PAPER.iter().all(|rule| changed.contains(rule)) {
+        changed.retain(|rule| !PAPER.contains(rule));
+    }
+    let has_two_winners = frame
+        .promises
+        .iter()
+        .any(|it| it.name == PromiseId::OneLeaderPerTerm && it.verdict == Verdict::Broken);
+    let rules =
+        harmful_sentences(&changed, frame.servers.len(), &frame.function_names, has_two_winners, words);
+    words.fill("alert.wrong", &args([("rules", plain(rules))]))
 }
 
 /// The same on a slide. A topic can word its wrong rule itself, or name its variant, such as one whose method is not in
 /// the paper.
 pub fn slide_note(frame: &Frame, topic: Option<&str>, words: &Words) -> Option<RuleNote> {
-    let note = named_note(frame, words)?;
-    let part = if note.is_warning { "warning" } else { "variant" };
+    let note = note(frame, words)?;
+    let (part, tone) =
+        if note.tone == Tone::Wrong { ("warning", Tone::Wrong) } else { ("variant", Tone::Variant) };
     match topic.and_then(|topic| words.get(&format!("topic.{topic}.{part}"))) {
-        Some(text) => Some(RuleNote { text: text.to_string(), is_paper: false, ..note }),
+        Some(text) => Some(RuleNote { text: text.to_string(), tone }),
         None => Some(note),
     }
-}
-
-fn note(frame: &Frame, words: &Words, warning: impl FnOnce() -> String) -> Option<RuleNote> {
-    let neutral = |key: &str| RuleNote {
-        text: words.text(key).to_string(),
-        is_warning: false,
-        is_paper: key == PAPER_KEY,
-    };
-    // The outcome depends on the user's choice, so a warning would also mark the correct choice as wrong.
-    if is_commit_manual(frame) && mistakes(&frame.rules).len() == 1 {
-        return Some(neutral("variant.manual-commit"));
-    }
-    if !mistakes(&frame.rules).is_empty() {
-        return Some(RuleNote { text: warning(), is_warning: true, is_paper: false });
-    }
-    // In the lesson on reads, "without check-quorum" would seem to undo the fix, which asks a quorum.
-    if frame.game.as_ref().is_some_and(|game| game.lesson == LessonId::StaleReads) {
-        return None;
-    }
-    variant_key(&frame.rules).map(neutral)
 }
 
 #[cfg(test)]
@@ -128,24 +130,22 @@ mod tests {
     #[test]
     fn only_a_wrong_rule_gets_a_warning() {
         let words = tests::words("en");
-        let notes = |rules: &[Rule]| {
-            let frame = Frame { rules: rules.iter().copied().collect(), ..tests::frame() };
-            [unnamed_note, named_note].map(|note| note(&frame, &words))
+        let of = |rules: &[Rule]| {
+            note(&Frame { rules: rules.iter().copied().collect(), ..tests::frame() }, &words)
         };
-        let note =
-            |text: &str, is_paper| Some(RuleNote { text: text.to_string(), is_warning: false, is_paper });
-        let neutral = |text: &str| [0; 2].map(|_| note(text, false));
-        assert_eq!(notes(&[]), [None, None]);
-        assert_eq!(notes(&PAPER), [0; 2].map(|_| note("Raft as in the paper", true)));
-        assert_eq!(notes(&PAPER[..1]), neutral("Raft without pre-vote"));
-        assert_eq!(notes(&PAPER[1..]), neutral("Raft without check-quorum"));
-        assert_eq!(notes(&[Rule::Reads(Reads::Lease)]), neutral("Raft with leader leases"));
+        let expected = |text: &str, tone| Some(RuleNote { text: text.to_string(), tone });
+        assert_eq!(of(&[]), None);
+        assert_eq!(of(&PAPER), expected("Raft as in the paper", Tone::Paper));
+        assert_eq!(of(&PAPER[..1]), expected("Raft without pre-vote", Tone::Variant));
+        assert_eq!(of(&PAPER[1..]), expected("Raft without check-quorum", Tone::Variant));
+        assert_eq!(of(&[Rule::Reads(Reads::Lease)]), expected("Raft with leader leases", Tone::Variant));
         assert_eq!(
-            notes(&[Rule::Reads(Reads::Lease), PAPER[1]]),
-            neutral("Raft with leases, without check-quorum")
+            of(&[Rule::Reads(Reads::Lease), PAPER[1]]),
+            expected("Raft with leases, without check-quorum", Tone::Variant)
         );
-        let [unnamed, named] = notes(&[PAPER[0], PAPER[1], Rule::Dedupe(Dedupe::Off)]).map(Option::unwrap);
-        assert!(unnamed.is_warning && !unnamed.text.contains("sword"), "{unnamed:?}");
-        assert!(named.is_warning && named.text.ends_with(": A retry gets another sword."), "{named:?}");
+        assert_eq!(
+            of(&[PAPER[0], PAPER[1], Rule::Dedupe(Dedupe::Off)]),
+            expected("Changed on purpose: A retry gets another sword.", Tone::Wrong)
+        );
     }
 }

@@ -22,7 +22,7 @@ use scene::graphics::label::{bold_width, wrap};
 use scene::graphics::qr;
 use scene::graphics::shape::{Shape, group};
 use scene::queries::Mood;
-use scene::rulebook::note::{RuleNote, named_note, unnamed_note};
+use scene::rulebook::note::{RuleNote, Tone, note};
 use scene::story_view::describe_story;
 use scene::text::explanation::Reason;
 use scene::text::headline::sentences;
@@ -218,7 +218,7 @@ impl Slide<'_> {
                 }
                 div.premise hidden { (PreEscaped(svg::text(&question_picture::picture(premise, &question_picture::scene(premise, false), words)))) }
                 div.answer {
-                    (stills::banner(named_note(last_frame, words)))
+                    (stills::banner(note(last_frame, words).filter(|note| note.tone != Tone::Fixed)))
                     (stills::picture(last_frame, Form::Wide, words))
                     p { (self.text("slide.why")) }
                 }
@@ -265,7 +265,7 @@ impl Slide<'_> {
     /// Only the answer names the lesson, because that name can give the answer away.
     fn caption(&self, is_answer: bool, note: Option<RuleNote>) -> Vec<Reason> {
         let line = |parts| Reason { parts, is_skipped: false };
-        let note = note.map(|note| (note.text, note.is_warning));
+        let note = note.map(|note| (note.text, note.tone == Tone::Wrong));
         if !is_answer {
             return Vec::from_iter(note.map(|note| line(vec![note])));
         }
@@ -280,10 +280,10 @@ impl Slide<'_> {
     /// The question or its answer as an image.
     fn picture(&self, is_answer: bool, join_link: Option<Shape>) -> String {
         let mut shapes = Vec::new();
-        let note = unnamed_note(&self.class_question.last_frame, self.words);
+        let note = note(&self.class_question.last_frame, self.words).filter(|note| note.tone != Tone::Fixed);
         shapes.extend(note.as_ref().map(|note| {
             text_shape(&note.text, Point::new(90.0, 58.0), 36.0)
-                .with("fill", light(if note.is_warning { "--harm" } else { "--quiet" }))
+                .with("fill", light(if note.tone == Tone::Wrong { "--harm" } else { "--quiet" }))
         }));
         let question = lines(&self.text("aloud"), 1740.0 / QUESTION_SIZE);
         for (nth, line) in question.iter().enumerate() {

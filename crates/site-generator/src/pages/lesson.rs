@@ -24,7 +24,7 @@ pub(crate) struct LessonArticle<'a> {
 }
 
 impl LessonArticle<'_> {
-    /// The main button leads to the section `why` after the last chapter, which takes the focus then.
+    /// The last screen leads to the section `why`, which takes the focus then.
     pub(crate) fn article(&self) -> Result<Markup> {
         if LessonId::INCIDENTS.contains(&self.lesson.id) {
             return Ok(html! {
@@ -62,7 +62,7 @@ impl LessonArticle<'_> {
         if (self.lesson.game.setup)().options.servers == 0 {
             return Ok(Markup::default());
         }
-        let chapters = Driver::play_chapters(self.lesson.id, LessonId::SEED);
+        let chapters = Driver::play_chapters(self.lesson.id);
         Ok(html! {
             div.moments {
                 p { (self.common_text("in-raft-view")) }
