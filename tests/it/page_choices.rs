@@ -1,6 +1,5 @@
 //! The page's choices of words and buttons that no transcript shows.
 
-use tests::CHEOLSU;
 use driver::Driver;
 use model::command::Command;
 use model::lesson::LessonId;
@@ -9,10 +8,12 @@ use model::wire::{Start, ToWorker};
 use player::episode::Offer;
 use player::host::url_params::{FREE_PLAY, StageView};
 use player::lesson_buttons::SKIP;
-use player::{Action, ExperimentPage, episode, rule_note, Hold};
+use player::{Action, ExperimentPage, Hold, episode, rule_note};
 use scene::sandbox::experiments::{Experiment, NUMBERS, watched};
+use tests::CHEOLSU;
 
 use crate::support::hands::{BUY, CRASH, WORDS};
+use crate::support::opening::reloaded;
 use crate::support::screen::Screen;
 use crate::support::tasks::{TASKS, chosen};
 
@@ -123,7 +124,7 @@ fn the_last_screen_has_the_failure_and_the_fix_and_outlasts_a_reload() {
     screen.press(Action::SumUp);
     let Some(Hold::Summary(frames)) = screen.player.hold().cloned() else { panic!("no last screen") };
     assert_eq!(Vec::from_iter(frames.iter().map(|frame| frame.clients[0].account.money)), [80_000, 90_000]);
-    let reloaded = Screen::resumed("idempotent-receiver", screen.session.clone());
+    let reloaded = reloaded("idempotent-receiver", &screen);
     assert_eq!(reloaded.player.hold(), Some(&Hold::Summary(frames)));
 }
 
