@@ -121,7 +121,7 @@ pub fn CorrectAnswer(store: Store) -> impl IntoView {
 #[component]
 pub fn Fix(store: Store) -> impl IntoView {
     let text = move || {
-        let rule = store.text(&format!("{}.game.rule", store.lesson.get()?));
+        let rule = store.text(&format!("{}.game.switch", store.lesson.get()?));
         Some(store.fill("slide.fix-rule", &args([("rule", plain(rule))])))
     };
     view! {

@@ -1,5 +1,6 @@
 //! The two sides of a comparison, as the page tells them.
 
+use model::command::Command;
 use driver::counterexample;
 use driver::counterexample::decisions_until;
 use model::frame::{Frame, Role};
@@ -11,7 +12,7 @@ use scene::text::comparison;
 use scene::text::turning_point::{Decision, Side, decision};
 use tests::{World, words};
 
-use crate::support::hands::CRASH;
+use crate::support::hands::id;
 use crate::support::screen::Screen;
 use crate::support::wrong_words::{COMPARISONS, Comparison, opened};
 
@@ -104,7 +105,7 @@ fn playback_holds_at_the_decision_until_a_rewind_or_an_action_takes_it_away() {
     let later = screen.frame.at;
     screen.press(Action::Seek(screen.player.opening().at));
     assert_eq!(pinned(&screen, Side::Changed), None);
-    screen.press(CRASH);
+    screen.press(Action::Command(Command::Crash { server: id('A') }));
     screen.press(Action::Seek(later));
     assert_eq!(pinned(&screen, Side::Changed), None);
 }

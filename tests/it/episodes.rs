@@ -71,7 +71,7 @@ const TAKEOVER: [&str; 5] = [
 ];
 
 #[test]
-fn the_arrival_leads_to_a_crash_a_retry_and_the_rule() {
+fn the_arrival_leads_to_a_crash_and_a_retry() {
     let mut screen = Screen::open(Start::lost_receipt(), View::Episode);
     assert_eq!(
         watch(&mut screen),
@@ -93,9 +93,9 @@ fn the_arrival_leads_to_a_crash_a_retry_and_the_rule() {
             "Will Cheolsu pay twice?",
             "Cheolsu sends order #1 again.",
             "A is down, so the order goes to C.",
-            "C finds #1 in its reply cache: no extra charge.",
+            "C finds #1 in its reply cache.",
             "No. He gets the saved reply.",
-            "rule",
+            "",
         ]
     );
     assert_eq!(screen.frame.clients[0].account.money, 90_000);
@@ -128,9 +128,9 @@ fn the_three_ordinary_episodes_keep_their_pace_and_their_steps() {
 #[test]
 fn a_retry_can_come_first() {
     let mut screen = Screen::open(Start { at: Time::from_ms(6_000), ..Start::lost_receipt() }, View::Episode);
-    let cached = ["A finds #1 in its reply cache: no extra charge.", "No. He gets the saved reply.", "crash"];
+    let cached = ["A finds #1 in its reply cache.", "No. He gets the saved reply.", "crash"];
     assert_eq!(after(&mut screen, RETRY)[2..], cached);
-    assert_eq!(after(&mut screen, Command::CrashLeader)[4..], [TAKEOVER[4], "rule"]);
+    assert_eq!(after(&mut screen, Command::CrashLeader)[4..], [TAKEOVER[4], ""]);
 }
 
 #[test]
@@ -349,7 +349,7 @@ const LINES: &[(&str, Claim)] = &[
         let arrival = frame.step.as_ref().and_then(|step| step.arrival);
         arrival.is_some_and(|it| it.is_lost && it.to == Endpoint::Client(CHEOLSU))
     }),
-    ("_ finds #_ in its reply cache: no extra charge.", claims::has_cached_reply),
+    ("_ finds #_ in its reply cache.", claims::has_cached_reply),
     ("The shop charges Cheolsu again", |frame, _| is_broken(frame, PromiseId::AtMostOnce)),
     ("_ crashes.", claims::is_down),
     ("_ and _ are cut off.", |frame, is| {

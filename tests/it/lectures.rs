@@ -1,5 +1,6 @@
 //! The questions of a lecture (`?deck=…`), whose answers the class must see to their ends.
 
+use model::time::Time;
 use lessons::Lesson;
 use player::{Action, Input, rule_note};
 use scene::heading::{Context, Replay, heading, is_replay_over};
@@ -91,9 +92,9 @@ fn the_note_waits_only_after_an_opening_and_if_the_question_states_the_change() 
 
 #[test]
 fn the_note_names_the_sentence_that_has_caused_the_harm() {
-    let mut screen = Screen::at("github-2018?ask=1&deck=github-2018");
-    screen.press(Action::ShowPress(ANSWER));
-    screen.press(Action::FinishAnswer);
+    // With a rule from its URL, an incident's own few words would not be the whole truth.
+    let mut screen = Screen::at("github-2018?rule=check-quorum:on");
+    screen.press(Action::Seek(Time::from_ms(30_000)));
     let note = rule_note::note(&screen.frame, screen.player.situation(), None, &words("en")).expect("a note");
     assert!(!note.text.contains("Winning") && note.text.contains("that reply"), "{}", note.text);
 }

@@ -77,7 +77,7 @@ fn the_question_of_a_retry_survives_a_crash() {
             "A crashes. Its heartbeats stop.",
             "C gets 3 of 5 votes and leads term 2.",
             "A is down, so the order goes to C.",
-            "* C finds #1 in its reply cache: no extra charge.",
+            "* C finds #1 in its reply cache.",
             "No. He gets the saved reply.",
         ]
     );
@@ -134,7 +134,7 @@ fn repeated_retries_are_counted_and_do_not_postpone_the_answer() {
         screen.result()[1..],
         [
             "Cheolsu sends order #1 again. ×8",
-            "* A finds #1 in its reply cache: no extra charge. ×8",
+            "* A finds #1 in its reply cache. ×8",
             "No. He gets the saved reply.",
         ]
     );

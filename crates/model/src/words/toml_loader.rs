@@ -62,7 +62,7 @@ fn is_needed_at_runtime(file: &str, key: &str) -> bool {
 }
 
 /// The prefixes of the keys in `site.toml` that are also needed at runtime.
-const SHARED: [&str; 2] = ["card.", "host."];
+const SHARED: [&str; 3] = ["card.", "host.", "pattern."];
 
 pub struct Language {
     /// The name of its folder, such as `ko`.
