@@ -1,5 +1,6 @@
 //! Reads the finished shapes of both views, with the frames of random runs, as a viewer would see them.
 
+mod books;
 mod customers;
 mod marks;
 
@@ -185,7 +186,7 @@ fn the_endings_of_lessons_4_to_10_keep_their_evidence_drawn() {
         ["Nobody is in both", "C is in both"],
         ["B said “You have a sword”", "high-water mark: 4"],
         ["sold again", "refused"],
-        ["B sold it again", "4 servers kept the reply"],
+        ["#1 paid twice", "unchanged"],
     ];
     let (findings, phone) = (Findings::default(), Screen::Story(Form::Narrow));
     for (lesson, expected) in LessonId::ALL[3..].iter().zip(expected) {

@@ -7,7 +7,7 @@ use model::decisions;
 use model::ids::{Ask, ClientId, Endpoint, Index, RequestNumber, ServerId};
 use model::promise::PromiseId;
 use model::shop::Item;
-use raft::shop::{Account as ShopAccount, Outcome, Shop};
+use raft::shop::{Account as ShopAccount, Outcome, Shop, Trade};
 use raft::{
     Body, Effect, Entry as LogEntry, Event, Message, Node, Outbox, ReadResult, Reply, Role as NodeRole,
 };
@@ -70,7 +70,12 @@ pub fn frame(
             .clients()
             .iter()
             .map(|client| Client {
-                account: displayed_account(sim, promises, ledger, client.id),
+                account: with_open_trades(
+                    displayed_account(sim, promises, ledger, client.id),
+                    sim,
+                    ledger,
+                    client,
+                ),
                 ..self::client(client, ledger, crowded)
             })
             .collect(),
@@ -80,6 +85,7 @@ pub fn frame(
             .chain(machines::shops(sim))
             .flat_map(|(id, shop)| accounts(id, shop))
             .collect(),
+        books: ledger.books.books(sim),
         answers: sim
             .nodes()
             .flat_map(|(id, node)| saved_answers(id, node, tracker))
@@ -286,6 +292,26 @@ fn displayed_account(sim: &Sim, promises: &Promises, ledger: &Ledger, client: Cl
     ClientAccount { has_violation: client_account.has_violation || is_cheated, ..client_account }
 }
 
+fn with_open_trades(
+    mut account: ClientAccount,
+    sim: &Sim,
+    ledger: &Ledger,
+    client: &SimClient,
+) -> ClientAccount {
+    for trade in ledger.open_trades(client) {
+        let (Trade::Buy(goods) | Trade::Sell(goods)) = trade;
+        let price = sim.options().prices.of(goods.item) * i64::from(goods.count);
+        let is_affordable = account.open_purchases + price <= account.money + account.open_sales;
+        match trade {
+            Trade::Buy(_) if is_affordable => account.open_purchases += price,
+            Trade::Buy(_) => {}
+            Trade::Sell(_) => account.open_sales += price,
+        }
+    }
+    account.open_purchases = account.open_purchases.min(account.money.max(0));
+    account
+}
+
 /// A customer's initial account.
 pub(crate) fn initial_account(sim: &Sim, client: ClientId) -> ClientAccount {
     let shop = sim.options().shop();
@@ -293,7 +319,12 @@ pub(crate) fn initial_account(sim: &Sim, client: ClientId) -> ClientAccount {
 }
 
 pub(crate) fn client_account(account: &ShopAccount, is_harmed: bool) -> ClientAccount {
-    ClientAccount { money: account.money, items: account.counts(), has_violation: is_harmed }
+    ClientAccount {
+        money: account.money,
+        items: account.counts(),
+        has_violation: is_harmed,
+        ..ClientAccount::default()
+    }
 }
 
 fn client(client: &SimClient, ledger: &Ledger, crowded: bool) -> Client {

@@ -10,13 +10,14 @@ use model::ids::{ClientId, RequestNumber, ServerId, Term};
 use model::rules::Writes;
 use model::sorted::{SortedMap, SortedSet};
 
+use super::books::BooksTracker;
 use super::operations::OperationTracker;
 use super::steps::state;
 use raft::shop::{Goods, Shop, Trade};
 use raft::{Entry, Note, Payload};
 use simulation::order_tracker::{self, Order, OrderId, Orders, Sale};
 use simulation::promise::{has_entry_or_request, has_request, retains_entry};
-use simulation::sim::{Answer, Cause, Detail, Sim, TraceEvent};
+use simulation::sim::{Answer, Cause, Client, Detail, Sim, TraceEvent};
 
 /// What applying or acknowledging a purchase means for the customer's money.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,6 +37,9 @@ pub struct Ledger {
     operations: OperationTracker,
     /// Each account as displayed to its customer.
     client_accounts: SortedMap<ClientId, ClientAccount>,
+    /// Each customer's newest request at the time when the displayed account was last copied from the shop.
+    displayed_upto: SortedMap<ClientId, RequestNumber>,
+    pub(super) books: BooksTracker,
     /// The customers who have lost a purchase or paid twice.
     harmed: SortedSet<ClientId>,
     leaders_crashed: u32,
@@ -56,6 +60,21 @@ impl Ledger {
     /// the shop.
     pub(crate) fn client_accounts(&self) -> &SortedMap<ClientId, ClientAccount> {
         &self.client_accounts
+    }
+
+    /// The trades that may have changed a customer's account, although the displayed one does not include them.
+    pub(crate) fn open_trades(&self, client: &Client) -> Vec<Trade> {
+        let displayed_upto = self.displayed_upto.get(&client.id).copied();
+        let mut trades = Vec::new();
+        for request in client.requests.iter().filter(|request| Some(request.number) > displayed_upto) {
+            let is_acknowledged =
+                self.order((client.id, request.number)).is_some_and(|order| order.is_acknowledged);
+            let is_open = request.waiting.is_some() || request.answer == Some(Answer::Unknown);
+            if is_open && !is_acknowledged {
+                trades.push(request.trade);
+            }
+        }
+        trades
     }
 
     /// The last two purchases or reads of the stock that were completed.
@@ -127,6 +146,7 @@ impl Ledger {
         order_tracker::record_times(&mut self.orders, event);
         order_tracker::record_balances(&mut self.orders, sim, event);
         self.operations.see(event);
+        self.books.see(sim, event);
         self.requests_repeated += u32::from(matches!(event.cause, Cause::Command(Command::Retry { .. })));
     }
 
@@ -170,6 +190,9 @@ impl Ledger {
             let account = shop.accounts().get(&client.id.owner()).filter(|_| !waits || is_harmed);
             if let Some(account) = account {
                 self.client_accounts.insert(client.id, super::client_account(account, is_harmed));
+                if let Some(newest) = client.requests.last() {
+                    self.displayed_upto.insert(client.id, newest.number);
+                }
             }
         }
     }

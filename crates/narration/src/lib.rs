@@ -2,6 +2,7 @@
 //! explanations, slider marks and the timeline diagram. It also exports runs as trace files. Nothing here
 //! changes the simulation.
 
+mod books;
 mod changes;
 mod crashes;
 mod disk;

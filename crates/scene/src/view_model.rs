@@ -11,6 +11,7 @@ use crate::graphics::arrow::Arrow;
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::Shape;
 use crate::role_diagram::{Orientation, RoleDiagram};
+use crate::story_view::books::BooksCard;
 use crate::story_view::center::Center;
 use crate::story_view::episode_notes::Note;
 use crate::story_view::goods::{PriceList, Shelf};
@@ -31,6 +32,7 @@ pub struct Scene {
     /// What is drawn on the floor, such as the sets of servers that the evidence of an ending marks.
     pub bands: Vec<Shape>,
     pub center: Option<Center>,
+    pub books: Option<BooksCard>,
     /// In alphabetical order.
     pub servers: Vec<ServerShape>,
     /// The reply cache and the log beside each server. Empty unless the layout has room for them.

@@ -173,7 +173,8 @@ pub fn layout_of(frame: &Frame, form: Form) -> Layout {
     if frame.lesson.is_some() || remote_region(frame).is_some() || LessonPictureKind::of(frame).is_some() {
         return arrange();
     }
-    let cast = format!("{form:?} {clients:?} {:?}", Vec::from_iter(frame.server_ids()));
+    let cast =
+        format!("{form:?} {clients:?} {} {:?}", frame.clients.len(), Vec::from_iter(frame.server_ids()));
     KEPT.with_borrow_mut(|kept| kept.entry(cast).or_insert_with(arrange).clone())
 }
 
@@ -252,6 +253,7 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
         Note::Captions { at, .. } => (at.x - middle).abs() < 1.0,
         _ => false,
     };
+    let has_books = matches!(screen, Screen::Story(form) if layout_of(frame, form).books.is_some());
     let mut faults = Vec::new();
     let least = match screen {
         Screen::Raft(width, height, _, smallest) => {
@@ -321,7 +323,12 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
             || text.is("strip") && (frame.servers.len() != 5 || frame.clients.len() > 1);
         // More than five servers, or a low oval, can leave a customer's messages no way into the ring but behind a server.
         let is_tight = text.is("server") && (frame.servers.len() > 5 || scene.servers[0].scale <= 0.82);
-        let is_behind = |shape: &PacketShape| is_in_front || is_tight && shape.packet.term.is_none();
+        // The servers' messages pass beneath the books and the tag that goes with them. Both are opaque.
+        let is_opaque = text.is("books") || (text.is("term-tag") && has_books);
+        let is_behind = |shape: &PacketShape| {
+            let is_of_server = shape.packet.term.is_some();
+            is_in_front || (is_tight && !is_of_server) || (is_opaque && is_of_server)
+        };
         faults.extend(routes.iter().filter(|(shape, _)| !is_behind(shape)).find(crosses).map(
             |(shape, _)| {
                 format!(

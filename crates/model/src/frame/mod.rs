@@ -4,6 +4,7 @@
 //! A frame holds only what fits on the screen: the last [`LOG_COLUMNS`] entries of each log, at most
 //! [`PACKETS_MAX`] messages in flight, and the new lines of the event list.
 
+mod books;
 mod disk;
 mod episode;
 mod evaluation;
@@ -42,6 +43,7 @@ use recording::Recorded;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
+pub use books::{BookedOrder, Booking, Books};
 pub use disk::{Disk, DiskSpeed, InPlace, Record, RecordState};
 pub use episode::{
     Chip, Episode, EpisodeLine, Extension, Orders, Origin, Question, Rank, Reading, Suggestion, Takeaway,
@@ -112,6 +114,8 @@ pub struct Frame {
     pub clients: Vec<Client>,
     /// Every account on every running server.
     pub accounts: Vec<Account>,
+    /// Absent without a leader, and until a new leader has committed in its own term.
+    pub books: Option<Books>,
     /// Every cached reply on every running server.
     pub answers: Vec<SavedAnswer>,
     pub promises: Vec<Promise>,
@@ -607,6 +611,18 @@ pub struct ClientAccount {
     pub items: BTreeMap<Item, i64>,
     /// The shop has charged this customer twice, or has lost a confirmed purchase.
     pub has_violation: bool,
+    /// The prices of the purchases and of the sales whose outcome the customer does not know. `money` includes neither.
+    pub open_purchases: i64,
+    pub open_sales: i64,
+}
+
+impl ClientAccount {
+    /// The lowest and the highest balance that the customer may have. `None` if he knows his balance.
+    pub fn possible_balances(&self) -> Option<[i64; 2]> {
+        let lowest = self.money - self.open_purchases;
+        let highest = self.money + self.open_sales;
+        (lowest < highest).then_some([lowest, highest])
+    }
 }
 
 /// A client's request to trade.

@@ -34,6 +34,9 @@ pub struct ClientShape {
     pub shows_items: bool,
     /// True if the balance may be outdated, because the newest request has had no reply.
     pub is_unsure: bool,
+    /// The lowest and the highest balance that he may have. They replace his balance beside the leader's books, where
+    /// a number that falls at the reply would look like a second charge.
+    pub possible_balances: Option<[i64; 2]>,
     /// True if the current line of an episode is not about the customer.
     pub is_dimmed: bool,
 }
@@ -48,6 +51,7 @@ pub fn shape(frame: &Frame, client: &Client, layout: &Layout) -> Option<ClientSh
         shows_balance: true,
         shows_items: true,
         is_unsure: client.requests.first().is_some_and(|request| request.answer == Some(Answer::Unknown)),
+        possible_balances: layout.books.and(client.account.possible_balances()),
         is_dimmed: false,
         requests: client.requests.clone(),
         view: view_shape(frame, client),
@@ -90,9 +94,23 @@ fn in_a_corner(client: &ClientShape, scale: f64, words: &Words) -> Vec<Shape> {
     shapes.extend(
         has_name.then(|| line(words.name(&client.name), below).size(name_size).class("name").shape()),
     );
-    let balance = labels::money(client.account.money, words) + if client.is_unsure { "?" } else { "" };
-    let balance = line(balance, if has_name { below + size } else { below }).size(size).class("money");
-    shapes.extend(client.shows_balance.then(|| balance.shape()));
+
+    let balance_y = if has_name { below + size } else { below };
+    if let Some(balances) = client.possible_balances {
+        let size = if is_small { FONT } else { name_size };
+        for (nth, won) in balances.into_iter().enumerate() {
+            let guess = Label::new(
+                labels::money(won, words) + "?",
+                facing * 6.0 * scale,
+                balance_y + size * nth as f64,
+            );
+            shapes.push(guess.anchor(anchor).size(size).faint().shape());
+        }
+    } else if client.shows_balance {
+        let balance = labels::money(client.account.money, words) + if client.is_unsure { "?" } else { "" };
+        shapes.push(line(balance, balance_y).size(size).class("money").shape());
+    }
+
     shapes.extend(client.shows_items.then(|| inventory(client, scale, words)));
     shapes.extend(client.speech.as_ref().map(|speech| {
         let text = speech.text(words);

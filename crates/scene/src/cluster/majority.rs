@@ -1,5 +1,6 @@
-//! The picture of a majority in every view: one *socket*, an empty circle, for each vote or copy that is needed. The
-//! sockets fill with the servers that the candidate or the leader knows of. One is pale while its reply is on the way.
+//! The picture of a majority in every view: one *socket* for each vote or copy that is needed, round for votes and square
+//! for copies. The sockets fill with the servers that the candidate or the leader knows of. One is pale while its reply
+//! is on the way.
 
 use std::cmp::Reverse;
 use std::fmt::Display;
@@ -12,15 +13,15 @@ use model::words::{Words, plain};
 
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{FONT, Label, bold_width};
-use crate::graphics::shape::{Shape, circle, group, rectangle, term_class};
+use crate::graphics::shape::{Shape, circle, group, rectangle, rounded_square, term_class};
 use crate::queries::all_accept_writes;
 use crate::queries::{is_commit_manual, is_refused};
 use crate::text::labels::args;
 
-/// The distance between two sockets, and the height of their frame.
-const STEP: f64 = 29.0;
+/// The space between two sockets, and the height of their frame.
+const SOCKET_GAP: f64 = 4.0;
 pub const HEIGHT: f64 = 36.0;
-const SOCKET_RADIUS: f64 = 12.5;
+const FRAMED: SocketStyle = SocketStyle { side: 25.0, has_frame: true };
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Counted {
@@ -148,7 +149,7 @@ impl Majority {
         Majority::of_votes(frame).into_iter().find(is_current).or_else(|| Majority::of_drawn_purchase(frame))
     }
 
-    fn of_drawn_purchase(frame: &Frame) -> Option<Majority> {
+    pub(crate) fn of_drawn_purchase(frame: &Frame) -> Option<Majority> {
         let (leader, index, mut copies) = Majority::of_newest_purchase(frame)?;
         let entry = leader.entry(index)?;
         let is_subject = frame.game.as_ref().is_some_and(|game| game.lesson == LessonId::MajorityQuorum);
@@ -223,17 +224,32 @@ impl Majority {
 
     /// The sockets around the origin. They overlap if they would be wider than `room`.
     pub fn sockets(&self, room: f64) -> Shape {
+        self.row(FRAMED, room).paint(&self.filled(), self.term)
+    }
+
+    pub(crate) fn sockets_width(&self, room: f64) -> f64 {
+        self.row(FRAMED, room).width
+    }
+
+    /// The same without a frame and with sockets of this size. Also returns their width.
+    pub(crate) fn unframed_sockets(&self, side: f64, room: f64) -> (Shape, f64) {
+        let row = self.row(SocketStyle { side, has_frame: false }, room);
+        (row.paint(&self.filled(), self.term), row.width)
+    }
+
+    fn row(&self, style: SocketStyle, room: f64) -> SocketRow {
+        let is_square = matches!(self.counted, Counted::Copies(_));
+        SocketRow { is_square, ..SocketRow::new(self.members.len().max(self.needed), style, room) }
+    }
+
+    fn filled(&self) -> Vec<Filled> {
         let mut filled = Vec::new();
         if self.is_own_pending {
             filled.push(Filled::pending(self.server));
         }
         filled.extend(self.members.iter().map(Filled::counted));
         filled.extend(self.uncounted.iter().map(Filled::pending));
-        SocketRow::new(self.members.len(), self.needed, room).paint(&filled, self.term)
-    }
-
-    pub(crate) fn sockets_width(&self, room: f64) -> f64 {
-        SocketRow::new(self.members.len(), self.needed, room).width
+        filled
     }
 }
 
@@ -263,8 +279,17 @@ impl Filled {
     }
 }
 
+#[derive(Clone, Copy)]
+struct SocketStyle {
+    /// The width of one socket.
+    side: f64,
+    has_frame: bool,
+}
+
 /// The spacing of the sockets in their frame.
 struct SocketRow {
+    style: SocketStyle,
+    is_square: bool,
     /// One less than the number of sockets.
     gaps: f64,
     step: f64,
@@ -272,26 +297,39 @@ struct SocketRow {
 }
 
 impl SocketRow {
-    fn new(members: usize, needed: usize, room: f64) -> SocketRow {
-        let gaps = needed.max(members).saturating_sub(1) as f64;
-        let step = STEP.min((room - HEIGHT) / gaps);
-        SocketRow { gaps, step, width: step * gaps + HEIGHT }
+    fn new(count: usize, style: SocketStyle, room: f64) -> SocketRow {
+        let gaps = count.saturating_sub(1) as f64;
+        let width_of_one = if style.has_frame { HEIGHT } else { style.side };
+        let step = (style.side + SOCKET_GAP).min((room - width_of_one) / gaps);
+        SocketRow { style, is_square: false, gaps, step, width: step * gaps + width_of_one }
     }
 
     fn paint(&self, filled: &[Filled], term: u64) -> Shape {
-        let frame = Rect::around(Point::default(), self.width, HEIGHT);
-        let mut shapes = vec![rectangle("frame", frame, HEIGHT / 2.0)];
+        let mut shapes = Vec::new();
+        if self.style.has_frame {
+            let frame = Rect::around(Point::default(), self.width, HEIGHT);
+            shapes.push(rectangle("frame", frame, if self.is_square { HEIGHT / 4.0 } else { HEIGHT / 2.0 }));
+        }
         for nth in 0..=self.gaps as usize {
             let parts = match filled.get(nth) {
                 Some(Filled { name, is_counted }) => vec![
-                    circle(if *is_counted { "socket full" } else { "socket pending" }, SOCKET_RADIUS),
+                    self.socket(if *is_counted { "socket full" } else { "socket pending" }),
                     Label::new(name, 0.0, 0.0).bold().shape(),
                 ],
-                None => vec![circle("socket", SOCKET_RADIUS)],
+                None => vec![self.socket("socket")],
             };
             shapes.push(group("", parts).at(Point::new(self.step * (nth as f64 - self.gaps / 2.0), 0.0)));
         }
         group(&format!("majority {}", term_class(term)), shapes)
+    }
+
+    fn socket(&self, class: &str) -> Shape {
+        let half = self.style.side / 2.0;
+        if self.is_square {
+            rounded_square(class, Point::default(), half, half / 3.0)
+        } else {
+            circle(class, half)
+        }
     }
 }
 
@@ -316,6 +354,6 @@ pub(crate) fn sockets<T: Display>(
 ) -> (Shape, f64) {
     let filled: Vec<Filled> =
         pending.map(Filled::pending).into_iter().chain(members.iter().map(Filled::counted)).collect();
-    let row = SocketRow::new(members.len(), needed, room);
+    let row = SocketRow::new(members.len().max(needed), FRAMED, room);
     (row.paint(&filled, term), row.width)
 }

@@ -23,9 +23,10 @@ const LEADERS_CHIN: f64 = 6.5;
 /// From this scale on, a leader's body has room for a caption.
 const SCALE_FOR_CAPTION: f64 = 0.7;
 
-/// The distance from the middle of the server to that of its tag. It touches the body, or the timer around it.
+/// The distance from the middle of the server to that of its tag. It touches the body, or a follower's timer.
 pub(crate) fn distance(server: &ServerShape) -> f64 {
     let half_size = match server.role {
+        Role::Candidate => SERVER_HALF_SIZE,
         _ if server.timer.is_some() => REACH + 2.0,
         Role::Leader => LEADER_SCALE * SERVER_HALF_SIZE - LEADERS_CHIN,
         _ => SERVER_HALF_SIZE,
@@ -35,6 +36,10 @@ pub(crate) fn distance(server: &ServerShape) -> f64 {
 
 /// Keeps the server's tag only if it covers nothing. Otherwise a leader shows its term in place of its eyes.
 pub(crate) fn fitted(server: ServerShape, frame: &Frame, layout: &Layout, has_messages: bool) -> ServerShape {
+    if names_newest_term(&server, frame, layout) {
+        return ServerShape { shown_term: Some(server.term), ..server };
+    }
+
     // Messages fly where the tag would be: all around a leader, and below any server in the ring's upper half.
     let is_in_their_way = has_messages && (server.role == Role::Leader || server.inward.y > 0.0);
     if server.shown_term.is_none() || !is_in_their_way && has_room(&server, frame, layout) {
@@ -42,6 +47,17 @@ pub(crate) fn fitted(server: ServerShape, frame: &Frame, layout: &Layout, has_me
     }
     let has_caption = server.role == Role::Leader && server.scale * server.head_scale >= SCALE_FOR_CAPTION;
     ServerShape { face: if has_caption { Face::Term } else { server.face }, shown_term: None, ..server }
+}
+
+/// Where the books have taken the term's place in the middle, the leader or candidate wears it. The first term is not
+/// worth naming, and a phone has no room.
+fn names_newest_term(server: &ServerShape, frame: &Frame, layout: &Layout) -> bool {
+    let is_active = |role| matches!(role, Role::Leader | Role::Candidate);
+    if layout.books.is_none() || layout.form.is_small() || !is_active(server.role) || server.term <= 1 {
+        return false;
+    }
+    let is_newest = frame.servers.iter().all(|other| !is_active(other.role) || other.term <= server.term);
+    is_newest && has_room(server, frame, layout)
 }
 
 fn has_room(server: &ServerShape, frame: &Frame, layout: &Layout) -> bool {

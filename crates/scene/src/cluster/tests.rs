@@ -164,6 +164,7 @@ pub(crate) fn frame() -> Frame {
         links: Vec::new(),
         clients: vec![client(1, vec![request(2, None)]), client(2, vec![request(1, Some(Answer::Done))])],
         accounts: Vec::new(),
+        books: None,
         answers: Vec::new(),
         promises: Vec::new(),
         rules: Default::default(),

@@ -81,6 +81,10 @@ const STYLE_RULES: &[(&str, &str)] = &[
     ("frame majority", "fill: var(--page); stroke: var(--ink); stroke-width: 2"),
     ("socket", "fill: var(--page); stroke: var(--edge); stroke-width: 1.5; stroke-dasharray: 3 3"),
     ("socket full", "fill: var(--gen); stroke: var(--page); stroke-dasharray: none"),
+    ("card books", "fill: var(--page); stroke: var(--gen-line); stroke-width: 2.2; stroke-linejoin: round"),
+    ("bubble", "fill: var(--ink)"),
+    ("on-ink", "fill: var(--on-ink)"),
+    ("on-gen", "fill: var(--on-gen)"),
     ("owner", "fill: var(--page); stroke: var(--ink); stroke-width: 1.8"),
     ("owner down", "fill: var(--soft); stroke: var(--edge); stroke-dasharray: 5 3"),
     ("proviso", "fill: var(--harm); stroke: var(--page); stroke-width: 1"),
@@ -156,7 +160,20 @@ fn resolve_variable(value: &str, classes: &str) -> String {
         // As in `stage.css`, two of the terms' colours are dark.
         return light(if ["gen-1", "gen-7"].contains(&term) { "--on-dark" } else { "--on-light" });
     }
-    light(&if token == "--gen" { format!("--{term}") } else { token.to_string() })
+    // A customer's message has no term.
+    let term_token = if term == "gen-none" { "--ink".to_string() } else { format!("--{term}") };
+    match token {
+        "--gen" => light(&term_token),
+        "--gen-line" => mixed(&light(&term_token), &light("--ink")),
+        _ => light(token),
+    }
+}
+
+/// Three parts of a colour and one of another, as in `--gen-line`. Both have the form `#rrggbb`.
+fn mixed(colour: &str, other: &str) -> String {
+    let channel = |colour: &str, at: usize| u16::from_str_radix(&colour[at..at + 2], 16).unwrap_or_default();
+    let [red, green, blue] = [1, 3, 5].map(|at| (3 * channel(colour, at) + channel(other, at)) / 4);
+    format!("#{red:02x}{green:02x}{blue:02x}")
 }
 
 /// The light theme's value of a token such as `--ink`.

@@ -26,8 +26,8 @@ pub(super) fn center(frame: &Frame, layout: &Layout, packets: &[PacketShape]) ->
         let ping_ms = region.map(|region| region.ping_ms);
         return Some(Center::Cable { at: layout.middle, length: right.left - left.right(), ping_ms, is_cut });
     }
-    // During a two-way partition, the wall occupies the centre.
-    if is_cut {
+    // The centre belongs to the wall of a two-way partition, or to the books.
+    if is_cut || layout.books.is_some() {
         return None;
     }
     let size = layout.term_size.filter(|_| !all_accept_writes(frame))?;

@@ -1,6 +1,6 @@
 //! Describes a picture of the Story view for those who cannot see it.
 
-use model::frame::{Client, Frame};
+use model::frame::Frame;
 use model::words::Words;
 
 use super::operation_timeline;
@@ -13,11 +13,14 @@ pub fn describe_story(frame: &Frame, scene: &Scene, words: &Words) -> Vec<String
         (_, Some(picture)) => picture.describe(frame, words),
         _ => describe_servers(frame, Detail::Orders, words),
     };
+    sentences.extend(scene.books.iter().map(|card| card.describe(words)));
     sentences.extend(scene.notes.iter().filter_map(|note| note.describe(words)));
     sentences.extend(scene.shelves.iter().map(|shelf| shelf.describe(words)));
     sentences.extend(scene.prices.iter().map(|prices| prices.describe(words)));
-    let is_shown = |client: &&Client| scene.clients.iter().any(|it| it.id == client.id && it.shows_balance);
-    sentences.extend(frame.clients.iter().filter(is_shown).map(|client| of_customer(client, words)));
+    for shape in scene.clients.iter().filter(|shape| shape.shows_balance) {
+        sentences
+            .extend(frame.client(shape.id).map(|client| of_customer(client, shape.possible_balances, words)));
+    }
     // A customer without a balance still has what a server has told him.
     let others = scene.clients.iter().filter(|client| !client.shows_balance);
     sentences.extend(others.filter_map(|client| Some(client.speech.as_ref()?.text(words))));

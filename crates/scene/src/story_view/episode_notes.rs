@@ -22,6 +22,9 @@ use crate::graphics::shape::{Shape, group, line, path_shape, translate};
 /// How much wider than its spot the caption of a count may be.
 const CAPTION_OVERHANG: f64 = 12.0;
 
+/// The room for the name "election timer" at the right edge of a phone.
+const SMALL_TIMER_NAME_WIDTH: f64 = 116.0;
+
 #[derive(Clone, Debug, PartialEq)]
 pub enum Note {
     /// `pointer` leads to its server.
@@ -60,6 +63,7 @@ pub enum Note {
     Timer {
         spot: Rect,
         pointer: Vec<Point>,
+        is_small: bool,
     },
     LostReceipt {
         at: Point,
@@ -263,7 +267,7 @@ fn cut_off(notes: &[Note], occupied: Occupied, layout: &Layout) -> Option<Note> 
         Note::LostReceipt { at, .. } => Some(Rect::around(*at, 52.0, 52.0)),
         _ => None,
     });
-    let term = layout.term_size.map(|size| Layout::term_area(layout.middle, size));
+    let term = layout.books.or(layout.term_size.map(|size| Layout::term_area(layout.middle, size)));
     let mut taken: Vec<Rect> = spots.chain(term).chain(occupied.shelves.iter().map(|it| it.place)).collect();
     if !occupied.strips.is_empty() {
         taken.extend(layout.strips.iter().map(|(_, strip)| *strip));
@@ -281,8 +285,30 @@ fn heartbeats_and_timer(frame: &Frame, layout: &Layout) -> Option<[Note; 2]> {
     frame.leader().filter(|leader| leader.id == first.id && third.timer.is_some())?;
     let path = layout.path(Endpoint::Server(first.id), Endpoint::Server(second.id), Lane::Inner)?;
     let (at, is_small) = (name_of_way(&path, layout), layout.form.is_small());
-    let (spot, pointer) = spot(layout, third.id, layout.spot_beside(layout.at(Endpoint::Server(third.id))?))?;
-    Some([Note::Heartbeats { path, at, is_small }, Note::Timer { spot, pointer }])
+    Some([Note::Heartbeats { path, at, is_small }, timer(third.id, layout)?])
+}
+
+/// A phone has room for one line, above the server's strip.
+fn timer(server: ServerId, layout: &Layout) -> Option<Note> {
+    let at = layout.at(Endpoint::Server(server))?;
+    if !layout.form.is_small() {
+        let (spot, pointer) = spot(layout, server, layout.spot_beside(at))?;
+        return Some(Note::Timer { spot, pointer, is_small: false });
+    }
+
+    let reach = REACH * layout.scale;
+    let spot = Rect {
+        left: layout.width - SMALL_TIMER_NAME_WIDTH,
+        top: at.y - reach - LINE,
+        width: SMALL_TIMER_NAME_WIDTH,
+        height: LINE,
+    };
+    let on_timer = Point::new(at.x + 0.95 * reach, at.y - 0.7 * reach);
+    Some(Note::Timer {
+        spot,
+        pointer: vec![Point::new(on_timer.x + 10.0, spot.bottom() + 1.0), on_timer],
+        is_small: true,
+    })
 }
 
 /// The place `beside` a server or else inside the ring, and a short line that points from there to the server.
@@ -307,6 +333,10 @@ impl Note {
             Note::Captions { at, .. } => *at == point,
             _ => false,
         }
+    }
+
+    pub(super) fn is_inside_ring(&self, layout: &Layout) -> bool {
+        matches!(self, Note::Captions { .. }) || self.covers(layout.middle)
     }
 
     /// The words of a count or of the evidence.
@@ -395,7 +425,10 @@ impl Note {
                 shapes.extend((!is_small).then(|| remark("part.heartbeat-more", at.x, at.y)));
                 shapes
             }
-            Note::Timer { spot, pointer: ref points } => {
+            Note::Timer { spot, pointer: ref points, is_small: true } => {
+                vec![pointer(points), name("part.timer", spot.center().x, spot.center().y)]
+            }
+            Note::Timer { spot, pointer: ref points, is_small: false } => {
                 let Point { x, y } = spot.at(0.5, 0.4);
                 vec![pointer(points), name("part.timer", x, y), remark("part.timer-more", x, y)]
             }

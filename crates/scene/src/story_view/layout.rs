@@ -2,6 +2,7 @@
 
 use model::frame::Frame;
 use model::ids::ClientId;
+use model::lesson::LessonFocus;
 
 use crate::cluster::layout::{Form, Layout, LessonPictureKind, seated_customers};
 
@@ -13,6 +14,14 @@ impl Layout {
 
     /// Like `of`, but with these customers.
     pub fn seating(frame: &Frame, clients: &[ClientId], form: Form) -> Layout {
+        if is_about_balance(frame) && !form.is_comparison() && LessonPictureKind::of(frame).is_none() {
+            return Layout::with_room_for_books(frame, clients, form);
+        }
+        Layout::without_books(frame, clients, form)
+    }
+
+    /// Like `seating`, for the pages that play the home page's kind of run to tell another story.
+    pub fn without_books(frame: &Frame, clients: &[ClientId], form: Form) -> Layout {
         if let Some(kind) = LessonPictureKind::of(frame)
             && (kind.can_be_compared() || !form.is_comparison())
         {
@@ -25,4 +34,10 @@ impl Layout {
     pub fn of_lesson_picture(frame: &Frame, kind: LessonPictureKind, form: Form) -> Layout {
         Layout::of_arrangement(kind.arrangement(frame, !form.is_small()), kind, form)
     }
+}
+
+/// True of the home page's run, and of the lesson on retries.
+fn is_about_balance(frame: &Frame) -> bool {
+    let is_about_retries = frame.lesson.is_none_or(|lesson| lesson.focuses().contains(&LessonFocus::Answers));
+    is_about_retries && frame.clients.len() == 1 && frame.recorded.is_none()
 }

@@ -1,6 +1,7 @@
 //! The Story view, which shows what happens to the customers. [`draw`] turns a frame and a layout into a
 //! [`Scene`]. The modules here build the parts that only this view has; the rest is in [`crate::cluster`].
 
+pub mod books;
 pub(crate) mod center;
 mod description;
 mod emphasis;

@@ -3,8 +3,9 @@
 
 use model::frame::{Episode, Frame};
 
+use super::books::BooksCard;
 use super::emphasis::Emphasis;
-use super::episode_notes::{self, Occupied};
+use super::episode_notes::{self, Note, Occupied};
 use super::evidence::Evidence;
 use super::{center, customers, goods, strip};
 use crate::Scene;
@@ -24,13 +25,21 @@ pub(super) fn draw(frame: &Frame, layout: &Layout) -> Scene {
     let is_disputed = servers.iter().any(|server| matches!(server.speech, Some(Speech::Balance(_))));
     let occupied = Occupied { servers: &servers, strips: &strips, shelves: &shelves };
     let notes = if is_disputed { Vec::new() } else { episode_notes::notes(episode, frame, layout, occupied) };
+    let books = if is_disputed { None } else { BooksCard::of(frame, layout) };
     let emphasis = Emphasis::new(episode, frame, layout, &notes, is_disputed);
     let arrows =
         emphasis.saved_reply(&notes).map_or_else(|| request_arrows::arrows(frame, layout), |it| vec![it]);
     let clients = customers(frame, layout).into_iter().map(|client| emphasis.customer(client));
     let prices = goods::price_list(frame, layout);
     let common =
-        Scene { strips, shelves, prices, links: links(frame, layout), ..Scene::empty(frame, layout) };
+        Scene { strips, shelves, prices, books, links: links(frame, layout), ..Scene::empty(frame, layout) };
+    // The card has the middle of the ring to itself. It counts the copies, and it is the evidence of an ending.
+    let beside_books = |mut notes: Vec<Note>| {
+        if common.books.is_some() {
+            notes.retain(|note| !note.is_inside_ring(layout));
+        }
+        notes
+    };
 
     let evidence = Evidence::of(frame, layout);
     let has_messages = evidence.is_none();
@@ -40,7 +49,7 @@ pub(super) fn draw(frame: &Frame, layout: &Layout) -> Scene {
         return Scene {
             floors: if bands.is_empty() { floors(frame, layout) } else { Vec::new() },
             bands,
-            notes: evidence.notes(notes, &servers, layout),
+            notes: beside_books(evidence.notes(notes, &servers, layout)),
             arrows: [arrows, evidence.arrows(layout)].concat(),
             servers: servers.into_iter().map(|server| with_term(evidence.server(server))).collect(),
             clients: clients
@@ -61,7 +70,7 @@ pub(super) fn draw(frame: &Frame, layout: &Layout) -> Scene {
         servers: servers.into_iter().map(|server| with_term(emphasis.server(server))).collect(),
         clients: clients.collect(),
         arrows,
-        notes,
+        notes: beside_books(notes),
         ..common
     }
 }

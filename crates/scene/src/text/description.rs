@@ -26,7 +26,7 @@ pub enum Detail {
 pub fn describe(frame: &Frame, detail: Detail, words: &Words) -> Vec<String> {
     let mut sentences = describe_servers(frame, detail, words);
     if frame.clients.len() <= DETAILED_CLIENTS_MAX {
-        sentences.extend(frame.clients.iter().map(|client| of_customer(client, words)));
+        sentences.extend(frame.clients.iter().map(|client| of_customer(client, None, words)));
     }
     sentences
 }
@@ -147,14 +147,23 @@ fn entries(server: &Server, words: &Words) -> String {
     sentences.join(" ")
 }
 
-pub(crate) fn of_customer(client: &Client, words: &Words) -> String {
+/// `possible_balances` replace the customer's balance, if the picture shows them.
+pub(crate) fn of_customer(client: &Client, possible_balances: Option<[i64; 2]>, words: &Words) -> String {
+    let balance = match possible_balances {
+        Some([lowest, highest]) => {
+            let values =
+                args([("lowest", plain(money(lowest, words))), ("highest", plain(money(highest, words)))]);
+            words.fill("described.either-balance", &values)
+        }
+        None => money(client.account.money, words),
+    };
     let owned = client.account.items.iter().filter(|(_, count)| **count > 0);
     let owned: Vec<String> = owned
         .map(|(item, count)| format!("{count} × {}", words.text(&format!("item.{}", item.name()))))
         .collect();
     let values = args([
         ("name", plain(words.name(&client.name))),
-        ("money", plain(money(client.account.money, words))),
+        ("money", plain(balance)),
         ("items", plain(owned.join(", "))),
     ]);
     let mut text =

@@ -9,6 +9,7 @@
 //!
 //! The *clearance* of a route is its smallest distance from any obstacle. If servers stand between a customer and the
 //! inside of the ring, the route may begin with an *approach*: a separate curve to a gap between two of them.
+//! Another approach leads past the books.
 
 use model::ids::Endpoint;
 
@@ -33,6 +34,9 @@ const SEGMENT_STRIDE: i32 = 7;
 
 /// A route may cross a server's timer, but not its face, which takes this share of its radius.
 const FACE_SHARE: f64 = 0.65;
+
+/// An approach passes the books at this share of their width.
+const CARD_CLEARANCE_SHARE: f64 = 0.13;
 
 /// With up to this many servers, none stands between a corner and the inside of the ring.
 const OPEN_RING_SERVERS_MAX: usize = 5;
@@ -119,6 +123,12 @@ impl Layout {
             approaches.extend(self.best_approach(hand, ring, &obstacles));
         }
 
+        if let Some(hand) = hand
+            && let Some(card) = self.books
+        {
+            approaches.extend(approaches_beside(card, hand, &obstacles));
+        }
+
         let step_cost = if self.is_raft_view() { RAFT_VIEW_STEP_COST } else { 0.0 };
         let mut best = Detour::default();
         let mut best_score = f64::NEG_INFINITY;
@@ -197,9 +207,12 @@ impl Layout {
             }
         }
 
-        // The term. On a phone, it is hidden instead while a customer's message passes.
-        let may_cross_term = self.form.is_small() && (is_client(from) || is_client(to));
-        if !may_cross_term && let Some(size) = self.term_size {
+        // The books or the term. On a phone, the term is hidden instead while a customer's message passes.
+        let has_customer = is_client(from) || is_client(to);
+        let may_cross_term = self.form.is_small() && has_customer;
+        if let Some(card) = self.books {
+            areas.extend(has_customer.then_some(card));
+        } else if !may_cross_term && let Some(size) = self.term_size {
             areas.push(Layout::term_area(self.middle, size));
         }
 
@@ -233,6 +246,16 @@ impl Obstacles {
         let to_edge = at.x.min(at.y).min(self.picture_size.x - at.x).min(self.picture_size.y - at.y);
         self.areas.iter().map(|area| area.distance(at)).fold(to_edge + CLEARANCE, f64::min)
     }
+}
+
+/// The curves from the hand of the customer in the left corner down to the left side of the books. The second begins
+/// level, to pass above a server in its way.
+fn approaches_beside(card: Rect, hand: Point, obstacles: &Obstacles) -> [Approach; 2] {
+    let around = card.grown(CARD_CLEARANCE_SHARE * card.width);
+    [around.top, hand.y].map(|turn_y| {
+        let route = Route { start: hand, control: Point::new(around.left, turn_y), end: around.at(0.0, 0.5) };
+        Approach { route: Some(route), clearance: obstacles.clearance(route, f64::NEG_INFINITY) }
+    })
 }
 
 /// 0, -1, 1, -2, 2 and so on.

@@ -17,13 +17,14 @@
 //! 2. The customers get *seats* (`seats.rs`). The messages of any others enter at the *door*.
 //! 3. The servers stand on a ring, in two regions or in a lesson's picture (`ring.rs`, `regions.rs`, `lesson_pictures.rs`).
 //! 4. Each server gets a *strip* for its reply cache and its newest purchases (`places.rs`), and a *spot* for its
-//!    count of votes or copies (`spots.rs`).
+//!    count of votes or copies (`spots.rs`). The middle holds the term, or the leader's *books* (`books.rs`).
 //! 5. The *routes* of the messages bend around all of these (`detours.rs`, `routes.rs`).
 //!
 //! The Raft view places its servers itself, and uses a `Layout` for their routes.
 //!
 //! Lengths are in view box units. One unit is about one CSS pixel on an ordinary screen.
 
+mod books;
 mod crowd;
 mod detours;
 mod form;
@@ -91,12 +92,21 @@ pub struct Layout {
 
     /// The type size of the term in the centre of the ring, if it is shown.
     pub(crate) term_size: Option<f64>,
+    /// The card of the leader's books, in the pictures that have it instead of the term.
+    pub books: Option<Rect>,
     /// The place of each server's reply cache and newest purchases. Empty if there is no room for them.
     pub strips: Vec<(ServerId, Rect)>,
     /// Only for the ring of the Raft view: the two top corners, which hold its customers and its counts.
     raft_view_corners: Option<[Rect; 2]>,
 
     connections: Vec<Connection>,
+}
+
+#[derive(Clone, Copy)]
+enum RingParts {
+    ServersOnly,
+    Strips,
+    StripsAndBooks,
 }
 
 /// A server, or a machine of lessons 1 and 2.
@@ -110,10 +120,15 @@ struct PlacedServer {
 impl Layout {
     /// The ordinary picture of a cluster with these customers, even where a lesson has its own.
     pub fn without_lesson_picture(frame: &Frame, clients: &[ClientId], form: Form) -> Layout {
-        let ids: Vec<ServerId> = frame.server_ids().collect();
         // A recording does not reveal what its entries hold.
-        let has_strips = frame.recorded.is_none();
-        Layout::of_cluster(form, &ids, far_servers(frame), clients, has_strips)
+        let parts = if frame.recorded.is_none() { RingParts::Strips } else { RingParts::ServersOnly };
+        Layout::of_cluster(form, &Vec::from_iter(frame.server_ids()), far_servers(frame), clients, parts)
+    }
+
+    /// The same with the leader's books, if the ring has room for them.
+    pub(crate) fn with_room_for_books(frame: &Frame, clients: &[ClientId], form: Form) -> Layout {
+        let ids: Vec<ServerId> = frame.server_ids().collect();
+        Layout::of_cluster(form, &ids, far_servers(frame), clients, RingParts::StripsAndBooks)
     }
 
     /// `far` lists the servers of a remote region.
@@ -122,18 +137,19 @@ impl Layout {
         ids: &[ServerId],
         far: &[ServerId],
         clients: &[ClientId],
-        has_strips: bool,
+        parts: RingParts,
     ) -> Layout {
         let has_regions = !far.is_empty() && far.len() < ids.len() && !form.is_comparison();
         let is_full = has_regions || clients.len() > 1 || ids.len() > SMALL_CLUSTER_MAX;
         let customers = Layout::of_customers(form, form.size(is_full), clients);
 
-        let layout = if has_regions {
-            customers.with_regions(ids, far)
-        } else if has_strips {
-            customers.with_ring_and_strips(ids).with_term()
-        } else {
-            customers.with_plain_ring(ids)
+        if has_regions {
+            return customers.with_regions(ids, far).with_detours();
+        }
+        let layout = match parts {
+            RingParts::ServersOnly => customers.with_plain_ring(ids),
+            RingParts::Strips => customers.with_ring_and_strips(ids).with_term(),
+            RingParts::StripsAndBooks => customers.with_ring_and_strips(ids).with_term().with_books(),
         };
         layout.with_detours()
     }
@@ -141,7 +157,7 @@ impl Layout {
     /// A plain ring of this many servers, without strips.
     pub fn new(form: Form, servers: u8, clients: &[ClientId]) -> Layout {
         let ids: Vec<ServerId> = ServerId::all(servers).collect();
-        Layout::of_cluster(form, &ids, &[], clients, false)
+        Layout::of_cluster(form, &ids, &[], clients, RingParts::ServersOnly)
     }
 
     /// A layout of this size with nothing but servers, which the Raft view has placed.
@@ -186,6 +202,7 @@ impl Layout {
             regions: None,
             lesson_picture: None,
             term_size: None,
+            books: None,
             strips: Vec::new(),
             raft_view_corners: None,
             connections: Vec::new(),

@@ -38,6 +38,9 @@ const CORNER_TOP_MAX: f64 = 10.0;
 const CUSTOMER_MARGIN: f64 = 6.0;
 const TOP_MARGIN: f64 = 4.0;
 
+/// Beside the books, a customer may show two balances. The second takes this much room below his figure.
+const SECOND_BALANCE_HEIGHT: f64 = 17.0;
+
 impl Layout {
     /// Finds a place for each server's strip of this many columns. `None` if one of them has no room.
     pub(super) fn place_strips(&self, columns: u8) -> Option<Vec<(ServerId, Rect)>> {
@@ -146,6 +149,10 @@ impl Layout {
         let mut areas = Vec::new();
         for (_, seat) in &self.clients {
             areas.extend(seat.room());
+            if self.books.is_some() {
+                let figure = seat.figure();
+                areas.push(Rect { height: figure.height + SECOND_BALANCE_HEIGHT, ..figure });
+            }
         }
         if self.form == Form::Side {
             areas.push(WORLD_LINES);

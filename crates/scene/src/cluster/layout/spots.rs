@@ -25,6 +25,8 @@ const OVERLAP_INSIDE: f64 = 16.0;
 const DIAGONAL_DISTANCE: f64 = 128.0;
 /// The spot towards the middle is moved down by this much, and the other two are moved up.
 const NUDGE: f64 = 6.0;
+/// Beside the books, a candidate wears its term on a tag, which a spot below it clears by this much more.
+const TERM_TAG_ROOM: f64 = 10.0;
 /// The distance from the edge of a server to the centre of the spot beyond its strip.
 const BEYOND_STRIP_DISTANCE: f64 = 186.0;
 
@@ -78,7 +80,9 @@ impl Layout {
         // For a server at the very top or bottom, the first candidate would lie on the ring.
         let mut spots = Vec::new();
         if from_middle.x.abs() >= TOLERANCE {
-            spots.push(self.spot_around(diagonal_x, server.y + towards_middle + NUDGE));
+            let is_below_tag = self.books.is_some() && towards_middle > 0.0;
+            let nudge = if is_below_tag { NUDGE + TERM_TAG_ROOM } else { NUDGE };
+            spots.push(self.spot_around(diagonal_x, server.y + towards_middle + nudge));
         }
         spots.push(self.spot_around(beyond_strip_x, server.y - NUDGE));
         spots.push(self.spot_around(diagonal_x, server.y - towards_middle - NUDGE));

@@ -25,7 +25,7 @@ static RINGS: LazyLock<Vec<Layout>> = LazyLock::new(|| {
 /// The last `far` servers are in a remote region.
 fn arrange(form: Form, servers: u8, customers: u8, far: u8) -> Layout {
     let ids: Vec<ServerId> = ServerId::all(servers).collect();
-    Layout::of_cluster(form, &ids, &ids[usize::from(servers - far)..], &clients(customers), true)
+    Layout::of_cluster(form, &ids, &ids[usize::from(servers - far)..], &clients(customers), RingParts::Strips)
 }
 
 fn with_regions() -> Vec<Layout> {

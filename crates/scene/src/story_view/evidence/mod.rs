@@ -117,7 +117,7 @@ impl Evidence {
         match (&client.last_view, &shape.view) {
             (Some(read), Some(view)) if !view.is_stale => {
                 let account = ClientAccount { money: read.money, items: read.items.clone(), ..shape.account };
-                ClientShape { account, view: None, ..shape }
+                ClientShape { account, view: None, possible_balances: None, ..shape }
             }
             _ => shape,
         }

@@ -12,7 +12,7 @@ use model::ids::ServerId;
 use model::words::Words;
 use scene::Scene;
 use scene::cluster::Face;
-use scene::cluster::layout::{Form, Layout, LessonPictureKind};
+use scene::cluster::layout::{Form, Layout, LessonPictureKind, seated_customers};
 use scene::cluster::majority::{Counted, Majority};
 use scene::cluster::{LinkKind, Speech};
 use scene::role_diagram::Orientation;
@@ -158,7 +158,7 @@ impl Camera {
                     LessonPictureKind::Logs { columns, marks_preceding: self.shows(Part::Preceding) };
                 Layout::of_lesson_picture(frame, counted, Form::Narrow)
             }
-            None => Layout::of(frame, Form::Narrow),
+            None => Layout::without_books(frame, &seated_customers(frame), Form::Narrow),
         }
     }
 
