@@ -7,13 +7,15 @@ use model::ids::{ClientId, Endpoint, ServerId};
 use model::lesson::LessonId;
 use model::shop::Item;
 use model::wire::{Start, ToWorker};
-use scene::cluster::layout::{Form, Layout};
+use scene::cluster::layout::{Form, Layout, seated_customers};
 use scene::cluster::motion::{self, Moment};
 use scene::cluster::{LinkKind, message};
 use scene::graphics::geometry::Point;
 use scene::story_view::{self, episode_notes::Note};
 use scene::{Scene, lesson_prompt};
 use tests::{World, words};
+
+use crate::support::legibility::with_class;
 
 fn draw(frame: &Frame) -> Scene {
     story_view::draw(frame, &Layout::of(frame, Form::Wide))
@@ -117,6 +119,36 @@ fn the_arrow_of_a_saved_reply_points_at_its_receipt() {
     let [.., before, tip] = scene.arrows[0].path[..] else { panic!("an arrow has two points") };
     assert!(tip.distance(at) > message::RADIUS, "the receipt covers the tip");
     assert!(before.direction_to(tip).distance(tip.direction_to(at)) < 0.2, "it points past the receipt");
+}
+
+#[test]
+fn only_the_home_page_draws_a_new_leaders_no_op_as_a_heart() {
+    let mut world = home();
+    world.act(Command::CrashLeader);
+    let carries = |kind| move |frame: &Frame| frame.packets.iter().any(|it| it.kind == kind);
+    let count = |scene: &Scene, class| {
+        scene.packets.iter().filter(|it| !with_class(&it.symbol, class).is_empty()).count()
+    };
+    let elsewhere = |frame: &Frame| {
+        story_view::draw(frame, &Layout::without_books(frame, &seated_customers(frame), Form::Wide))
+    };
+
+    let frame = play_until(&mut world, carries(MessageKind::Append));
+    let appends = frame.packets.iter().filter(|it| it.kind == MessageKind::Append).count();
+    assert_eq!(count(&draw(&frame), "heart"), count(&elsewhere(&frame), "heart") + appends);
+
+    let frame = play_until(&mut world, carries(MessageKind::AppendAnswer));
+    let has_reply = |scene: Scene| scene.packets.iter().any(|it| it.packet.kind == MessageKind::AppendAnswer);
+    assert!(has_reply(elsewhere(&frame)) && !has_reply(draw(&frame)));
+}
+
+#[test]
+fn the_lesson_on_heartbeats_rests_with_a_heart_for_each_follower() {
+    let mut world = after_moves(LessonId::Heartbeat, "");
+    let beat = |frame: &Frame| frame.packets.iter().filter(|it| it.kind == MessageKind::Heartbeat).count();
+    let between_beats = play_until(&mut world, |frame| beat(frame) == 0);
+    let scene = story_view::draw_at_rest(&between_beats, &Layout::of(&between_beats, Form::Wide));
+    assert_eq!(with_class(&scene::paint::picture(&scene, &words("en")), "heart").len(), 4);
 }
 
 #[test]

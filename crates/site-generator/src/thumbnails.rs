@@ -17,13 +17,13 @@ use scene::cluster::bubble::bubble;
 use scene::cluster::customer::face;
 use scene::cluster::layout::{Form, Layout};
 use scene::cluster::majority::Majority;
+use scene::cluster::message::no_entry_sign;
 use scene::cluster::server_paint;
 use scene::export::svg;
 use scene::graphics::geometry::Point;
 use scene::graphics::shape::{Content, Shape, group, path_shape, translate};
 use scene::graphics::tile::Tile;
 use scene::story_view::draw;
-use scene::story_view::lesson_pictures::two_leaders::no_entry_sign;
 use scene::{Scene, paint};
 
 use crate::lesson_table::{Illustration, row};

@@ -393,8 +393,7 @@ fn has_entry_after(note: &Text, texts: &[&Text]) -> bool {
 }
 
 fn is_on(text: &Text, shape: &PacketShape, at: Point) -> bool {
-    let is_dot =
-        shape.packet.kind.is_heartbeat() || matches!(&shape.symbol[..], [only] if only.tag == "circle");
+    let is_dot = matches!(&shape.symbol[..], [only] if only.tag == "circle");
     text.distance(at) < if is_dot { 5.0 } else { message::RADIUS - 2.0 }
 }
 

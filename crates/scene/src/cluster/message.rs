@@ -1,12 +1,13 @@
-//! Draws messages in flight: a tile for entries and purchases, a disc for votes and their replies, a receipt
-//! for the reply to a client, and a dot for heartbeats.
+//! Draws messages in flight: a heart for a heartbeat, a tile for entries and purchases, a lettered square for their
+//! acknowledgement, a disc for votes and their replies, and a receipt for the reply to a client.
 
 use model::frame::{Answer, MessageKind, Packet};
+use model::ids::Endpoint;
 
 use crate::graphics::geometry::Point;
 use crate::graphics::items::draw_item;
 use crate::graphics::label::Label;
-use crate::graphics::shape::{Shape, circle, group, path_shape, units};
+use crate::graphics::shape::{Shape, circle, group, path_shape, rounded_square, units};
 use crate::graphics::tile::Tile;
 
 /// Half the size of a message.
@@ -22,6 +23,14 @@ pub(crate) const CHECK: &str = "M-5 0 L-1.5 4 L5 -4";
 pub(crate) const CROSS: &str = "M-4.5 -4.5 L4.5 4.5 M4.5 -4.5 L-4.5 4.5";
 const QUESTION_MARK: &str = "M-3.5 -3 C-3.5 -8 3.5 -8 3.5 -3.5 C3.5 -1 0 -1 0 2 M0 6 v0.1";
 
+/// A heart of the size of a message, and its tail.
+const HEART: &str =
+    "M0 12 C-5 7.5 -13 2.5 -13 -4 C-13 -12.5 -3 -14 0 -6.5 C3 -14 13 -12.5 13 -4 C13 2.5 5 7.5 0 12 Z";
+const HEARTS_TAIL: &str = "M-32 0 L0 -6 V6 Z";
+
+/// The radius of the [`no_entry_sign`].
+pub(crate) const SIGN_RADIUS: f64 = 12.0;
+
 /// The details that a view shows on its messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Look {
@@ -29,7 +38,7 @@ pub enum Look {
     Items,
     /// Items, and the number of entries in an append.
     Batches,
-    /// Request numbers without their items, and large heartbeats.
+    /// Request numbers without their items.
     Numbers,
 }
 
@@ -42,16 +51,15 @@ pub(crate) fn symbol(packet: &Packet, heading: Option<f64>, look: Look) -> Vec<S
             path_shape("mark", sign),
         ]
     };
-    let (mut shapes, tail) = match packet.kind {
-        // In the Raft view, heartbeats are messages to inspect, and not only a sign of life.
-        MessageKind::Heartbeat if look == Look::Numbers => (vec![circle("pulse", 10.0)], "M-34 0 L0 -8 V8 Z"),
-        MessageKind::HeartbeatAnswer if look == Look::Numbers => (vec![circle("pulse", 7.0)], ""),
-        MessageKind::Heartbeat => (vec![circle("pulse", 6.0)], "M-26 0 L0 -5 V5 Z"),
-        MessageKind::HeartbeatAnswer => (vec![circle("pulse", 3.0)], ""),
+    let (mut shapes, tail_outline) = match packet.kind {
+        MessageKind::Heartbeat => (vec![heart()], HEARTS_TAIL),
+        MessageKind::HeartbeatAnswer => (vec![circle("pulse", 7.0)], ""),
         MessageKind::Request | MessageKind::Answer | MessageKind::Redirect => (of_client(packet, look), ""),
         kind => {
             let shapes = match (kind, packet.granted) {
                 (MessageKind::Append, _) if packet.entries > 0 => entries(packet, look),
+                (MessageKind::AppendAnswer, Some(true)) => acknowledgement(packet.from),
+                (MessageKind::AppendAnswer, Some(false)) => vec![no_entry_sign()],
                 (MessageKind::Snapshot, _) => disc("M-5 -4.5 H5 M-5 0 H5 M-5 4.5 H5"),
                 (MessageKind::TimeoutNow, _) => disc("M0 -6 V0 L4 3"),
                 (_, Some(is_granted)) => disc(if is_granted { CHECK } else { CROSS }),
@@ -60,11 +68,43 @@ pub(crate) fn symbol(packet: &Packet, heading: Option<f64>, look: Look) -> Vec<S
             (shapes, "M-42 0 L0 -9 V9 Z")
         }
     };
-    if let Some(heading) = heading.filter(|_| !tail.is_empty() && !packet.held) {
-        shapes.insert(0, path_shape("tail", tail).with("transform", format!("rotate({})", units(heading))));
+    if let Some(heading) = heading.filter(|_| !tail_outline.is_empty() && !packet.held) {
+        shapes.insert(0, tail(tail_outline, heading));
     }
     shapes.extend(cross(packet));
     shapes
+}
+
+/// The Story view leaves out the replies to heartbeats. In the Raft view, they are messages to inspect.
+pub(crate) fn is_in_story(packet: &Packet) -> bool {
+    packet.kind != MessageKind::HeartbeatAnswer
+}
+
+pub(crate) fn heart() -> Shape {
+    path_shape("heart", HEART)
+}
+
+/// A heart with a tail, on its way in this direction.
+pub(crate) fn flying_heart(heading: f64) -> Vec<Shape> {
+    vec![tail(HEARTS_TAIL, heading), heart()]
+}
+
+fn tail(outline: &str, heading: f64) -> Shape {
+    path_shape("tail", outline).with("transform", format!("rotate({})", units(heading)))
+}
+
+/// It looks like the socket that it will fill.
+pub(crate) fn acknowledgement(sender: Endpoint) -> Vec<Shape> {
+    let mut shapes = vec![rounded_square("token", Point::default(), RADIUS - 2.0, 4.0)];
+    if let Endpoint::Server(id) = sender {
+        shapes.push(Label::new(id, 0.0, 0.0).bold().shape());
+    }
+    shapes
+}
+
+/// A refusal of entries. A cross would mean that the message was lost.
+pub fn no_entry_sign() -> Shape {
+    group("no-entry", vec![circle("disc-of-sign", SIGN_RADIUS), path_shape("bar-of-sign", "M-6 0 H6")])
 }
 
 /// Crosses out a message that will be lost.

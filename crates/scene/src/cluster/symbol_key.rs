@@ -1,9 +1,10 @@
 //! The key to the symbols of the stage and the time slider. Each sample is drawn by the code that draws
 //! the real symbol.
 
+use model::ids::{Endpoint, ServerId};
 use model::shop::Item;
 
-use super::message::{receipt, request_number};
+use super::message::{acknowledgement, heart, receipt, request_number};
 use crate::cluster::server_paint::{CROWN, timer_ring};
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::{Shape, circle, group, path_shape, rounded_square, term_class, text, translate};
@@ -23,12 +24,15 @@ pub fn items() -> Vec<(String, Shape)> {
     let timer =
         timer_ring().class("timer").with("stroke-dasharray", "70 30").with("transform", "scale(0.28)");
     let term = group("log-owner follower", vec![rounded_square("body", Point::default(), 12.0, 8.0)]);
+    let socket = |outline| group("majority", vec![outline, text("bold", 5.5, "A")]);
     let on_stage = [
         ("leader", crown),
         ("timer", timer),
-        ("heartbeat", circle("pulse", 6.0)),
+        ("heartbeat", heart()),
         ("term", term),
-        ("majority", group("majority", vec![circle("socket full", 12.5), text("bold", 5.5, "A")])),
+        ("votes", socket(circle("socket full", 12.5))),
+        ("copies", socket(rounded_square("socket full", Point::default(), 12.5, 4.0))),
+        ("acknowledgement", group("", acknowledgement(Endpoint::Server(ServerId::new(1))))),
         ("not-durable", entry(false, true)),
         ("uncommitted", entry(false, false)),
         ("committed", entry(true, false)),

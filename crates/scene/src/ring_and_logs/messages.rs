@@ -21,16 +21,17 @@ const TRAILS_MAX: usize = 10;
 const DELAY_LABEL_RISE: f64 = message::RADIUS + 11.0;
 
 pub(super) fn packets(canvas: &Canvas, links: &[LinkShape]) -> Vec<PacketShape> {
-    let in_flight = &canvas.frame.packets;
+    let is_drawn = |packet: &&Packet| !canvas.focus.is_story || message::is_in_story(packet);
+    let in_flight = canvas.frame.packets.iter().filter(is_drawn);
     if canvas.layout.panels.ring {
-        return in_flight.iter().filter_map(|packet| on_ring(canvas, links, packet)).collect();
+        return in_flight.filter_map(|packet| on_ring(canvas, links, packet)).collect();
     }
 
     let of_step =
-        in_flight.iter().filter(|packet| is_between_servers(packet) && belongs_to_step(canvas, packet));
+        in_flight.clone().filter(|packet| is_between_servers(packet) && belongs_to_step(canvas, packet));
     let mut shapes: Vec<PacketShape> = of_step.filter_map(|packet| beside_table(canvas, packet)).collect();
 
-    let of_clients = in_flight.iter().filter(|packet| !is_between_servers(packet));
+    let of_clients = in_flight.filter(|packet| !is_between_servers(packet));
     shapes.extend(of_clients.filter_map(|packet| beside_table(canvas, packet)).take(CLIENT_MESSAGES_MAX));
     shapes
 }

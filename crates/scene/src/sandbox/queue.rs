@@ -6,8 +6,8 @@ use model::sort::SortFew;
 use model::time::{Span, Time};
 use model::words::{Words, plain};
 
-use crate::cluster::message::{Look, symbol};
-use crate::graphics::shape::{Shape, circle, group, term_class};
+use crate::cluster::message::{Look, heart, symbol};
+use crate::graphics::shape::{Shape, group, term_class};
 use crate::queries::partition_groups;
 use crate::queries::{is_held, will_wait};
 use crate::text::labels::{self, args};
@@ -192,7 +192,7 @@ fn heartbeats(frame: &Frame, leader: &Server, words: &Words) -> Row {
     Row {
         row_id: RowId::Heartbeats(leader.id),
         name: words.fill("queue.heartbeats-of", &server),
-        symbol: group(&term_class(leader.term), vec![circle("pulse", 8.0)]),
+        symbol: group(&term_class(leader.term), vec![heart()]),
         route: words.fill("queue.to-all", &server),
         content: words.text("queue.heartbeats").to_string(),
         status: share("queue.some-lost", Frame::is_cut)

@@ -9,6 +9,7 @@ use model::words::Words;
 use super::Strip;
 use super::evidence::{self, Caption};
 use super::goods::Shelf;
+use super::heartbeat_name::HeartbeatName;
 use crate::cluster::ServerShape;
 use crate::cluster::layout::{Form, Lane, Layout, Seat};
 use crate::cluster::majority::{self, Counted, Majority};
@@ -54,12 +55,7 @@ pub enum Note {
         /// The reply has just been saved.
         is_new: bool,
     },
-    /// The way of one follower's heartbeats, and the place of their name.
-    Heartbeats {
-        path: Vec<Point>,
-        at: Point,
-        is_small: bool,
-    },
+    Heartbeats(HeartbeatName),
     Timer {
         spot: Rect,
         pointer: Vec<Point>,
@@ -284,8 +280,8 @@ fn heartbeats_and_timer(frame: &Frame, layout: &Layout) -> Option<[Note; 2]> {
     let [first, second, third, ..] = frame.servers.as_slice() else { return None };
     frame.leader().filter(|leader| leader.id == first.id && third.timer.is_some())?;
     let path = layout.path(Endpoint::Server(first.id), Endpoint::Server(second.id), Lane::Inner)?;
-    let (at, is_small) = (name_of_way(&path, layout), layout.form.is_small());
-    Some([Note::Heartbeats { path, at, is_small }, timer(third.id, layout)?])
+    let name = HeartbeatName::new(name_of_way(&path, layout), first.term, layout);
+    Some([Note::Heartbeats(name), timer(third.id, layout)?])
 }
 
 /// A phone has room for one line, above the server's strip.
@@ -412,19 +408,7 @@ impl Note {
                     }
                 }
             }
-            Note::Heartbeats { ref path, at, is_small } => {
-                let middle = along(path, 0.5);
-                let mut shapes = vec![
-                    path_shape("trail", &line(path)),
-                    pointer(&[
-                        Point::new(at.x - 50.0, at.y + if is_small { 2.0 } else { LINE / 2.0 }),
-                        Point::new(middle.x + 8.0, middle.y - 6.0),
-                    ]),
-                    name("part.heartbeat", at.x, at.y),
-                ];
-                shapes.extend((!is_small).then(|| remark("part.heartbeat-more", at.x, at.y)));
-                shapes
-            }
+            Note::Heartbeats(ref name) => name.paint(words),
             Note::Timer { spot, pointer: ref points, is_small: true } => {
                 vec![pointer(points), name("part.timer", spot.center().x, spot.center().y)]
             }

@@ -8,8 +8,10 @@ mod emphasis;
 pub mod episode_notes;
 pub(crate) mod evidence;
 pub mod goods;
+pub mod heartbeat_name;
 mod layout;
 pub mod lesson_pictures;
+mod messages;
 pub(crate) mod operation_timeline;
 pub mod piles;
 mod ring;
@@ -23,12 +25,19 @@ use crate::cluster::layout::Layout;
 use crate::cluster::{ServerShape, server_shape, twins};
 pub use center::Center;
 pub use description::describe_story;
+use episode_notes::Note;
 use operation_timeline::OperationTimeline;
 pub use strip::{Cell, Strip};
 
 /// Builds the scene for a frame at which the run rests.
 pub fn draw_at_rest(frame: &Frame, layout: &Layout) -> Scene {
-    let scene = draw(frame, layout);
+    let mut scene = draw(frame, layout);
+    scene.packets.retain(|shape| !messages::is_routine(frame, layout, &shape.packet));
+    for note in &mut scene.notes {
+        if let Note::Heartbeats(name) = note {
+            name.come_to_rest(frame, layout);
+        }
+    }
     Scene { packets: piles::pulled_apart(&scene), ..scene }
 }
 

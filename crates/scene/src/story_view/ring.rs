@@ -7,11 +7,10 @@ use super::books::BooksCard;
 use super::emphasis::Emphasis;
 use super::episode_notes::{self, Note, Occupied};
 use super::evidence::Evidence;
-use super::{center, customers, goods, strip};
+use super::{center, customers, goods, messages, strip};
 use crate::Scene;
 use crate::cluster::layout::{Form, Layout};
-use crate::cluster::message::Look;
-use crate::cluster::{PacketShape, Speech, barriers, floors, links, packet_shape, request_arrows, term_tag};
+use crate::cluster::{Speech, barriers, floors, links, request_arrows, term_tag};
 
 pub(super) fn draw(frame: &Frame, layout: &Layout) -> Scene {
     let servers = super::servers(frame, layout);
@@ -59,8 +58,7 @@ pub(super) fn draw(frame: &Frame, layout: &Layout) -> Scene {
             ..common
         };
     }
-    let packets: Vec<PacketShape> =
-        frame.packets.iter().filter_map(|packet| packet_shape(packet, layout, Look::Items)).collect();
+    let packets = messages::in_flight(frame, layout);
     let in_flight = |shape| emphasis.message(barriers::stopped(shape, frame, &common.links));
     Scene {
         floors: floors(frame, layout),

@@ -14,7 +14,7 @@ mod shared;
 mod single_disk;
 pub(crate) mod single_server;
 pub mod throughput;
-pub mod two_leaders;
+mod two_leaders;
 mod web_servers;
 mod workers;
 

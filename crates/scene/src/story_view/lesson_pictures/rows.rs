@@ -277,7 +277,7 @@ fn messages(shared: Shared, plan: &Plan, token: impl Fn(&Packet) -> Option<Shape
         .frame
         .packets
         .iter()
-        .filter(|packet| is_drawn(packet.from) && is_drawn(packet.to))
+        .filter(|packet| message::is_in_story(packet) && is_drawn(packet.from) && is_drawn(packet.to))
         .map(shape)
         .collect()
 }

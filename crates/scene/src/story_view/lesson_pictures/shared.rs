@@ -9,7 +9,7 @@ use crate::cluster::barriers;
 use crate::cluster::customer::ClientShape;
 use crate::cluster::layout::Layout;
 use crate::cluster::layout::LessonPictureKind;
-use crate::cluster::message::Look;
+use crate::cluster::message::{Look, is_in_story};
 use crate::cluster::{Face, PacketShape, ServerShape, links, packet_shape};
 use crate::graphics::geometry::Point;
 use crate::story_view::{customers, servers};
@@ -78,7 +78,7 @@ impl Shared<'_> {
                 },
             )
         };
-        self.frame.packets.iter().filter_map(message).collect()
+        self.frame.packets.iter().filter(|packet| is_in_story(packet)).filter_map(message).collect()
     }
 
     /// A picture with the servers and their links.

@@ -5,11 +5,12 @@ use model::words::{Words, plain};
 use super::grid::{Plan, ROWS};
 use super::notes::{Kind, Note};
 use super::{Absence, Cell, HighWater, MarkLine, News, Row, Viewpoint};
+use crate::cluster::message;
 use crate::graphics::arrow::{Arrow, ArrowKind};
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::items::draw_item;
 use crate::graphics::label::{Anchor, Label};
-use crate::graphics::shape::{Shape, circle, group, line, path_shape, rectangle, term_class};
+use crate::graphics::shape::{Shape, group, line, path_shape, rectangle, term_class};
 use crate::graphics::tile::{Tile, corner_radius};
 use crate::story_view::lesson_pictures::parts::{counted, label, text};
 use crate::text::labels::args;
@@ -206,6 +207,7 @@ fn lines(text: &str, middle: Point, font: f64, style: impl Fn(Label) -> Label) -
 
 /// A heartbeat with the number that it carries.
 pub(super) fn heartbeat(number: usize, plan: &Plan) -> Shape {
-    let number = Label::new(number, 0.0, 0.0).size(plan.font).bold().class("on-gen");
-    group("", vec![circle("pulse", 0.8 * plan.font), number.shape()])
+    let heart = message::heart().with("transform", format!("scale({:.2})", plan.font / message::RADIUS));
+    let number = Label::new(number, 0.0, -1.5).size(plan.font).bold().class("on-gen");
+    group("", vec![heart, number.shape()])
 }

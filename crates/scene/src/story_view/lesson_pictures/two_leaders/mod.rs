@@ -17,7 +17,6 @@ use crate::cluster::{PacketShape, ServerShape, packet_path, packet_shape};
 use crate::graphics::tile::Tile;
 use crate::queries::is_isolated;
 use crate::story_view::strip;
-pub use paint::no_entry_sign;
 use plan::Plan;
 pub(super) use plan::arrangement;
 
@@ -110,7 +109,7 @@ impl TwoLeaders {
             Some(Exchange { stage: Stage::Flying, .. }) => is_order,
             Some(Exchange { stage: Stage::Refused, .. }) => is_refusal,
             Some(_) => false,
-            None => !packet.kind.is_heartbeat() || shared.frame.has_ended(),
+            None => !packet.kind.is_heartbeat() || (shared.frame.has_ended() && message::is_in_story(packet)),
         };
         if !is_shown || packet.cut {
             return None;
@@ -122,7 +121,7 @@ impl TwoLeaders {
             _ => return packet_shape(packet, shared.layout, Look::Items),
         };
         let symbol = match self.exchange.as_ref().and_then(|exchange| exchange.order) {
-            _ if is_refusal => vec![no_entry_sign()],
+            _ if is_refusal => vec![message::no_entry_sign()],
             Some(order) if is_order => vec![order.square(self.plan.tile)],
             _ => message::symbol(packet, None, Look::Items),
         };

@@ -3,6 +3,7 @@
 use model::words::{Words, grouped, plain};
 
 use super::{A, Balance, Exchange, Stage, TwoLeaders};
+use crate::cluster::message::SIGN_RADIUS;
 use crate::graphics::arrow::{Arrow, ArrowKind};
 use crate::graphics::geometry::Point;
 use crate::graphics::label::LINE;
@@ -12,18 +13,11 @@ use crate::story_view::lesson_pictures::parts::{SMALL_FONT, alarm, label, text};
 use crate::story_view::strip::Mark;
 use crate::text::labels::{args, money, server_list};
 
-const SIGN_RADIUS: f64 = 12.0;
-
 /// Half the width of a bubble's tail at its base.
 const TAIL_BASE: f64 = 9.0;
 
 /// The space around the words in the message's name.
 const NAME_PADDING: f64 = 9.0;
-
-/// A refusal. A cross would mean that the message was lost.
-pub fn no_entry_sign() -> Shape {
-    group("no-entry", vec![circle("disc-of-sign", SIGN_RADIUS), path_shape("bar-of-sign", "M-6 0 H6")])
-}
 
 impl TwoLeaders {
     pub(in crate::story_view::lesson_pictures) fn paint(&self, words: &Words) -> Vec<Shape> {

@@ -1,0 +1,64 @@
+//! Chooses which messages the ring shows, and how.
+
+use model::frame::{Frame, MessageKind, Packet};
+use model::ids::Endpoint;
+use model::lesson::LessonId;
+
+use crate::cluster::layout::Layout;
+use crate::cluster::message::{self, Look};
+use crate::cluster::{PacketShape, packet_shape};
+
+pub(super) fn in_flight(frame: &Frame, layout: &Layout) -> Vec<PacketShape> {
+    // The home page never mentions a new leader's no-op, whose round would look like a second election.
+    let shows_only_purchases = layout.books.is_some() && frame.lesson.is_none();
+
+    let mut shapes = Vec::new();
+    for packet in frame.packets.iter().filter(|packet| message::is_in_story(packet)) {
+        let shape = match packet.kind {
+            MessageKind::Append if shows_only_purchases && packet.item.is_none() => {
+                as_heartbeat(packet, layout)
+            }
+            MessageKind::AppendAnswer if shows_only_purchases && !answers_purchase(frame, packet) => None,
+            _ => packet_shape(packet, layout, Look::Items),
+        };
+        shapes.extend(shape);
+    }
+    shapes
+}
+
+fn as_heartbeat(packet: &Packet, layout: &Layout) -> Option<PacketShape> {
+    let heartbeat = Packet { kind: MessageKind::Heartbeat, ..packet.clone() };
+    Some(PacketShape { packet: packet.clone(), ..packet_shape(&heartbeat, layout, Look::Items)? })
+}
+
+/// Whether the last entry that a reply acknowledges, or the first that it refuses, is a purchase.
+fn answers_purchase(frame: &Frame, reply: &Packet) -> bool {
+    let Endpoint::Server(leader) = reply.to else { return false };
+    let Some(index) = reply.rpc.rejected.map(|preceding| preceding + 1).or(reply.rpc.matched) else {
+        return false;
+    };
+    frame.server(leader).and_then(|leader| leader.entry(index)).is_some_and(|entry| entry.item.is_some())
+}
+
+/// Whether a message would only clutter the picture at which a lesson waits.
+pub(super) fn is_routine(frame: &Frame, layout: &Layout, packet: &Packet) -> bool {
+    let Some(game) = &frame.game else { return false };
+    let is_at_stop = game.main_button.is_some() || game.ending.is_some();
+    if !is_at_stop || packet.held || !packet.delays.is_empty() {
+        return false;
+    }
+
+    let is_on_ring = layout.lesson_picture.is_none();
+    match packet.kind {
+        MessageKind::Heartbeat => !matches!(game.lesson, LessonId::Heartbeat | LessonId::HighWaterMark),
+        // The ring has no tile for such an entry to become.
+        MessageKind::Append => is_on_ring && packet.item.is_none(),
+        MessageKind::AppendAnswer => is_on_ring && acknowledges_committed_entries(frame, packet),
+        _ => false,
+    }
+}
+
+fn acknowledges_committed_entries(frame: &Frame, reply: &Packet) -> bool {
+    let Some(leader) = frame.leader() else { return false };
+    reply.granted == Some(true) && reply.rpc.matched.is_some_and(|matched| matched <= leader.commit_index)
+}
