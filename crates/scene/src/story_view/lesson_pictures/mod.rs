@@ -8,6 +8,7 @@ pub mod machines;
 mod parts;
 mod rounds;
 mod row_description;
+mod row_grid;
 mod row_notes;
 pub mod rows;
 mod shared;
@@ -86,8 +87,10 @@ impl LessonPictureKind {
             LessonPictureKind::WebServers => web_servers::arrangement(frame, is_wide),
             LessonPictureKind::SingleDisk => single_disk::arrangement(frame, is_wide),
             LessonPictureKind::TwoLeaders => two_leaders::arrangement(frame, is_wide),
-            LessonPictureKind::HighWater => high_water::arrangement(frame, is_wide),
-            LessonPictureKind::Rows | LessonPictureKind::Logs { .. } => rows::arrangement(frame, is_wide),
+            LessonPictureKind::HighWater => high_water::plan(is_wide).arrangement(frame),
+            LessonPictureKind::Rows | LessonPictureKind::Logs { .. } => {
+                rows::plan(is_wide).arrangement(frame)
+            }
             LessonPictureKind::Workers { server } => {
                 with_followers(frame, server, workers::leader_place(is_wide), is_wide)
             }

@@ -9,7 +9,7 @@ use crate::text::description::{Detail, describe_network, describe_server, descri
 use crate::text::labels::args;
 
 pub(super) fn describe(picture: &Rows, frame: &Frame, words: &Words) -> Vec<String> {
-    if picture.grid.columns == Columns::Indexes {
+    if picture.columns == Columns::Indexes {
         return describe_servers(frame, Detail::Entries, words);
     }
     let mut all = describe_network(frame, words);

@@ -5,7 +5,8 @@ use model::frame::Frame;
 use model::words::{Words, plain};
 
 use super::parts::{below, label};
-use super::rows::{Grid, Row};
+use super::row_grid::Grid;
+use super::rows::Row;
 use crate::graphics::geometry::Point;
 use crate::graphics::label::{Anchor, Label, wrap};
 use crate::graphics::shape::Shape;
@@ -84,7 +85,7 @@ pub(super) fn paint(notes: &[RowNote], rows: &[Row], grid: &Grid, words: &Words)
 fn beside(note: RowNote, text: &str, rows: &[Row], grid: &Grid) -> Option<Vec<Shape>> {
     let plan = grid.plan;
     let left = grid.edge(rows[note.row].length()) + 10.0;
-    let font = plan.font - 1.0;
+    let font = plan.note_font;
     let lines = wrap(text, (plan.size.x - left) / font);
     let top = below(Point::new(left, plan.y(note.row)), (1.0 - lines.len() as f64) / 2.0);
     let line =
@@ -98,7 +99,7 @@ fn beside(note: RowNote, text: &str, rows: &[Row], grid: &Grid) -> Option<Vec<Sh
 fn beneath(note: RowNote, text: &str, rows: &[Row], grid: &Grid) -> Option<Vec<Shape>> {
     let plan = grid.plan;
     let column = rows[note.row].length() - 1;
-    let font = plan.font - 1.0;
+    let font = plan.note_font;
     let place = |row: usize| {
         let lines = match row == note.row + 1 {
             true => wrap(text, grid.width / font),

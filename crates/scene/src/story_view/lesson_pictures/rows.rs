@@ -7,12 +7,12 @@ use model::ids::{ClientId, Endpoint, ServerId};
 use model::words::{Words, plain};
 
 use super::lane::moving;
-use super::parts::{label, text};
+use super::parts::{SMALL_FONT, label, text};
+use super::row_grid::{Grid, Plan};
 use super::row_notes::{self, RowNote};
 use super::{LessonPicture, Picture, Shared};
 use crate::Scene;
 use crate::cluster::customer::ClientShape;
-use crate::cluster::layout::Arrangement;
 use crate::cluster::message::{self, Look};
 use crate::cluster::{PacketShape, Speech};
 use crate::graphics::geometry::{Point, Rect};
@@ -23,25 +23,8 @@ use crate::graphics::tile::Tile;
 use crate::story_view::strip::Mark;
 use crate::text::labels::args;
 
-/// More entries would be too narrow to read.
-const COLUMNS_MAX: usize = 8;
-
-#[derive(Debug, PartialEq)]
-pub(super) struct Plan {
-    pub size: Point,
-    /// The horizontal positions of the messages' lane and of the servers.
-    lane: f64,
-    servers: f64,
-    scale: f64,
-    /// The upper left corner of the first row's first column.
-    corner: Point,
-    pub row_height: f64,
-    /// Unless there are too many columns.
-    column_width: f64,
-    pub font: f64,
-    /// Where Cheolsu's messages start.
-    hand: Point,
-}
+/// The space to the right of the article's columns.
+const INDEXED_RIGHT_MARGIN: f64 = 4.0;
 
 const WIDE: Plan = Plan {
     size: Point::new(730.0, 456.0),
@@ -50,8 +33,10 @@ const WIDE: Plan = Plan {
     scale: 0.71,
     corner: Point::new(270.0, 92.0),
     row_height: 66.0,
-    column_width: 150.0,
+    column_width_max: 150.0,
+    right_margin: 6.0,
     font: 18.0,
+    note_font: 17.0,
     hand: Point::new(168.0, 76.0),
 };
 
@@ -62,38 +47,15 @@ const PHONE: Plan = Plan {
     scale: 0.45,
     corner: Point::new(74.0, 130.0),
     row_height: 41.0,
-    column_width: 106.0,
+    column_width_max: 106.0,
+    right_margin: 6.0,
     font: FONT,
+    note_font: SMALL_FONT,
     hand: Point::new(15.0, 104.0),
 };
 
-fn plan(is_wide: bool) -> &'static Plan {
+pub(super) fn plan(is_wide: bool) -> &'static Plan {
     if is_wide { &WIDE } else { &PHONE }
-}
-
-impl Plan {
-    /// The middle of a row.
-    pub(super) fn y(&self, row: usize) -> f64 {
-        self.corner.y + self.row_height * (row as f64 + 0.5)
-    }
-
-    /// Where a message enters or leaves the lane.
-    fn stop(&self, endpoint: Endpoint) -> Vec<Point> {
-        let Endpoint::Server(id) = endpoint else { return vec![self.hand] };
-        let y = self.y(id.index().into());
-        vec![Point::new(self.servers - 42.0 * self.scale, y), Point::new(self.lane, y)]
-    }
-}
-
-pub(super) fn arrangement(frame: &Frame, is_wide: bool) -> Arrangement {
-    let plan = plan(is_wide);
-    let place =
-        |(row, server): (usize, &Server)| (server.id, Point::new(plan.servers, plan.y(row)), plan.scale);
-    let height = plan.size.y + plan.row_height * (frame.servers.len() as f64 - 5.0);
-    Arrangement {
-        size: Point::new(plan.size.x, height),
-        servers: frame.servers.iter().enumerate().map(place).collect(),
-    }
 }
 
 /// The number of servers whose log has at least `count` purchases.
@@ -117,19 +79,6 @@ fn deletions(frame: &Frame) -> impl Iterator<Item = (&[ServerId], &Entry)> {
     })
 }
 
-/// The columns that all rows share.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) struct Grid {
-    pub plan: &'static Plan,
-    /// The log index of the first column.
-    first: u64,
-    /// How many older columns have made room for the newest.
-    pub hidden: usize,
-    count: usize,
-    pub width: f64,
-    pub columns: Columns,
-}
-
 /// The meaning of the columns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Columns {
@@ -139,66 +88,17 @@ pub(super) enum Columns {
     Indexes,
 }
 
-impl Grid {
-    fn of(frame: &Frame, plan: &'static Plan) -> Grid {
-        let entries =
-            frame.servers.iter().flat_map(|server| &server.log).chain(deletions(frame).map(|it| it.1));
-        let first = entries.filter(|entry| entry.kind == EntryKind::Buy).map(|entry| entry.index).min();
-        let last = frame.servers.iter().map(|server| server.last_index).max().unwrap_or(0);
-        let first = first.unwrap_or(last);
-        let all = (last + 1).saturating_sub(first) as usize;
-        let (count, hidden) = (all.clamp(1, COLUMNS_MAX), all.saturating_sub(COLUMNS_MAX));
-        let room = (plan.size.x - plan.corner.x - 6.0) / count as f64;
-        Grid {
-            plan,
-            first: first + hidden as u64,
-            hidden,
-            count,
-            width: plan.column_width.min(room),
-            columns: Columns::Terms,
-        }
-    }
+/// The columns from the first purchase on, even if that has been deleted.
+fn grid_of_purchases(frame: &Frame, plan: &'static Plan) -> Grid {
+    let entries = frame.servers.iter().flat_map(|server| &server.log).chain(deletions(frame).map(|it| it.1));
+    let first = entries.filter(|entry| entry.kind == EntryKind::Buy).map(|entry| entry.index).min();
+    let last = frame.servers.iter().map(|server| server.last_index).max().unwrap_or(0);
+    Grid::new(plan, first.unwrap_or(last), last, 1)
+}
 
-    fn indexed(plan: &'static Plan, columns: u8) -> Grid {
-        let width = (plan.size.x - plan.corner.x - 4.0) / f64::from(columns);
-        Grid { plan, first: 1, hidden: 0, count: columns.into(), width, columns: Columns::Indexes }
-    }
-
-    /// The right edge of this many columns.
-    pub(super) fn edge(&self, columns: usize) -> f64 {
-        self.plan.corner.x + self.width * columns as f64
-    }
-
-    pub(super) fn cell(&self, row: usize, column: usize) -> Point {
-        Point::new(self.edge(column) + self.width / 2.0, self.plan.y(row))
-    }
-
-    /// The number of columns up to this log index.
-    fn columns_up_to(&self, index: u64) -> usize {
-        (index + 1).saturating_sub(self.first) as usize
-    }
-
-    fn tile_size(&self) -> Point {
-        let height = 0.8 * self.plan.row_height;
-        let width = match self.columns {
-            Columns::Indexes => self.width - f64::min(0.12 * self.width, 8.0),
-            Columns::Terms => self.width - 12.0,
-        };
-        Point::new(width, height)
-    }
-
-    fn tile(&self, tile: Tile, words: &Words) -> Shape {
-        let size = self.tile_size();
-        let term = tile.term.unwrap_or(0);
-        let icon = tile.item.map_or(0.0, |_| f64::min(0.62 * size.y, size.x - 14.0));
-        let name = |text: String| Label::new(text, 0.0, 0.0).size(self.plan.font).bold();
-        let spelled = name(words.fill("shop.term", &args([("term", plain(term))])));
-        let is_spelled = self.columns == Columns::Terms && spelled.width() + icon + 10.0 <= size.x;
-        let name = if is_spelled { spelled } else { name(term.to_string()) };
-        let item = tile.item.map(|item| draw_item(item, Point::new(-name.width() / 2.0 - 1.0, 0.0), icon));
-        let name = group("", vec![name.shape()]).at(Point::new(icon / 2.0, 0.0));
-        tile.with_content(size.x, size.y, item.into_iter().chain([name]).collect())
-    }
+fn grid_of_indexes(plan: &'static Plan, columns: u8) -> Grid {
+    let width = (plan.size.x - plan.corner.x - INDEXED_RIGHT_MARGIN) / f64::from(columns);
+    Grid { plan, first: 1, hidden: 0, count: columns.into(), width }
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -250,6 +150,7 @@ impl Row {
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Rows {
     pub grid: Grid,
+    pub columns: Columns,
     pub rows: Vec<Row>,
     pub notes: Vec<RowNote>,
     /// The places that a message in flight compares, each as a row and a column.
@@ -270,7 +171,8 @@ fn messages(shared: Shared, plan: &Plan, token: impl Fn(&Packet) -> Option<Shape
             Some(token) => std::iter::once(token).chain(message::cross(packet)).collect(),
             None => message::symbol(packet, None, if is_narrow { Look::Batches } else { Look::Items }),
         };
-        let path = plan.stop(packet.from).into_iter().chain(plan.stop(packet.to).into_iter().rev()).collect();
+        let path =
+            plan.to_lane(packet.from).into_iter().chain(plan.to_lane(packet.to).into_iter().rev()).collect();
         PacketShape::new(packet, path, symbol)
     };
     shared
@@ -311,7 +213,7 @@ impl Rows {
     }
 
     pub(super) fn draw_indexed(shared: Shared, columns: u8, marks_preceding: bool) -> Scene {
-        let grid = Grid::indexed(plan(shared.is_wide()), columns);
+        let grid = grid_of_indexes(plan(shared.is_wide()), columns);
         // An entry without an item looks the same on its way as in its row.
         let packets = messages(shared, grid.plan, |packet| {
             let (None, Some(Entry { term, .. })) = (packet.item, packet.rpc.entries.last()) else {
@@ -324,21 +226,27 @@ impl Rows {
         let row = |server| Row { committed: 0, ..Row::of(shared.frame, server, &grid) };
         let rows = shared.frame.servers.iter().map(row).collect();
         let compared = if marks_preceding { compared_places(&packets) } else { Vec::new() };
-        let picture = Rows { grid, rows, notes: Vec::new(), compared };
+        let picture = Rows { grid, columns: Columns::Indexes, rows, notes: Vec::new(), compared };
         picture.into_scene(shared, shared.cheolsu(), packets)
     }
 
     pub(super) fn draw(shared: Shared) -> Option<Scene> {
         let frame = shared.frame;
         let plan = plan(shared.is_wide());
-        let grid = Grid::of(frame, plan);
+        let grid = grid_of_purchases(frame, plan);
         let rows: Vec<Row> = frame.servers.iter().map(|server| Row::of(frame, server, &grid)).collect();
         let mut cheolsu = shared.cheolsu()?;
         cheolsu.speech =
             cheolsu.view.as_ref().map(|view| Speech::Read { server: view.server, won: view.money });
 
         let packets = messages(shared, plan, |_| None);
-        let picture = Rows { notes: row_notes::of(frame, &rows), grid, rows, compared: Vec::new() };
+        let picture = Rows {
+            notes: row_notes::of(frame, &rows),
+            grid,
+            columns: Columns::Terms,
+            rows,
+            compared: Vec::new(),
+        };
         Some(picture.into_scene(shared, Some(cheolsu), packets))
     }
 
@@ -349,10 +257,7 @@ impl Rows {
             group("", rows().map(|(nth, row)| self.band(nth, row)).collect()),
             group("", rows().map(|(nth, row)| self.row(nth, row, words)).collect()),
             group("", rows().map(|(nth, row)| self.bar(nth, row, words)).collect()),
-            group(
-                "columns",
-                if self.grid.columns == Columns::Indexes { self.indexes(words) } else { Vec::new() },
-            ),
+            group("columns", if self.columns == Columns::Indexes { self.indexes(words) } else { Vec::new() }),
             group("", self.compared.iter().map(|&(row, column)| self.outline(row, column)).collect()),
             group("", row_notes::paint(&self.notes, &self.rows, &self.grid, words)),
         ];
@@ -361,7 +266,7 @@ impl Rows {
 
     fn lane(&self) -> Shape {
         let stops: Vec<_> =
-            self.rows.iter().map(|row| self.grid.plan.stop(Endpoint::Server(row.server))).collect();
+            self.rows.iter().map(|row| self.grid.plan.to_lane(Endpoint::Server(row.server))).collect();
         let along: Vec<Point> = stops.iter().map(|stop| stop[1]).collect();
         path_shape("trail", &stops.iter().chain([&along]).map(|points| line(points)).collect::<String>())
     }
@@ -400,11 +305,11 @@ impl Rows {
 
     fn row(&self, nth: usize, row: &Row, words: &Words) -> Shape {
         let grid = &self.grid;
-        let size = self.grid.tile_size();
+        let size = self.tile_size();
         let outline = Rect::around(Point::default(), size.x, size.y);
         let entry = |(column, (tile, mark)): (usize, &(Tile, Option<Mark>))| {
             let mark = mark.map(|_| rectangle("contradicted", outline.grown(2.5), 0.3 * size.y));
-            group("", std::iter::once(grid.tile(*tile, words)).chain(mark).collect())
+            group("", std::iter::once(self.tile(*tile, words)).chain(mark).collect())
                 .at(grid.cell(nth, row.snapshot + column))
         };
         let mut tiles: Vec<Shape> = row.entries.iter().enumerate().map(entry).collect();
@@ -422,9 +327,9 @@ impl Rows {
         }
         let deleted = row.deleted.map(|(tile, column)| {
             let cross = path_shape("struck", "M-7 -7 L7 7 M7 -7 L-7 7").at(outline.at(0.92, 0.08));
-            let tile = group("deleted", vec![grid.tile(tile, words), cross]).with("transform", "rotate(6)");
+            let tile = group("deleted", vec![self.tile(tile, words), cross]).with("transform", "rotate(6)");
             // Under an index, it would look like the entry there.
-            let end = if grid.columns == Columns::Indexes { grid.count } else { row.length() } - 1;
+            let end = if self.columns == Columns::Indexes { grid.count } else { row.length() } - 1;
             let way = grid.width * end.saturating_sub(column) as f64;
             group("", vec![moving("leaves", way, vec![tile])]).at(grid.cell(nth, end))
         });
@@ -432,8 +337,30 @@ impl Rows {
         group(class, vec![group("", tiles), group("", deleted.into_iter().collect())])
     }
 
+    fn tile_size(&self) -> Point {
+        let height = 0.8 * self.grid.plan.row_height;
+        let width = match self.columns {
+            Columns::Indexes => self.grid.width - f64::min(0.12 * self.grid.width, 8.0),
+            Columns::Terms => self.grid.width - 12.0,
+        };
+        Point::new(width, height)
+    }
+
+    fn tile(&self, tile: Tile, words: &Words) -> Shape {
+        let size = self.tile_size();
+        let term = tile.term.unwrap_or(0);
+        let icon = tile.item.map_or(0.0, |_| f64::min(0.62 * size.y, size.x - 14.0));
+        let name = |text: String| Label::new(text, 0.0, 0.0).size(self.grid.plan.font).bold();
+        let spelled = name(words.fill("shop.term", &args([("term", plain(term))])));
+        let is_spelled = self.columns == Columns::Terms && spelled.width() + icon + 10.0 <= size.x;
+        let name = if is_spelled { spelled } else { name(term.to_string()) };
+        let item = tile.item.map(|item| draw_item(item, Point::new(-name.width() / 2.0 - 1.0, 0.0), icon));
+        let name = group("", vec![name.shape()]).at(Point::new(icon / 2.0, 0.0));
+        tile.with_content(size.x, size.y, item.into_iter().chain([name]).collect())
+    }
+
     fn outline(&self, row: usize, column: usize) -> Shape {
-        let size = self.grid.tile_size();
+        let size = self.tile_size();
         rectangle(
             "compared",
             Rect::around(self.grid.cell(row, column), size.x, size.y).grown(3.0),

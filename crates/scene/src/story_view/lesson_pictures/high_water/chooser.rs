@@ -3,12 +3,12 @@
 use model::frame::Frame;
 use model::words::Words;
 
-use super::grid::{Grid, Plan};
 use crate::cluster::layout::Layout;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::Label;
 use crate::graphics::shape::{Shape, group, line, path_shape, rectangle};
 use crate::story_view::lesson_pictures::parts::counted;
+use crate::story_view::lesson_pictures::row_grid::{Grid, Plan};
 
 /// The line that the user drags across the rows, to choose how many purchases are committed.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -18,7 +18,7 @@ pub struct Chooser {
 
 impl Chooser {
     pub fn of(frame: &Frame, layout: &Layout) -> Chooser {
-        Chooser { grid: Grid::of(frame, Plan::of(!layout.form.is_small())) }
+        Chooser { grid: Grid::of_purchases(frame, !layout.form.is_small()) }
     }
 
     /// The area in which the line can be dragged.

@@ -12,6 +12,7 @@ use model::ids::{ClientId, Endpoint, ServerId};
 use model::rules::{CommitIndexRule, Quorum};
 use model::shop::Item;
 
+use super::row_grid::Grid;
 use super::{LessonPicture, Picture, Shared};
 use crate::Scene;
 use crate::cluster::customer::ClientShape;
@@ -20,8 +21,7 @@ use crate::cluster::{PacketShape, Speech};
 use crate::graphics::tile::Tile;
 use crate::story_view::strip::Mark;
 pub use chooser::Chooser;
-pub(super) use grid::arrangement;
-use grid::{Grid, Plan};
+pub(super) use grid::plan;
 use notes::Note;
 
 const CHEOLSU: ClientId = ClientId::of_customer(1);
@@ -127,7 +127,7 @@ impl HighWater {
     pub(super) fn draw(shared: Shared) -> Option<Scene> {
         let frame = shared.frame;
         let game = frame.game.as_ref()?;
-        let grid = Grid::of(frame, Plan::of(shared.is_wide()));
+        let grid = Grid::of_purchases(frame, shared.is_wide());
         let viewpoint = game.viewpoint.map(|server| viewpoint(frame, server, &grid));
         let rows: Vec<Row> =
             frame.servers.iter().map(|server| Row::of(frame, server, &grid, viewpoint)).collect();
@@ -198,7 +198,7 @@ fn last_purchase(server: &Server, index: u64, grid: &Grid) -> usize {
 
 /// The number on the flag.
 pub(crate) fn committed_purchases(frame: &Frame) -> usize {
-    let grid = Grid::of(frame, Plan::of(true));
+    let grid = Grid::of_purchases(frame, true);
     frame.leader().map_or(0, |leader| last_purchase(leader, leader.commit_index, &grid))
 }
 

@@ -2,7 +2,6 @@
 
 use model::words::{Words, plain};
 
-use super::grid::{Plan, ROWS};
 use super::notes::{Kind, Note};
 use super::{Absence, Cell, HighWater, MarkLine, News, Row, Viewpoint};
 use crate::cluster::message;
@@ -13,6 +12,7 @@ use crate::graphics::label::{Anchor, Label};
 use crate::graphics::shape::{Shape, group, line, path_shape, rectangle, term_class};
 use crate::graphics::tile::{Tile, corner_radius};
 use crate::story_view::lesson_pictures::parts::{counted, label, text};
+use crate::story_view::lesson_pictures::row_grid::{Plan, ROWS};
 use crate::text::labels::args;
 
 /// The space between a tile and an outline around it.
@@ -67,7 +67,7 @@ impl HighWater {
         let state = row.absence.map(|absence| {
             let name = text(if absence == Absence::Down { "down" } else { "cut-off" }, words);
             let style = |line: Label| line.size(plan.note_font).bold().faint();
-            lines(name, Point::new(plan.states, plan.y(nth)), plan.note_font, style)
+            lines(name, Point::new(plan.states_x(), plan.y(nth)), plan.note_font, style)
         });
         let class = if row.absence == Some(Absence::Down) { "row down" } else { "row" };
         group(class, vec![group("", cells), group("", state.unwrap_or_default())])
