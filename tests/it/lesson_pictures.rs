@@ -237,13 +237,14 @@ fn main_path(lesson: LessonId) -> Vec<Picture> {
 
 #[test]
 fn a_follower_applies_only_what_the_heartbeat_has_announced() {
-    let screens = main_path(LessonId::HighWaterMark);
+    let mut screens = main_path(LessonId::HighWaterMark);
+    screens.truncate(6);
     let ticks = |picture: &Picture| picture.parts("row").iter().map(|row| row.parts("seal").len()).collect();
     let ticks: Vec<Vec<usize>> = screens.iter().map(ticks).collect();
     let expected = [
         [0, 2, 0, 0, 0],
-        [0, 5, 0, 0, 0],
-        [0, 5, 4, 3, 2],
+        [0, 2, 0, 0, 0],
+        [0, 4, 4, 3, 2],
         [2, 2, 2, 2, 0],
         [4, 2, 2, 2, 0],
         [4, 4, 4, 3, 2],
@@ -252,19 +253,34 @@ fn a_follower_applies_only_what_the_heartbeat_has_announced() {
     let covered: Vec<usize> = screens.iter().map(|picture| picture.parts("cover").len()).collect();
     assert_eq!(covered, [4, 4, 0, 0, 0, 0]);
 
-    screens[2].assert_says(&["B said “You have a sword”", "down"]);
+    let too_early = |picture: &Picture| picture.parts("row")[1].parts("contradicted").len();
+    assert_eq!(Vec::from_iter(screens.iter().map(too_early)), [0, 3, 1, 0, 0, 0]);
+
+    screens[2].assert_says(&["B said “You have a sword”", "down", "applied too early"]);
+    assert_eq!(screens[2].parts("cut-line").len(), 1);
     screens[3].assert_says(&["What A counts", "3 copies", "only 2"]);
     assert!(screens[4].texts_of("packet heartbeat").contains(&"4".to_string()));
-    assert_eq!(screens[5].texts_of("announcement"), ["4", "4", "4", "4", "heartbeat"]);
-    screens[5].assert_says(&["high-water mark: 4", "at 3", "B said “No sword yet”"]);
+    screens[5].assert_says(&["high-water mark: 4", "A resends", "B said “No sword yet”"]);
+    assert_eq!(screens[5].parts("arrow").len(), 3);
+    assert_eq!(screens[5].parts("empty-slot").len(), 6);
+}
+
+#[test]
+fn once_the_followers_have_caught_up_cheolsu_has_his_sword() {
+    let picture = Picture::of(&wait(&mut play(LessonId::HighWaterMark, "tell"), 3_000));
+    assert!(picture.parts("row").iter().all(|row| row.parts("seal").len() == 5));
+    assert!(picture.parts("announcement").is_empty() && picture.parts("saying").is_empty());
+    assert_eq!(picture.parts("inventory")[0].parts("goods").len(), 1);
 }
 
 #[test]
 fn the_same_message_is_obeyed_without_terms_and_refused_with_them() {
     let screens = main_path(LessonId::GenerationClock);
     let middles: Vec<String> = screens.iter().map(|it| it.texts_of("announcement").join(", ")).collect();
-    assert_eq!(middles, ["", "term 1, obeyed", "", "term 1, refused", "“No, it’s term 2”"]);
+    assert_eq!(middles, ["", "×2, term 1, obeyed", "", "1, <, 2, refused", "“No, it’s term 2”"]);
     assert_eq!(screens[3].parts("no-entry").len(), 4);
+    assert_eq!(Vec::from_iter(screens.iter().map(|it| it.parts("cut-line").len())), [1, 0, 1, 0, 0]);
+    assert!(screens[0].parts("island").is_empty() && screens[3].parts("balance").is_empty());
 
     let balances =
         |picture: &Picture| picture.parts("balance").iter().map(|it| it.texts()[1].clone()).collect();

@@ -9,9 +9,8 @@ use super::shape::{Content, Shape};
 /// The style sheet that defines the page's colours and other design tokens.
 const TOKENS: &str = include_str!("../../../../www/css/tokens.css");
 
-/// A copy of the relevant rules of `stage.css`, `timeline.css` and `exercises.css`, as pairs of classes and
-/// declarations. The first class must be on the shape itself, and the others may be on an ancestor. Later
-/// rules override earlier ones.
+/// A copy of the relevant rules of the pictures' style sheets, as pairs of classes and declarations. The first class
+/// must be on the shape itself, and the others may be on an ancestor. Later rules override earlier ones.
 const STYLE_RULES: &[(&str, &str)] = &[
     ("cluster", "fill: var(--ink); font-family: var(--font); text-anchor: middle"),
     ("band", "fill: none; stroke: var(--gen)"),
@@ -81,13 +80,24 @@ const STYLE_RULES: &[(&str, &str)] = &[
     ("frame majority", "fill: var(--page); stroke: var(--ink); stroke-width: 2"),
     ("socket", "fill: var(--page); stroke: var(--edge); stroke-width: 1.5; stroke-dasharray: 3 3"),
     ("socket full", "fill: var(--gen); stroke: var(--page); stroke-dasharray: none"),
-    ("card books", "fill: var(--page); stroke: var(--gen-line); stroke-width: 2.2; stroke-linejoin: round"),
+    (
+        "page-of-books",
+        "fill: var(--page); stroke: var(--gen-line); stroke-width: 2.2; stroke-linejoin: round",
+    ),
     ("heart", "fill: var(--gen); stroke: var(--gen-line); stroke-width: 1.2; stroke-linejoin: round"),
     ("tail", "fill: var(--gen); opacity: 0.3"),
     ("token", "fill: var(--page); stroke: var(--gen-line); stroke-width: 2.6"),
     ("disc-of-sign", "fill: var(--harm); stroke: var(--page); stroke-width: 1.5"),
     ("bar-of-sign", "fill: none; stroke: var(--on-harm); stroke-width: 4; stroke-linecap: round"),
     ("pointer", "fill: none; stroke: var(--ink); stroke-width: 1.5; stroke-linecap: round"),
+    ("cut-line", "fill: none; stroke: var(--harm); stroke-width: 4; stroke-linecap: round"),
+    ("frame-of-reason", "fill: var(--page); stroke: var(--harm); stroke-width: 3"),
+    ("term-disc", "fill: var(--gen)"),
+    ("contradicted", "fill: none; stroke: var(--harm); stroke-width: 4"),
+    (
+        "empty-slot",
+        "fill: none; stroke: var(--edge); stroke-width: 1.5; stroke-dasharray: 1 5; stroke-linecap: round",
+    ),
     ("bubble", "fill: var(--ink)"),
     ("on-ink", "fill: var(--on-ink)"),
     ("on-gen", "fill: var(--on-gen)"),
@@ -201,11 +211,12 @@ mod tests {
     #[test]
     fn style_rules_match_the_style_sheets() {
         let stage = include_str!("../../../../www/css/stage.css");
+        let lessons = include_str!("../../../../www/css/lesson-pictures.css");
         let history = include_str!("../../../../www/css/timeline.css");
         let exercises = include_str!("../../../../www/css/exercises.css");
         let comparison = include_str!("../../../../www/css/comparison.css");
         let rules = || {
-            [stage, history, exercises, comparison]
+            [stage, lessons, history, exercises, comparison]
                 .into_iter()
                 .flat_map(|sheet| sheet.split('}'))
                 .filter_map(|rule| rule.rsplit_once('{'))

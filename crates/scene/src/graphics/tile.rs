@@ -38,7 +38,7 @@ impl Tile {
     }
 
     /// The content of that square.
-    pub(crate) fn icons(self, side: f64) -> Vec<Shape> {
+    fn icons(self, side: f64) -> Vec<Shape> {
         match self.item {
             Some(item) if self.is_several => Vec::from(
                 [-0.15, 0.15]

@@ -133,8 +133,8 @@ impl BooksCard {
         let last_row = self.last_row.as_ref().map(|row| self.paint_last_row(row, words));
 
         let shapes = vec![
-            rectangle("card", self.place, style.corner_radius),
-            path_shape("card", &line(&self.tail)),
+            rectangle("page-of-books", self.place, style.corner_radius),
+            path_shape("page-of-books", &line(&self.tail)),
             title.size(style.font).faint().shape(),
             self.paint_amount(words).at(middle),
             group("", Vec::from_iter(last_row)).at(Point::new(middle.x, middle.y + style.row_step)),

@@ -51,6 +51,8 @@ pub(super) fn is_routine(frame: &Frame, layout: &Layout, packet: &Packet) -> boo
     let is_on_ring = layout.lesson_picture.is_none();
     match packet.kind {
         MessageKind::Heartbeat => !matches!(game.lesson, LessonId::Heartbeat | LessonId::HighWaterMark),
+        // Arrows already show what the leader resends.
+        MessageKind::Append if game.lesson == LessonId::HighWaterMark => true,
         // The ring has no tile for such an entry to become.
         MessageKind::Append => is_on_ring && packet.item.is_none(),
         MessageKind::AppendAnswer => is_on_ring && acknowledges_committed_entries(frame, packet),

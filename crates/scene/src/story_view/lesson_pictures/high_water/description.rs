@@ -3,10 +3,11 @@
 use model::frame::Frame;
 use model::words::{Words, plain};
 
+use super::lane::Lane;
 use super::{Absence, HighWater, Row};
 use crate::story_view::lesson_pictures::parts::text;
 use crate::text::description::{Detail, describe_network, describe_server};
-use crate::text::labels::args;
+use crate::text::labels::{args, server_list};
 
 impl HighWater {
     pub(in crate::story_view::lesson_pictures) fn describe(
@@ -35,8 +36,20 @@ impl HighWater {
             );
         }
         all.extend(self.mark.map(|mark| aside(&HighWater::flag_text(mark, words))));
-        all.extend(self.announced().map(|mark| about("described.heartbeat", mark.number, words)));
+        all.extend(self.lane.as_ref().map(|lane| self.describe_lane(lane, words)));
         all
+    }
+
+    fn describe_lane(&self, lane: &Lane, words: &Words) -> String {
+        match lane {
+            Lane::Heartbeat(mark) => about("described.heartbeat", mark.number, words),
+            Lane::Resends { leader, rows, .. } => {
+                let behind: Vec<_> = rows.iter().map(|row| self.rows[*row].server).collect();
+                let behind = server_list(&behind, |id| id.to_string(), words);
+                words
+                    .fill("described.resends", &args([("server", plain(leader)), ("servers", plain(behind))]))
+            }
+        }
     }
 }
 
@@ -50,8 +63,10 @@ fn entries(row: &Row, words: &Words) -> Vec<String> {
     };
 
     let mut sentences = vec![about("described.stored", last, words)];
-    let applied = purchases.rfind(|(_, tile)| tile.is_committed);
-    sentences.extend(applied.map(|(number, _)| about("described.applied", number, words)));
+    let committed = purchases.rfind(|(_, tile)| tile.is_committed);
+    sentences.extend(committed.map(|(number, _)| about("described.committed", number, words)));
+    let too_early = row.cells.iter().rfind(|cell| cell.is_too_early);
+    sentences.extend(too_early.map(|cell| about("described.applied-too-early", cell.number, words)));
     sentences.extend(row.sword().map(|sword| about("described.sword", sword.number, words)));
     sentences
 }

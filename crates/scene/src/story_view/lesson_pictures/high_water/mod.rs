@@ -1,27 +1,31 @@
 //! The picture of lesson 8: each server's log as a row of numbered entries. It can show what one server knows, and
-//! otherwise has the leader's mark as a line, and the heartbeat that carries its number.
+//! otherwise has the leader's mark as a line. Its lane has the heartbeat that carries that number, and then the
+//! entries that the leader resends.
 
 mod chooser;
 mod description;
 mod grid;
+mod lane;
 mod notes;
 mod paint;
 
+use std::ops::Range;
+
 use model::frame::{Answer, Entry, Frame, MessageKind, Packet, Role, Server};
-use model::ids::{ClientId, Endpoint, ServerId};
+use model::ids::{ClientId, ServerId};
 use model::rules::{CommitIndexRule, Quorum};
 use model::shop::Item;
 
 use super::row_grid::Grid;
 use super::{LessonPicture, Picture, Shared};
 use crate::Scene;
+use crate::cluster::Speech;
 use crate::cluster::customer::ClientShape;
-use crate::cluster::message::{self, Look};
-use crate::cluster::{PacketShape, Speech};
 use crate::graphics::tile::Tile;
 use crate::story_view::strip::Mark;
 pub use chooser::Chooser;
 pub(super) use grid::plan;
+use lane::Lane;
 use notes::Note;
 
 const CHEOLSU: ClientId = ClientId::of_customer(1);
@@ -32,6 +36,9 @@ pub(super) struct HighWater {
     rows: Vec<Row>,
     viewpoint: Option<Viewpoint>,
     mark: Option<MarkLine>,
+    lane: Option<Lane>,
+    /// The first row below a partition.
+    cut_before: Option<usize>,
     notes: Vec<Note>,
     /// The handle takes the key's place.
     has_key: bool,
@@ -49,6 +56,8 @@ enum Viewpoint {
 struct Row {
     server: ServerId,
     cells: Vec<Cell>,
+    /// The numbers of the leader's entries that it lacks, once it has heard the mark.
+    missing: Range<usize>,
     is_covered: bool,
     absence: Option<Absence>,
 }
@@ -56,15 +65,17 @@ struct Row {
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Cell {
     number: usize,
-    /// It has a tick once it is applied, and an item only if it is Cheolsu's sword. `None` for a no-op.
+    /// It has an item only if it is Cheolsu's sword. `None` for a no-op.
     tile: Option<Tile>,
+    /// The server has applied it, although it is not committed.
+    is_too_early: bool,
     is_contradicted: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Absence {
     Down,
-    /// From a majority.
+    /// From a majority, and in a way that no single line between two rows can show.
     CutOff,
 }
 
@@ -74,7 +85,7 @@ struct MarkLine {
     number: usize,
     leader_row: usize,
     term: u64,
-    /// The lesson's last ending calls it by its name.
+    /// The endings of the fix call it by its name.
     is_named: bool,
     news: News,
 }
@@ -91,10 +102,13 @@ impl Row {
     fn of(frame: &Frame, server: &Server, grid: &Grid, viewpoint: Option<Viewpoint>) -> Row {
         let cell = |entry: &Entry| {
             let item = if is_cheolsus_sword(entry) { entry.item } else { None };
-            let tile = Tile { item, is_committed: entry.index <= server.applied, ..Tile::of(server, entry) };
+            let is_too_early = is_applied_too_early(frame, server, entry);
+            let is_committed = entry.index <= server.commit_index && !is_too_early;
+            let tile = Tile { item, is_committed, ..Tile::of(server, entry) };
             Cell {
                 number: grid.number(entry.index),
                 tile: entry.item.map(|_| tile),
+                is_too_early,
                 is_contradicted: entry.item.is_some() && Mark::of(frame, server, entry).is_some(),
             }
         };
@@ -105,12 +119,12 @@ impl Row {
         let is_cut_off = 2 * reached <= frame.servers.len();
         let absence = if server.role == Role::Down {
             Some(Absence::Down)
-        } else if is_cut_off && is_decided(frame) && viewpoint.is_none() {
+        } else if is_cut_off && is_decided(frame) && viewpoint.is_none() && cut_before(frame).is_none() {
             Some(Absence::CutOff)
         } else {
             None
         };
-        Row { server: server.id, cells, is_covered, absence }
+        Row { server: server.id, cells, missing: 0..0, is_covered, absence }
     }
 
     /// The number of its last entry.
@@ -129,45 +143,54 @@ impl HighWater {
         let game = frame.game.as_ref()?;
         let grid = Grid::of_purchases(frame, shared.is_wide());
         let viewpoint = game.viewpoint.map(|server| viewpoint(frame, server, &grid));
-        let rows: Vec<Row> =
+        let mut rows: Vec<Row> =
             frame.servers.iter().map(|server| Row::of(frame, server, &grid, viewpoint)).collect();
         let mark = mark_line(frame, &grid);
+        let cut_before = if viewpoint.is_none() { cut_before(frame) } else { None };
 
-        let notes = notes::of(&rows, viewpoint, mark, frame);
-        let picture = HighWater { grid, rows, viewpoint, mark, notes, has_key: game.slider.is_none() };
+        // The words beside an absent server or a cut have the lane's place.
+        let is_whole = cut_before.is_none() && rows.iter().all(|row| row.absence.is_none());
+        let lane = if is_whole { mark.and_then(|mark| Lane::of(frame, &rows, mark)) } else { None };
+        if let Some(Lane::Resends { leader_row, .. }) = lane {
+            let leaders_end = rows[leader_row].end();
+            for row in &mut rows {
+                row.missing = row.end().max(grid.hidden) + 1..leaders_end + 1;
+            }
+        }
+
+        let notes = notes::of(&rows, viewpoint, frame);
+        let has_key = game.slider.is_none();
+        let picture = HighWater { grid, rows, viewpoint, mark, lane, cut_before, notes, has_key };
+        let in_flight = if is_whole { frame.packets.as_slice() } else { &[] };
         Some(Scene {
-            packets: frame.packets.iter().filter_map(|packet| picture.message(packet, frame)).collect(),
+            packets: in_flight.iter().filter_map(|packet| picture.message(packet, frame)).collect(),
             lesson_picture: Some(LessonPicture { picture: Picture::HighWater(picture), wires: Vec::new() }),
             servers: shared.row_heads(),
             clients: vec![cheolsu(shared.cheolsu()?, frame)],
             ..Scene::empty(frame, shared.layout)
         })
     }
+}
 
-    /// Only the heartbeats that bring the mark are drawn, and Cheolsu's read.
-    fn message(&self, packet: &Packet, frame: &Frame) -> Option<PacketShape> {
-        let is_read =
-            packet.number.is_none() && [packet.from, packet.to].contains(&Endpoint::Client(CHEOLSU));
-        // The lane has room for one thing: the words beside an absent server, the mark, or the read.
-        if self.rows.iter().any(|row| row.absence.is_some()) {
-            return None;
-        }
-        let is_mark_flying = self.mark.is_some_and(|mark| mark.news == News::Flying);
-        let symbol = if is_read && self.mark.is_none() {
-            message::symbol(packet, None, Look::Items)
-        } else if is_mark_flying && packet.kind == MessageKind::Heartbeat && !packet.cut {
-            let number = last_purchase(frame.leader()?, packet.rpc.leader_commit?, &self.grid);
-            vec![paint::heartbeat(number, self.grid.plan)]
-        } else {
-            return None;
-        };
-
-        let plan = self.grid.plan;
-        // The number that waited on the lane sets out from there.
-        let start = plan.to_lane(packet.from).into_iter().skip(usize::from(!is_read));
-        let end = plan.to_lane(packet.to).into_iter().rev().take(if is_read { 2 } else { 1 });
-        Some(PacketShape::new(packet, start.chain(end).collect(), symbol))
+/// Under the wrong rule, a server raises its commit index to the end of its log. Only the copies tell how far that is
+/// true.
+fn is_applied_too_early(frame: &Frame, server: &Server, entry: &Entry) -> bool {
+    if frame.rules.commit_index != CommitIndexRule::ApplyOnAppend || entry.index > server.applied {
+        return false;
     }
+    let copies = frame.servers.iter().filter(|other| other.entry(entry.index) == Some(entry)).count();
+    entry.item.is_some() && frame.quorum.as_ref().is_some_and(|quorum| copies < usize::from(quorum.copies))
+}
+
+/// The row above which no server has a link to this row or to any below it.
+fn cut_before(frame: &Frame) -> Option<usize> {
+    let ids: Vec<ServerId> = frame.server_ids().collect();
+    (1..ids.len()).find(|row| {
+        let (above, below) = ids.split_at(*row);
+        above
+            .iter()
+            .all(|one| below.iter().all(|other| frame.is_cut(*one, *other) && frame.is_cut(*other, *one)))
+    })
 }
 
 fn is_cheolsus_sword(entry: &Entry) -> bool {
@@ -226,21 +249,28 @@ fn mark_line(frame: &Frame, grid: &Grid) -> Option<MarkLine> {
     } else {
         News::Unsent
     };
-    let is_named = frame.game.as_ref().is_some_and(|game| game.is_complete());
+    let is_named = frame.game.as_ref().is_some_and(|game| game.is_complete() || has_told_followers(frame));
     Some(MarkLine { number, leader_row: leader.id.index().into(), term: leader.term, is_named, news })
 }
 
-/// His bubble says whether his read had a sword. Without a read, he holds the sword once it is confirmed.
-fn cheolsu(mut shape: ClientShape, frame: &Frame) -> ClientShape {
-    let read = frame.client(CHEOLSU).and_then(|client| client.last_view.as_ref());
-    shape.speech = read.map(|read| {
-        let has_sword = read.items.get(&Item::LegendarySword).is_some_and(|count| *count > 0);
-        Speech::Sword { server: read.server, has_sword }
-    });
+/// Whether the run has come to an ending without a crash. Such endings follow the heartbeat with the mark.
+fn has_told_followers(frame: &Frame) -> bool {
+    frame.has_ended() && frame.servers.iter().all(|server| server.role != Role::Down)
+}
 
+/// He holds the sword once it is confirmed. Until then, his bubble says whether his read had one.
+fn cheolsu(mut shape: ClientShape, frame: &Frame) -> ClientShape {
     let is_confirmed =
         shape.requests.iter().any(|it| it.item == Item::LegendarySword && it.answer == Some(Answer::Done));
     let is_covered = frame.game.as_ref().is_some_and(|game| game.viewpoint.is_some());
+
+    if let Some(read) = frame.client(CHEOLSU).and_then(|client| client.last_view.as_ref()) {
+        let has_sword = read.items.get(&Item::LegendarySword).is_some_and(|count| *count > 0);
+        let is_outdated = is_confirmed && !has_sword;
+        shape.speech = (!is_outdated).then_some(Speech::Sword { server: read.server, has_sword });
+    }
+
     shape.account.items.retain(|item, _| *item == Item::LegendarySword);
-    ClientShape { shows_balance: false, shows_items: is_confirmed && read.is_none() && !is_covered, ..shape }
+    let shows_items = is_confirmed && shape.speech.is_none() && !is_covered;
+    ClientShape { shows_balance: false, shows_items, ..shape }
 }

@@ -4,15 +4,13 @@ use model::words::{Words, plain};
 
 use super::notes::{Kind, Note};
 use super::{Absence, Cell, HighWater, MarkLine, News, Row, Viewpoint};
-use crate::cluster::message;
-use crate::graphics::arrow::{Arrow, ArrowKind};
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::items::draw_item;
 use crate::graphics::label::{Anchor, Label};
-use crate::graphics::shape::{Shape, group, line, path_shape, rectangle, term_class};
+use crate::graphics::shape::{Shape, group, line, path_shape, rectangle};
 use crate::graphics::tile::{Tile, corner_radius};
-use crate::story_view::lesson_pictures::parts::{counted, label, text};
-use crate::story_view::lesson_pictures::row_grid::{Plan, ROWS};
+use crate::story_view::lesson_pictures::parts::{alarm, counted, label, text};
+use crate::story_view::lesson_pictures::row_grid::ROWS;
 use crate::text::labels::args;
 
 /// The space between a tile and an outline around it.
@@ -25,12 +23,16 @@ const FLAG_PADDING: Point = Point::new(8.0, 4.0);
 const SAMPLE: Point = Point::new(24.0, 20.0);
 const SAMPLE_GAP: f64 = 6.0;
 
+/// The space between two items of the key.
+const KEY_GAP: f64 = 14.0;
+
 impl HighWater {
     pub(in crate::story_view::lesson_pictures) fn paint(&self, words: &Words) -> Vec<Shape> {
         let rows = self.rows.iter().enumerate().map(|(nth, row)| self.row(nth, row, words));
         let shapes = vec![
-            group("", self.lane(words)),
+            group("", self.lane.iter().map(|lane| lane.paint(self.grid.plan, words)).collect()),
             group("", rows.collect()),
+            group("", self.cut_before.map(|row| self.cut(row, words)).unwrap_or_default()),
             group("", self.title(words).into_iter().map(|title| title.bold().shape()).collect()),
             group("", self.counted_column().into_iter().collect()),
             group("", self.mark.map(|mark| self.flag(mark, words)).unwrap_or_default()),
@@ -63,7 +65,8 @@ impl HighWater {
             return group("row", vec![rectangle("cover", cover, corner_radius(cover)), question.shape()]);
         }
 
-        let cells = row.cells.iter().map(|cell| self.cell(nth, cell)).collect();
+        let cells = row.cells.iter().map(|cell| self.cell(nth, cell));
+        let cells = cells.chain(row.missing.clone().map(|number| self.empty_slot(nth, number))).collect();
         let state = row.absence.map(|absence| {
             let name = text(if absence == Absence::Down { "down" } else { "cut-off" }, words);
             let style = |line: Label| line.size(plan.note_font).bold().faint();
@@ -71,6 +74,12 @@ impl HighWater {
         });
         let class = if row.absence == Some(Absence::Down) { "row down" } else { "row" };
         group(class, vec![group("", cells), group("", state.unwrap_or_default())])
+    }
+
+    fn empty_slot(&self, row: usize, number: usize) -> Shape {
+        let place = self.grid.tile(row, number);
+        let number = label(number, place.center()).size(self.grid.plan.font).faint();
+        group("", vec![rectangle("empty-slot", place, corner_radius(place)), number.shape()])
     }
 
     fn cell(&self, row: usize, cell: &Cell) -> Shape {
@@ -95,8 +104,8 @@ impl HighWater {
             None => vec![number(0.0)],
         };
         let mut shapes = vec![tile.with_content(place.width, place.height, content).at(place.center())];
-        if cell.is_contradicted {
-            shapes.push(rectangle("contradicted", place.grown(OUTLINE_MARGIN), 0.3 * place.height));
+        if cell.is_too_early || cell.is_contradicted {
+            shapes.push(red_frame(place));
         }
         group("", shapes)
     }
@@ -131,35 +140,18 @@ impl HighWater {
         vec![path_shape("water-mark", &line(&pole)), cloth, name.shape()]
     }
 
-    /// The mark that the lane shows. The words beside an absent server have the lane's place.
-    pub(super) fn announced(&self) -> Option<MarkLine> {
-        if self.rows.iter().any(|row| row.absence.is_some()) { None } else { self.mark }
-    }
-
-    /// The heartbeat's way to each follower, and its number while that waits or has arrived.
-    fn lane(&self, words: &Words) -> Vec<Shape> {
-        let Some(mark) = self.announced() else { return Vec::new() };
+    /// The line of a partition, with its name at the left end.
+    fn cut(&self, first_row_below: usize, words: &Words) -> Vec<Shape> {
         let plan = self.grid.plan;
-        let followers = (0..ROWS).filter(|row| *row != mark.leader_row);
+        let y = plan.corner.y + plan.row_height * first_row_below as f64;
+        let name = text("cut-off", words);
+        let style = |line: Label| alarm(line).size(plan.note_font);
+        let widths = name.lines().map(|line| style(label(line, Point::default())).width());
+        let start = plan.states_x() + widths.fold(0.0, f64::max) / 2.0 + SAMPLE_GAP;
 
-        let mut shapes = Vec::new();
-        for row in followers.clone() {
-            let [follower, on_lane] = plan.row_to_lane(row);
-            let path = [plan.row_to_lane(mark.leader_row), [on_lane, follower]].concat();
-            shapes.push(Arrow { kind: ArrowKind::Solid, path }.shape());
-        }
-        let holders = match mark.news {
-            News::Unsent => vec![mark.leader_row],
-            News::Flying => Vec::new(),
-            News::Heard => followers.collect(),
-        };
+        let mut shapes = lines(name, Point::new(plan.states_x(), y), plan.note_font, style);
+        shapes.push(path_shape("cut-line", &line(&[Point::new(start, y), Point::new(plan.size.x - 3.0, y)])));
         shapes
-            .extend(holders.into_iter().map(|row| heartbeat(mark.number, plan).at(plan.row_to_lane(row)[1])));
-
-        let name = label(words.text("part.heartbeat"), Point::default()).size(plan.note_font).bold();
-        let at = Point::new(plan.lane.max(name.width() / 2.0 + 1.0), plan.heading_y());
-        shapes.push(label(words.text("part.heartbeat"), at).size(plan.note_font).bold().shape());
-        vec![group(&format!("announcement {}", term_class(mark.term)), shapes)]
     }
 
     /// A note is centred in its place, unless it is wider. It then begins there, and ends inside the picture.
@@ -179,22 +171,46 @@ impl HighWater {
         lines(&text, Point::new(x, place.center().y + 1.0), plan.note_font, style)
     }
 
+    /// The key begins below the first column, or further left if it needs the room.
     fn key(&self, words: &Words) -> Vec<Shape> {
         let plan = self.grid.plan;
-        let mut left = self.grid.tile(0, self.grid.hidden + 1).left;
-        let mut shapes = Vec::new();
-        for (name, is_committed) in [("stored", false), ("applied", true)] {
-            let tile = Tile { term: Some(1), is_committed, ..Tile::default() };
-            let middle = Point::new(left + SAMPLE.x / 2.0, plan.footer_y());
-            shapes.push(tile.with_content(SAMPLE.x, SAMPLE.y, Vec::new()).at(middle));
+        let sample = |is_committed| {
+            Tile { term: Some(1), is_committed, ..Tile::default() }.with_content(
+                SAMPLE.x,
+                SAMPLE.y,
+                Vec::new(),
+            )
+        };
+        let mut items = vec![(Some(sample(false)), "stored"), (Some(sample(true)), "committed")];
+        // The key has room for three items.
+        if self.rows.iter().any(|row| !row.is_covered && row.cells.iter().any(|cell| cell.is_too_early)) {
+            let frame = red_frame(Rect::around(Point::default(), SAMPLE.x, SAMPLE.y));
+            items.push((Some(group("", vec![sample(false), frame])), "applied-too-early"));
+        } else {
+            items.push((None, "number-is-index"));
+        }
 
-            let name = label(text(name, words), Point::new(left + SAMPLE.x + SAMPLE_GAP, middle.y));
+        let mut shapes = Vec::new();
+        let mut right = -KEY_GAP;
+        for (sample, name) in items {
+            let mut left = right + KEY_GAP;
+            if let Some(sample) = sample {
+                shapes.push(group("", vec![sample]).at(Point::new(left + SAMPLE.x / 2.0, 0.0)));
+                left += SAMPLE.x + SAMPLE_GAP;
+            }
+            let name = label(text(name, words), Point::new(left, 0.0));
             let name = name.size(plan.note_font).anchor(Anchor::Start).faint();
-            left = name.rect().right() + SAMPLE.x;
+            right = name.rect().right();
             shapes.push(name.shape());
         }
-        shapes
+        let left = self.grid.tile(0, self.grid.hidden + 1).left.min(plan.size.x - plan.right_margin - right);
+        vec![group("key", shapes).at(Point::new(left, plan.footer_y()))]
     }
+}
+
+/// It lies on the tile's own outline, so that it keeps clear of the line of a partition.
+fn red_frame(tile: Rect) -> Shape {
+    rectangle("contradicted", tile, corner_radius(tile))
 }
 
 /// The lines of a text around this point.
@@ -203,11 +219,4 @@ fn lines(text: &str, middle: Point, font: f64, style: impl Fn(Label) -> Label) -
     let top = middle.y - height * (text.lines().count() - 1) as f64 / 2.0;
     let line = |(nth, line)| style(label(line, Point::new(middle.x, top + height * nth as f64))).shape();
     text.lines().enumerate().map(line).collect()
-}
-
-/// A heartbeat with the number that it carries.
-pub(super) fn heartbeat(number: usize, plan: &Plan) -> Shape {
-    let heart = message::heart().with("transform", format!("scale({:.2})", plan.font / message::RADIUS));
-    let number = Label::new(number, 0.0, -1.5).size(plan.font).bold().class("on-gen");
-    group("", vec![heart, number.shape()])
 }

@@ -1,6 +1,7 @@
 //! The picture of lesson 6. Every server wears its term, and A and B show their own copies of Cheolsu's balance. The
 //! middle names the old leader's message with its term, and says what became of it.
 
+mod order;
 mod paint;
 mod plan;
 
@@ -17,6 +18,7 @@ use crate::cluster::{PacketShape, ServerShape, packet_path, packet_shape};
 use crate::graphics::tile::Tile;
 use crate::queries::is_isolated;
 use crate::story_view::strip;
+use order::Order;
 use plan::Plan;
 pub(super) use plan::arrangement;
 
@@ -34,14 +36,23 @@ pub(super) struct TwoLeaders {
     /// Each server's newest purchases, oldest first.
     purchases: Vec<Vec<Purchase>>,
     balances: Vec<Balance>,
-    is_cut_off: bool,
+    /// Present while A is cut off.
+    cut: Option<Cut>,
     exchange: Option<Exchange>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Purchase {
-    tile: Tile,
+    order: Order,
     is_deleted: bool,
+}
+
+/// The gap in the floor between A and the others.
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct Cut {
+    /// The term of the leader on each side.
+    term_of_a: Option<u64>,
+    term_of_others: Option<u64>,
 }
 
 /// Cheolsu's balance on a server.
@@ -60,14 +71,17 @@ struct Exchange {
     term: u64,
     others: Vec<ServerId>,
     /// The order that A has sent, unless the message goes to A.
-    order: Option<Tile>,
+    order: Option<Order>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Stage {
     Flying,
     Obeyed,
-    Refused,
+    /// The others are in this newer term.
+    Refused {
+        newer_term: u64,
+    },
     /// A has heard of the newer term, from a refusal or from the new leader's own message.
     Deposed {
         by_refusal: bool,
@@ -77,19 +91,25 @@ enum Stage {
 impl TwoLeaders {
     pub(super) fn draw(shared: Shared) -> Option<Scene> {
         let frame = shared.frame;
+        let exchange = exchange(frame);
+        // A refusal is about terms, and the balances would distract from them.
+        let is_refused = matches!(exchange, Some(Exchange { stage: Stage::Refused { .. }, .. }));
+        let with_balance: &[ServerId] = if is_refused { &[] } else { &[A, B] };
         let picture = TwoLeaders {
             plan: Plan::of(shared.is_wide()),
             newest_term: frame.leader().map(|leader| leader.term),
             purchases: frame.servers.iter().map(|server| purchases(frame, server)).collect(),
-            balances: [A, B].into_iter().filter_map(|server| balance(frame, server)).collect(),
-            is_cut_off: is_isolated(frame, A) && !frame.is_down(A),
-            exchange: exchange(frame),
+            balances: with_balance.iter().filter_map(|server| balance(frame, *server)).collect(),
+            cut: cut(frame),
+            exchange,
         };
         let packets = frame.packets.iter().filter_map(|packet| picture.message(packet, shared)).collect();
 
         let with_term = |server: ServerShape| {
             let shown_term = (server.role != Role::Down).then_some(server.term);
-            ServerShape { shown_term, speech: None, ..server }
+            // The cut in the floor replaces A's outline.
+            let is_isolated = server.is_isolated && server.id != A;
+            ServerShape { shown_term, speech: None, is_isolated, ..server }
         };
         let cheolsu = ClientShape { shows_balance: false, ..shared.cheolsu()? };
         let scene = shared.scene(Picture::TwoLeaders(picture), cheolsu, packets);
@@ -107,7 +127,7 @@ impl TwoLeaders {
         let is_order = from == A && packet.kind == MessageKind::Append && packet.item.is_some();
         let is_shown = match &self.exchange {
             Some(Exchange { stage: Stage::Flying, .. }) => is_order,
-            Some(Exchange { stage: Stage::Refused, .. }) => is_refusal,
+            Some(Exchange { stage: Stage::Refused { .. }, .. }) => is_refusal,
             Some(_) => false,
             None => !packet.kind.is_heartbeat() || (shared.frame.has_ended() && message::is_in_story(packet)),
         };
@@ -122,7 +142,7 @@ impl TwoLeaders {
         };
         let symbol = match self.exchange.as_ref().and_then(|exchange| exchange.order) {
             _ if is_refusal => vec![message::no_entry_sign()],
-            Some(order) if is_order => vec![order.square(self.plan.tile)],
+            Some(order) if is_order => vec![order.in_flight(self.plan.tile)],
             _ => message::symbol(packet, None, Look::Items),
         };
         Some(PacketShape::new(packet, path, symbol))
@@ -146,8 +166,9 @@ fn of_cheolsu(packet: &Packet, shared: Shared) -> Option<PacketShape> {
         requests.iter().find(|it| packet.kind == MessageKind::Request && packet.number == Some(it.number));
     let symbol = match order {
         Some(order) => {
-            let tile = Tile { item: Some(order.item), is_several: order.count > 1, ..Tile::default() };
-            std::iter::once(tile.square(plan.tile)).chain(message::cross(packet)).collect()
+            let order =
+                Order { tile: Tile { item: Some(order.item), ..Tile::default() }, count: order.count };
+            std::iter::once(order.in_flight(plan.tile)).chain(message::cross(packet)).collect()
         }
         None => message::symbol(packet, None, Look::Items),
     };
@@ -157,14 +178,32 @@ fn of_cheolsu(packet: &Packet, shared: Shared) -> Option<PacketShape> {
 /// The old leader also keeps the order that it has dropped.
 fn purchases(frame: &Frame, server: &Server) -> Vec<Purchase> {
     let sales = server.log.iter().filter(|entry| entry.item.is_some());
-    let tile = |entry| Tile { is_unsynced: false, ..Tile::of(server, entry) };
     let mut all: Vec<Purchase> =
-        sales.map(|entry| Purchase { tile: tile(entry), is_deleted: false }).collect();
+        sales.map(|entry| Purchase { order: Order::of(server, entry), is_deleted: false }).collect();
     if server.id == A && all.len() < 2 {
-        let deleted = strip::deleted(frame, A).filter(|tile| tile.item.is_some());
-        all.extend(deleted.map(|tile| Purchase { tile, is_deleted: true }));
+        all.extend(deleted_order(frame).map(|order| Purchase { order, is_deleted: true }));
     }
     all.split_off(all.len().saturating_sub(2))
+}
+
+fn deleted_order(frame: &Frame) -> Option<Order> {
+    let tile = strip::deleted(frame, A).filter(|tile| tile.item.is_some())?;
+    let count = frame.episode.as_ref()?.lines.iter().rev().find_map(|line| match &line.fact {
+        Fact::Deletes { servers, trades, .. } if servers.contains(&A) => trades.last()?.count,
+        _ => None,
+    });
+    Some(Order { tile: Tile { is_several: false, ..tile }, count: count.unwrap_or(1) })
+}
+
+fn cut(frame: &Frame) -> Option<Cut> {
+    if !is_isolated(frame, A) {
+        return None;
+    }
+    let leaders = frame.servers.iter().filter(|server| server.role == Role::Leader);
+    Some(Cut {
+        term_of_a: leaders.clone().find(|leader| leader.id == A).map(|leader| leader.term),
+        term_of_others: leaders.filter(|leader| leader.id != A).map(|leader| leader.term).max(),
+    })
 }
 
 fn balance(frame: &Frame, server: ServerId) -> Option<Balance> {
@@ -179,7 +218,8 @@ fn balance(frame: &Frame, server: ServerId) -> Option<Balance> {
 fn exchange(frame: &Frame) -> Option<Exchange> {
     let old = &frame.servers[0];
     let order = old.log.iter().rfind(|entry| entry.item.is_some() && entry.term == old.term);
-    let order = order.map(|entry| Tile { is_committed: false, is_unsynced: false, ..Tile::of(old, entry) });
+    let order = order.map(|entry| Order::of(old, entry));
+    let order = order.map(|order| Order { tile: Tile { is_committed: false, ..order.tile }, ..order });
     let of_old =
         |stage, others: &[ServerId]| Exchange { stage, term: old.term, others: others.to_vec(), order };
 
@@ -193,7 +233,8 @@ fn exchange(frame: &Frame) -> Option<Exchange> {
             Fact::SendsInTerm { leader: A, .. } => of_old(Stage::Flying, &[]),
             Fact::Deletes { servers, term, .. } if *term > old.term => of_old(Stage::Obeyed, servers),
             Fact::RefusesOldTerm { servers, sender: A, .. } if old.role == Role::Leader => {
-                of_old(Stage::Refused, servers)
+                let newer_term = servers.iter().filter_map(|id| Some(frame.server(*id)?.term)).max()?;
+                of_old(Stage::Refused { newer_term }, servers)
             }
             Fact::Deposed { server: A, term } => {
                 let is_refusal = |fact: &Fact| matches!(fact, Fact::RefusesOldTerm { sender: A, .. });
