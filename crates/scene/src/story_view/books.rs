@@ -149,7 +149,7 @@ impl BooksCard {
         let amount = amount.size(style.amount_font).bold();
         let amount = if self.is_overcharged() { amount.class("alarm") } else { amount };
 
-        let face_x = amount.rect().left - style.face_width / 2.0;
+        let face_x = amount.rect().left - (style.face_width + GAP) / 2.0;
         let face_x = face_x.max(GAP + (style.face_width - self.place.width) / 2.0);
         group("", vec![head_icon(CHEOLSU, Point::new(face_x, 0.0), style.face_width), amount.shape()])
     }

@@ -44,8 +44,12 @@ fn answers_purchase(frame: &Frame, reply: &Packet) -> bool {
 pub(super) fn is_routine(frame: &Frame, layout: &Layout, packet: &Packet) -> bool {
     let Some(game) = &frame.game else { return false };
     let is_at_stop = game.main_button.is_some() || game.ending.is_some();
-    if !is_at_stop || packet.held || !packet.delays.is_empty() {
+    if packet.held || !packet.delays.is_empty() {
         return false;
+    }
+    if !is_at_stop {
+        // An incident opens at such a moment. The hearts would lie beneath the entries.
+        return packet.kind.is_heartbeat() && frame.packets.iter().any(|it| it.kind == MessageKind::Append);
     }
 
     let is_on_ring = layout.lesson_picture.is_none();

@@ -39,7 +39,7 @@ pub(crate) fn pulled_apart(scene: &Scene) -> Vec<PacketShape> {
     let is_behind_sender = |shape: &PacketShape| {
         let sender = scene.servers.iter().find(|server| shape.packet.from == Endpoint::Server(server.id));
         let at = motion::position(shape, moment);
-        sender.is_some_and(|it| it.at.distance(at) < REACH * it.scale + message::RADIUS)
+        sender.is_some_and(|it| it.at.distance(at) < REACH * it.scale * it.head_scale + message::RADIUS)
     };
     let card = card_in_ring(scene);
     let is_beneath_card = |shape: &PacketShape| {

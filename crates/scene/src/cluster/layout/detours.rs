@@ -16,7 +16,7 @@ use model::ids::Endpoint;
 use super::routes::{Lane, is_client};
 use super::{AT_THE_DOOR, Layout};
 use crate::graphics::geometry::{Point, Rect, Route};
-use crate::graphics::ring::Ring;
+use crate::graphics::ring::{REACH, Ring};
 
 /// The clearance that a route should have, in addition to the offset of its lane.
 const CLEARANCE: f64 = 14.0;
@@ -34,6 +34,9 @@ const SEGMENT_STRIDE: i32 = 7;
 
 /// A route may cross a server's timer, but not its face, which takes this share of its radius.
 const FACE_SHARE: f64 = 0.65;
+
+/// The size of the words on a term's tag.
+const TAG_TEXT: Point = Point::new(50.0, 10.0);
 
 /// An approach passes the books at this share of their width.
 const CARD_CLEARANCE_SHARE: f64 = 0.13;
@@ -198,6 +201,13 @@ impl Layout {
                 let side = 2.0 * (FACE_SHARE * self.radius(other));
                 areas.push(Rect::around(at, side, side));
             }
+        }
+
+        // Beside the books, any server may wear its term below it.
+        if self.books.is_some() && !self.form.is_small() && (is_client(from) || is_client(to)) {
+            let others = self.servers.iter().filter(|it| ![from, to].contains(&Endpoint::Server(it.id)));
+            let tag = |at: Point| Point::new(at.x, at.y + REACH * self.scale);
+            areas.extend(others.map(|server| Rect::around(tag(server.at), TAG_TEXT.x, TAG_TEXT.y)));
         }
 
         // The customers in the corners, which need only half of the clearance.

@@ -17,8 +17,8 @@ use crate::story_view::lesson_pictures::parts::label;
 use crate::story_view::lesson_pictures::row_grid::{Plan, ROWS};
 use crate::text::labels::args;
 
-/// The space between the lane and a name beside it.
-const NAME_GAP: f64 = 10.0;
+/// The space between the lane and a name beside it, which entries pass.
+const NAME_GAP: f64 = 22.0;
 
 /// The side of a resent entry, in multiples of the type size.
 const ENTRY_SIDE: f64 = 1.6;
