@@ -289,6 +289,17 @@ fn the_same_message_is_obeyed_without_terms_and_refused_with_them() {
 }
 
 #[test]
+fn the_books_show_the_second_charge_without_a_cache_and_none_with_it() {
+    let screens = main_path(LessonId::IdempotentReceiver);
+    let books: Vec<String> = screens.iter().map(|it| it.texts_of("books")[1..].join(", ")).collect();
+    let paid = "₩90,000, #1 paid";
+    assert_eq!(books[..5], [paid, paid, "₩80,000, #1 paid twice", paid, "₩90,000, unchanged"]);
+    screens[1].assert_says(&["reply lost", "Did I pay?", "₩90,000?", "₩100,000?"]);
+    screens[3].assert_says(&["reply lost", "reply cache"]);
+    screens[4].assert_says(&["No extra charge!"]);
+}
+
+#[test]
 fn a_followers_answer_is_out_of_date_until_it_applies_the_purchase() {
     let mut screen = Screen::at_stop(LessonId::LeaderAndFollowers, 3).expect("the last ending");
     screen.press(Action::MakeMove("read".into()));

@@ -184,7 +184,7 @@ fn the_endings_of_lessons_4_to_10_keep_their_evidence_drawn() {
         ["Each voted twice", "B, C, E voted once"],
         ["obeyed", "“No, it’s term 2”"],
         ["Nobody is in both", "C is in both"],
-        ["B said “You have a sword”", "high-water mark: 4"],
+        ["B said “You have a sword”", "high-water mark: 5"],
         ["sold again", "refused"],
         ["#1 paid twice", "unchanged"],
     ];

@@ -5,7 +5,7 @@ use model::frame::{Answer, EntryKind, Episode, EventKind, Fact, Frame, Question,
 use model::ids::{ClientId, Endpoint, ServerId};
 
 use super::Center;
-use super::episode_notes::Note;
+use super::episode_notes::{Note, lost_reply};
 use crate::cluster::customer::ClientShape;
 use crate::cluster::layout::{Form, Lane, Layout, Seat};
 use crate::cluster::{PacketShape, ServerShape, Speech, ViewShape, smooth_path};
@@ -159,10 +159,15 @@ fn in_episode(client: ClientShape, episode: &Episode, layout: &Layout) -> Client
     let relief = if layout.form.is_small() { "say.paid-once-short" } else { "say.paid-once" };
     // Beside the balance of two purchases, that bubble would be false.
     let is_relieved = is_subject && client.requests.iter().filter(|it| may_be_charged(it)).count() <= 1;
+    // A lesson has no takeaway.
+    let is_lesson_on_retries = episode.question == Question::Given && layout.books.is_some();
+    let is_answered = request.is_some_and(|it| !it.waiting && it.answer == Some(Answer::Done));
     let slogan = match episode.takeaway {
         Some(Takeaway::SavedReceipt | Takeaway::PaidOnce { .. }) if is_relieved => Some(relief),
         Some(Takeaway::Done) if is_relieved && is_hit(episode) => Some(relief),
         Some(_) if is_unsure => Some("say.did-i-pay"),
+        None if is_lesson_on_retries && lost_reply(episode).is_some() => Some("say.did-i-pay"),
+        None if is_lesson_on_retries && is_relieved && is_answered && is_hit(episode) => Some(relief),
         _ => None,
     };
     let is_idle = request.map_or(client.id != CHEOLSU, |it| !it.waiting);

@@ -101,7 +101,11 @@ fn counts_and_names(episode: &Episode, frame: &Frame, layout: &Layout, occupied:
         if notes.is_empty() && (is_lesson || is_arrival && episode.takeaway.is_some()) {
             notes.extend(heartbeats_and_timer(frame, layout).into_iter().flatten());
         }
-        if is_arrival && let Some(strip) = occupied.strips.first() {
+        // The lesson on retries names the cache before the retry finds it.
+        let awaits_retry = layout.books.is_some() && frame.game.is_some() && lost_reply(episode).is_some();
+        if let Some(strip) = occupied.strips.first()
+            && (is_arrival || (awaits_retry && strip.receipt.is_some()))
+        {
             notes.extend(log_and_cache(strip, episode, layout));
         }
     }
@@ -207,9 +211,20 @@ fn log_and_cache(strip: &Strip, episode: &Episode, layout: &Layout) -> Vec<Note>
     if is_small { Vec::from_iter(cache.or(log)) } else { log.into_iter().chain(cache).collect() }
 }
 
+/// The loss of a reply, if nothing has happened since except that followers have applied the sale.
+pub(super) fn lost_reply(episode: &Episode) -> Option<&Fact> {
+    let mut newest_first = episode.lines.iter().rev().map(|line| &line.fact);
+    let fact = newest_first.find(|fact| !matches!(fact, Fact::FollowersApply { .. }))?;
+    if episode.lasting_cache_hit().is_none() && matches!(fact, Fact::LosesReply { .. }) {
+        Some(fact)
+    } else {
+        None
+    }
+}
+
 /// The receipt that the newest line is about: lost, or returned from a reply cache.
 fn customers_receipt(episode: &Episode, frame: &Frame, layout: &Layout) -> Option<Note> {
-    let fact = episode.marked_fact()?;
+    let fact = lost_reply(episode).or(episode.marked_fact())?;
     let client = frame.clients.iter().find(|client| Some(client.id) == fact.client())?;
     let Seat { anchor: at, facing, .. } = layout.seat(client.id)?;
     // After several tries, an earlier reply can answer the question while the saved one is still on its way.

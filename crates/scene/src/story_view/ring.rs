@@ -49,7 +49,7 @@ pub(super) fn draw(frame: &Frame, layout: &Layout) -> Scene {
             floors: if bands.is_empty() { floors(frame, layout) } else { Vec::new() },
             bands,
             notes: beside_books(evidence.notes(notes, &servers, layout)),
-            arrows: [arrows, evidence.arrows(layout)].concat(),
+            arrows: if common.books.is_some() { arrows } else { [arrows, evidence.arrows(layout)].concat() },
             servers: servers.into_iter().map(|server| with_term(evidence.server(server))).collect(),
             clients: clients
                 .zip(&frame.clients)
