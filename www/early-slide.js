@@ -1,6 +1,6 @@
 // Steps through a slide until the app has loaded, and for good if it cannot load. A prepared slide shows the recorded
 // picture of each press. Any other shows its poster or its title, and the number of the press.
-/* global BUILD, early, earlyDeck, lectureTurn, loader, playground, site */
+/* global BUILD, early, earlyDeck, lectureFrame, loader, playground, site */
 /* exported earlySlide */
 const earlySlide = (() => {
   const html = document.documentElement;
@@ -16,8 +16,8 @@ const earlySlide = (() => {
   let recorded = [];
   /** @type {Promise<void> | undefined} Absent again after a failure. */
   let loading;
-  /** @type {number | undefined} Absent until it has changed, unless a lecture was reloaded. */
-  let press = lectureTurn.keptPress();
+  /** @type {number | undefined} Absent until it has changed. */
+  let press;
   let said = '';
   let isStopped = false;
   /** @type {(() => void) | undefined} Present once the app has failed to load. */
@@ -33,11 +33,8 @@ const earlySlide = (() => {
     }
   }
 
-  /**
-   * @param {Promise<void>} mayDownload
-   * @param {string} focus the id of the button that gets the focus
-   */
-  async function start(mayDownload, focus) {
+  /** @param {Promise<void>} mayDownload */
+  async function start(mayDownload) {
     if (early.hasPresses()) {
       addEventListener('message', ({ source, data }) => {
         const isPress = data?.playground === 1 && data.cmd === 'press' && typeof data.press === 'number';
@@ -49,31 +46,25 @@ const earlySlide = (() => {
     }
     const words = await loader.ownWords();
     if (!early.offer({ answer, stop })) return;
-    addBar(words, focus);
+    addBar(words);
     if (early.hasPresses()) addPicture(words);
     playground.atEnd(() => setTimeout(early.answerQueue));
     early.answerQueue();
   }
 
-  /**
-   * @param {Record<string, string>} words
-   * @param {string} focus
-   */
-  function addBar(words, focus) {
-    const isInLecture = lectureTurn.position() >= 0;
+  /** @param {Record<string, string>} words */
+  function addBar(words) {
     const hint = element('p', { className: 'focus-hint', textContent: words['slide.click'], hidden: true });
     const updateHint = () => setTimeout(() => { hint.hidden = !earlyDeck.lacksClicker(); }, 200);
     for (const name of ['focus', 'blur', 'message']) addEventListener(name, updateHint);
     updateHint();
     bar.append(hint, counter);
-    if (isInLecture || early.hasPresses() && early.takesClicker() && query.get('controls') !== 'none') {
+    if (early.hasPresses() && early.takesClicker() && query.get('controls') !== 'none') {
       bar.append(
         element('button', { type: 'button', id: 'step-back', textContent: '‹', ariaLabel: words['button.back'] }),
-        element('span', { id: 'lecture-position', tabIndex: -1, textContent: isInLecture ? lectureTurn.label() : '' }),
         element('button', { type: 'button', id: 'step-forward', textContent: '›', ariaLabel: words['button.step'] }));
     }
-    document.querySelector(isInLecture || early.isQuestion() ? 'body' : '#stage')?.append(bar);
-    if (focus) document.getElementById(focus)?.focus();
+    document.querySelector(early.isQuestion() ? 'body' : '#stage')?.append(bar);
   }
 
   /** @param {Record<string, string>} words */
@@ -84,7 +75,7 @@ const earlySlide = (() => {
     document.getElementById('stage')?.append(picture);
     show();
     // The limit on the length keeps a damaged link from filling the memory.
-    const poster = /^#poster=([\w-]{1,20000})$/.exec(location.hash)?.[1];
+    const poster = /^#poster=([\w-]{1,20000})$/.exec(location.hash)?.[1] ?? html.dataset.poster;
     if (!poster || (press ?? opening) > 0) return;
     const alt = `${title}\n${words['card.loading']}`;
     loader.decodePoster(poster, alt).then(image => recorded.length || picture.replaceChildren(image), () => {});
@@ -101,6 +92,7 @@ const earlySlide = (() => {
       recorded = presses;
       document.title = recorded[0].lines[0];
       show();
+      lectureFrame.tell('still');
     } catch {
       loading = undefined;
     }
@@ -132,7 +124,7 @@ const earlySlide = (() => {
     if (early.isQuestion() && !hasFailed && !leavesQuestion) return false;
     const wanted = (press ?? opening) + direction;
     if (early.hasPresses() && !html.dataset.failed && wanted >= 0 && wanted <= count) go(wanted);
-    else if (!lectureTurn.turn(direction) && key) earlyDeck.turn(direction);
+    else if (key) earlyDeck.turn(direction);
     return true;
   }
 
@@ -140,7 +132,6 @@ const earlySlide = (() => {
   function go(wanted) {
     if (isStopped || wanted === (press ?? opening)) return;
     press = wanted;
-    lectureTurn.keepPress(press);
     loading ??= loadFilm();
     retryApp?.();
     show();

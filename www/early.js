@@ -1,7 +1,7 @@
 // Owns the input until the app takes over. Presses, shortcuts and clicker keys go into one queue. A film
 // (`early-home.js`, `early-slide.js`) answers them from the front for as long as it can, and the app gets the rest in
 // the same order (`src/browser/handover.rs`).
-/* global BUILD, playground */
+/* global playground */
 /* exported early */
 
 /**
@@ -27,17 +27,11 @@ const early = (() => {
   /** @type {Record<string, number>} */
   const CLICKER_BUTTONS = { 'step-forward': 1, 'step-back': -1 };
 
-  const BUTTONS = '#stage button:not(.poster), button.live, :is(.early-presses, .lecture-bar) button';
-
-  /** Carries the queue and the focus from one slide of a lecture to the next, which is another page. */
-  const STORAGE_KEY = 'playground.turn';
-
-  /** If the next slide has not opened after this long, the clicker works on this one again. */
-  const TURN_MS_MAX = 5_000;
+  const BUTTONS = '#stage button:not(.poster), button.live, .early-presses button';
 
   /** @type {EarlyInput[]} */
   let queue = [];
-  /** @type {'script' | 'handing-over' | 'app' | 'next-page'} */
+  /** @type {'script' | 'handing-over' | 'app'} */
   let owner = 'script';
   /** @type {EarlyFilm | undefined} */
   let film;
@@ -45,15 +39,8 @@ const early = (() => {
 
   const isQuestion = () => html.matches('.ask');
   const hasPresses = () => !isQuestion() && query.get('view') === 'raft' && Number(query.get('presses') ?? query.get('steps')) > 0;
-  const isCountedByDeck = () => query.get('host') === 'deck' && html.matches('.framed');
-  const takesClicker = () => (isQuestion() || hasPresses() || Boolean(ownPage())) && !isCountedByDeck();
-
-  /** The item of `deck` that this page shows, if it is neither a question nor a slide with presses. */
-  function ownPage() {
-    const item = query.get('outline') ?? 'two-buttons';
-    const isItem = BUILD.ownPages.includes(item) && query.get('deck')?.split(',').includes(item);
-    return isItem && !isQuestion() && !hasPresses() ? item : undefined;
-  }
+  const isCountedByDeck = () => (query.get('host') === 'deck' && html.matches('.framed')) || html.matches('.in-lecture');
+  const takesClicker = () => 'shell' in html.dataset || ((isQuestion() || hasPresses()) && !isCountedByDeck());
 
   /** Speaks until `src/widgets/announcer.rs` does. */
   const announcer = element('div', { className: 'unseen', ariaLive: 'polite' });
@@ -66,21 +53,12 @@ const early = (() => {
     return Object.assign(document.createElement(name), properties);
   }
 
-  /** Starts to keep input. Returns the id of the button that had the focus on the lecture's previous slide. */
+  /** Starts to keep input. */
   function listen() {
     addEventListener('click', event => keep(event, inputOfClick(event)), true);
     addEventListener('keydown', event => keep(event, inputOfKey(event)), true);
     finishHeldPress('mousedown', 'mouseup');
     finishHeldPress('keydown', 'keyup');
-    try {
-      const carried = JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? '');
-      if (carried.deck !== query.get('deck')) return '';
-      sessionStorage.removeItem(STORAGE_KEY);
-      queue = carried.queue;
-      return String(carried.focus);
-    } catch {
-      return '';
-    }
   }
 
   /**
@@ -128,8 +106,7 @@ const early = (() => {
     const isOnStage = isIn('#stage');
     const direction = isQuestion() && name === 'Enter' ? 1 : CLICKER_KEYS[name];
     const isPlain = !shiftKey && !ctrlKey && !metaKey;
-    const playsQuestion = isQuestion() && isOnStage && name === ' ';
-    if (direction && isPlain && takesClicker() && !playsQuestion) return { key, isOnStage, direction };
+    if (direction && isPlain && takesClicker()) return { key, isOnStage, direction };
     const stepsByPage = isOnStage && 'raft' in html.dataset && !query.has('host') && name.startsWith('Page');
     const isShortcut = ctrlKey || metaKey ? /^z$/i.test(key.key) : SHORTCUTS.test(key.key) || stepsByPage;
     const reachesStage = isOnStage || target === document.body && worksWithoutFocus(name);
@@ -192,16 +169,6 @@ const early = (() => {
     return true;
   }
 
-  /**
-   * Takes the input back from an app that has failed.
-   * @param {EarlyFilm['answer']} answer
-   */
-  function reclaim(answer) {
-    film = { answer, stop: () => ({}) };
-    if (owner !== 'next-page') owner = 'script';
-    setTimeout(answerQueue);
-  }
-
   /** @param {string} textContent */
   function announce(textContent) {
     if (textContent) announcer.replaceChildren(element('p', { textContent }));
@@ -218,7 +185,6 @@ const early = (() => {
 
   /** Sends the oldest input to the app's own listeners. Returns false if there is none. */
   function replayNext() {
-    if (owner === 'next-page') return false;
     const input = queue.shift();
     html.toggleAttribute('data-waits', Boolean(input));
     if (!input) {
@@ -238,38 +204,8 @@ const early = (() => {
     return true;
   }
 
-  /**
-   * Keeps the clicker's further presses and the focus for the slide of the lecture that is about to open.
-   * @returns {() => void} Gives the clicker back to this slide.
-   */
-  function passOn() {
-    if (owner === 'next-page') return () => {};
-    const before = owner;
-    owner = 'next-page';
-    const stay = () => {
-      clearTimeout(timer);
-      owner = 'ready' in html.dataset && !html.dataset.failed ? 'app' : before;
-      forgetQueue();
-    };
-    // Nothing tells a page that the presenter has cancelled a turn that stalls.
-    const timer = setTimeout(stay, TURN_MS_MAX);
-    // On the button of the list, the space bar would open the list again.
-    const focus = document.activeElement?.closest('.popup') ? 'step-forward' : document.activeElement?.id;
-    addEventListener('pagehide', () => {
-      const carried = { deck: query.get('deck'), focus, queue: queue.filter(input => input.direction) };
-      try {
-        sessionStorage.setItem(STORAGE_KEY, JSON.stringify(carried));
-      } catch {
-        // A sandboxed frame has no storage, and the slide opens without them.
-      }
-    }, { once: true });
-    // The Back button may revive this page, which has given its input away.
-    addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
-    return stay;
-  }
-
   return {
-    CLICKER_KEYS, query, element, isQuestion, hasPresses, ownPage, takesClicker, isSwitchedOff, listen, offer, answerQueue,
-    announce, takeOver, reclaim, passOn, forgetQueue, isWaiting: () => queue.length > 0,
+    query, element, isQuestion, hasPresses, takesClicker, isSwitchedOff, listen, offer, answerQueue,
+    announce, takeOver, forgetQueue, isWaiting: () => queue.length > 0,
   };
 })();

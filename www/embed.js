@@ -50,7 +50,7 @@
 
     connectedCallback() {
       this.frame ??= Object.assign(document.createElement('iframe'),
-        { allow: 'fullscreen; clipboard-write; web-share', loading: 'lazy' });
+        { allow: 'fullscreen; clipboard-write; web-share; screen-wake-lock', loading: 'lazy' });
       this.style.display ||= 'block';
       Object.assign(this.frame.style, { border: '0', display: 'block', maxWidth: '100%' });
       addEventListener('message', this);

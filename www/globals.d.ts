@@ -4,11 +4,12 @@
 declare const playground: {
   search: string;
   parsed: Promise<void>;
-  openPage(page: string, parameters: URLSearchParams): void;
   hasSharedRun(url: string): boolean;
   reducesMotion(): boolean;
   whenShown(): Promise<void>;
-  atEnd(end: () => void): void;
+  atEnd(end: (kind: string) => void): void;
+  fail(kind: string, text: string): void;
+  listen(listener: (message: any) => void): void;
 };
 
 /** From `launch.js`. A download that fails is tried again by the next call. */
@@ -20,11 +21,17 @@ declare const loader: {
   solve(request: object): Promise<any>;
   slideTools(): Promise<any>;
   prefetch(): void;
-  lecture: typeof lectureTurn & { lead: typeof lecturePages.lead };
+  once<T>(name: string, load: () => Promise<T>): Promise<T>;
+  insist(load: () => Promise<unknown>): Promise<unknown>;
+  readText(name: string): Promise<string>;
+  readBytes(name: string): Promise<ArrayBuffer>;
+  listenToLectureKeys: typeof lectureKeys.listen;
+  turnDeck: typeof earlyDeck.turn;
+  askLecture: typeof lectureFrame.ask;
 };
 
 /** From `film.js`. */
 declare function createProjector(picture: Element, reel: object): (take: object, time: number) => void;
 
 /** From `crates/site-generator/src/assets.rs`. */
-declare const BUILD: Record<'homeParameters' | 'slideParameters' | 'ownPages' | 'topics' | 'lessons', string[]>;
+declare const BUILD: Record<'homeParameters' | 'topics', string[]>;

@@ -99,7 +99,7 @@ var lectureExport = (() => {
       // The app has escaped the words in its pictures.
       if (isSlide(card)) return isOnePerSlide ? wholeSlide(card, pictures) : pictures.map(({ svg }) => page(svg));
       const handout = card.querySelector('.handout');
-      return handout ? `<li>${handout.outerHTML}</li>` : page(card.querySelector('.slide-image')?.innerHTML);
+      return handout ? `<li>${handout.outerHTML}</li>` : page((card.querySelector('.slide-image') ?? card.querySelector('.thumb'))?.innerHTML);
     });
     const [opening, summary] = lecture.endsOf(slides).map(screens => screens.map(screen => page(lectureOutline.draw(screen).outerHTML)));
     const list = Object.assign(document.createElement('ul'), { className: 'shelf handouts', innerHTML: [...opening, ...pages, ...summary].join('') });
@@ -138,11 +138,13 @@ var lectureExport = (() => {
   async function saveFile(slides, drawn, theme) {
     const offer = lecture.offerOfAll(slides);
     const wanted = [offer, ...slides.cards.map(lecture.offerOf)].map(({ page }) => `${site.language()}/${page}`);
-    const start = `?page=${wanted[0]}&${offer.query}&theme=${theme}`.replaceAll('&', '&amp;');
+    const start = `?page=${wanted[0]}&embed=1&${lecture.deckOf(slides)}&theme=${theme}`;
+    const posters = slides.cards.filter(card => card.matches('.own')).map(card => ({ item: card.id, poster: lecture.offerOf(card).poster }));
+    const escaped = (/** @type {string} */ value) => value.replaceAll('&', '&amp;').replaceAll('"', '&quot;');
     const pages = paper(slides, drawn, false).outerHTML;
     const file = (await site.readFile())
       .replace(/<template data-path="([\w/-]+)"[^]*?<\/template>\n/g, (page, path) => wanted.includes(path) ? page : '')
-      .replace('<html ', () => `<html data-start="${start}" `)
+      .replace('<html ', () => `<html data-start="${escaped(start)}" data-own-slides="${escaped(JSON.stringify(posters))}" `)
       .replace(/<\/body>\s*<\/html>\s*$/, end => pages + end);
     const missing = wanted.find(path => !file.includes(`<template data-path="${path}"`));
     if (missing) throw new Error(`playground.html: ${missing}`);

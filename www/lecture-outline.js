@@ -1,26 +1,22 @@
-// A lecture's opening and summary, which list its other slides. They are drawn from the cards of the lecturers' page, and
-// take its place under `?outline=`.
-/* global loader, playground, site */
+// A lecture's opening and summary, which list its other slides. They are drawn from cards, which both the
+// lecturers' page and the lecture's shell have.
+/* global loader, site */
 /* exported lectureOutline */
 
 /**
  * One screen of an opening or a summary. `position` is that of the row's slide in the lecture.
- * @typedef {{ text: string, position: number, card?: HTMLElement }} OutlineRow
+ * @typedef {{ text: string, position: number, card?: Element, poster?: string }} OutlineRow
  * @typedef {{ title: string, lead: string[], footer: string, rows: OutlineRow[] }} OutlineScreen
  */
 
 var lectureOutline = (() => {
   'use strict';
-  const ROWS_MAX = 10;
+  const ROWS_MAX = 12;
+  const ROWS_IN_ONE_COLUMN = 5;
 
   const template = () => /** @type {HTMLTemplateElement} */ (document.getElementById('outline-words'));
   const words = () => JSON.parse(template().dataset.words ?? '');
   const isOutline = (/** @type {string} */ item) => item === 'opening' || item === 'summary';
-
-  addEventListener('DOMContentLoaded', async () => {
-    await /** @type {any} */ (window).playground?.parsed;
-    if ('outline' in document.documentElement.dataset && template()) present();
-  });
 
   /**
    * @param {string} kind `opening` or `summary`
@@ -50,7 +46,25 @@ var lectureOutline = (() => {
     const own = /^\d+\./.test(item) ? site.slideParameters(item) : new URLSearchParams();
     const card = /** @type {HTMLElement | undefined} */ (document.getElementById(own.get('topic') ?? item)?.closest('li[data-point]') ?? undefined);
     const title = own.get('title') ?? (card ? JSON.parse(card.dataset.offer ?? '').title : words().untitled);
-    return { card, text: kind === 'summary' ? own.get('point') ?? card?.dataset.point ?? title : title };
+    // Only the lecturers' page has cards for own slides. Paper cannot wait for a poster, so it takes their pictures.
+    const pictured = document.getElementById(item)?.closest('li.own') ?? card;
+    return { card: pictured, poster: posterOf(item), text: kind === 'summary' ? own.get('point') ?? card?.dataset.point ?? title : title };
+  }
+
+  const titleOf = (/** @type {string} */ item) => rowOf('opening', item).text;
+
+  /**
+   * The first picture of an own slide. A saved lecture has it inside, and otherwise the lecturer's browser may have it.
+   * @param {string} item
+   * @returns {string | undefined}
+   */
+  function posterOf(item) {
+    try {
+      const ownSlides = JSON.parse(document.documentElement.dataset.ownSlides ?? localStorage.getItem('playground.own-slides') ?? '');
+      return ownSlides.find((/** @type {any} */ slide) => slide?.item === item)?.poster;
+    } catch {
+      return undefined;
+    }
   }
 
   /**
@@ -68,9 +82,11 @@ var lectureOutline = (() => {
    * @param {(position: number) => void} [open] Makes the rows buttons.
    */
   function draw({ title, lead, footer, rows }, open) {
-    const row = (/** @type {OutlineRow} */ { text, position, card }) => {
-      const thumb = card?.querySelector('.thumb') ?? template().content.children[0];
-      const shown = element(open ? 'button' : 'div', thumb.cloneNode(true), element('b', text));
+    const row = (/** @type {OutlineRow} */ { text, position, card, poster }) => {
+      const thumb = /** @type {Element} */ ((card?.querySelector('.thumb') ?? template().content.children[0]).cloneNode(true));
+      // A damaged poster leaves the row its sign.
+      if (poster && !thumb.querySelector('img')) loader.decodePoster(poster, '').then(image => thumb.replaceChildren(image), () => {});
+      const shown = element(open ? 'button' : 'div', thumb, element('b', text));
       shown.onclick = () => open?.(position);
       return element('li', shown);
     };
@@ -78,26 +94,8 @@ var lectureOutline = (() => {
     if (lead.length) header.append(element('p', ...lead.map(sentence => element('span', sentence, ' '))));
     const outline = element('section', header, element('ol', ...rows.map(row)), element('footer', open ? footer : ''));
     outline.className = 'lecture-outline';
-    outline.dataset.rows = String(rows.length > ROWS_MAX / 2 ? Math.ceil(rows.length / 2) : rows.length);
+    outline.dataset.rows = String(rows.length > ROWS_IN_ONE_COLUMN ? Math.ceil(rows.length / 2) : rows.length);
     return outline;
-  }
-
-  function present() {
-    const { items, position, open, lead, keepPress, keptPress } = loader.lecture;
-    const all = screens(items[position()], items);
-    const place = document.body.appendChild(Object.assign(element('div'), { id: 'outline', role: 'main', ariaLive: 'polite' }));
-    document.title = all[0].title;
-
-    const opensAtEnd = new URLSearchParams(playground.search).get('step') === 'last';
-    let shown = Math.min(keptPress() ?? (opensAtEnd ? Infinity : 0), all.length - 1);
-    const show = () => place.replaceChildren(draw(all[shown], there => open(items[there], there, false)));
-    show();
-    const turn = (/** @type {number} */ direction) => {
-      shown += direction;
-      keepPress(shown);
-      show();
-    };
-    lead({ has: direction => Boolean(all[shown + direction]), show: turn });
   }
 
   /**
@@ -112,5 +110,5 @@ var lectureOutline = (() => {
     return { svg: '', text: title, heading: { ...words().heading, title, caption, is_dark: theme === 'dark' } };
   }
 
-  return Object.freeze({ screens, draw, forPowerPoint });
+  return Object.freeze({ screens, titleOf, posterOf, draw, forPowerPoint });
 })();

@@ -1,71 +1,71 @@
-// Blanks the screen during a lecture, shows its notices, and lets the clicker turn the slide after the app has failed.
-/* global early, lectureTurn, loader, playground */
+// What a lecture does to the room's screen: it blanks it, fills it, keeps it awake, and shows notices on it.
 /* exported lectureRoom */
 const lectureRoom = (() => {
-  const NOTICE_MS = 6_000;
+  const html = document.documentElement;
+  const cover = () => /** @type {HTMLDialogElement | null} */ (document.querySelector('dialog.blank'));
+  const isBlank = () => cover()?.open ?? false;
 
-  const cover = /** @type {HTMLDialogElement} */ (early.element('dialog', { className: 'blank' }));
-  const notice = early.element('p', { className: 'lecture-notice', role: 'alert' });
+  /** @type {Promise<WakeLockSentinel | void> | undefined} Absent while the display may go to sleep. */
+  let wakeLock;
+
   let noticeTimer = 0;
+  let notice = '';
 
-  /** Whether the cover has paused the run. */
-  let hasPaused = false;
-
-  /** Call this before `early.listen`, so that the cover gets a key first. */
-  function listen() {
-    if (!lectureTurn.items.length || !early.takesClicker()) return;
-    addEventListener('keydown', onKey, true);
-    cover.addEventListener('click', uncover);
-    playground.atEnd(() => {
-      early.reclaim(({ direction }) => {
-        if (direction) lectureTurn.turn(direction);
-        return true;
-      });
-      if (lectureTurn.position() + 1 < lectureTurn.items.length) say('card.slide-stopped', false);
-    });
+  /**
+   * Call this before `lectureKeys.listen`, so that the cover gets a key first.
+   * @param {() => void} onUncover
+   */
+  function start(onUncover) {
+    const uncover = (/** @type {Event} */ event) => {
+      event.preventDefault();
+      event.stopImmediatePropagation();
+      if (event instanceof KeyboardEvent && event.repeat) return;
+      toggleBlank();
+      onUncover();
+    };
+    addEventListener('keydown', event => {
+      const isBrowsers = event.ctrlKey || event.metaKey || event.altKey || /^(F\d+|Shift)$/.test(event.key);
+      if (isBlank() && !isBrowsers) uncover(event);
+    }, true);
+    addEventListener('click', event => isBlank() && uncover(event), true);
+    // Escape in full screen, or a phone's Back gesture, can close a dialog without a key.
+    addEventListener('close', () => html.toggleAttribute('data-blank', isBlank()), true);
+    // The browser releases the lock whenever the tab is hidden.
+    document.addEventListener('visibilitychange', keepAwake);
+    keepAwake();
   }
 
-  /** @param {KeyboardEvent} event */
-  function onKey(event) {
-    const isBrowsers = event.ctrlKey || event.metaKey || event.altKey || /^(F\d+|Shift)$/.test(event.key);
-    if (isBrowsers || !cover.open && !blanks(event)) return;
-    event.preventDefault();
-    event.stopImmediatePropagation();
-    if (event.repeat) return;
-    if (cover.open) uncover();
-    else blank();
+  /** `data-blank` moves the slide off the screen, where its time waits (`src/pages/visibility.rs`). */
+  function toggleBlank() {
+    if (isBlank()) cover()?.close();
+    else cover()?.showModal();
+    html.toggleAttribute('data-blank', isBlank());
   }
 
-  /** @param {KeyboardEvent} event */
-  function blanks(event) {
-    // With a Korean input method, only the code names the key.
-    const key = /^[ -~]$/.test(event.key) ? event.key.toLowerCase() : { KeyB: 'b', Period: '.' }[event.code];
-    const isTyped = event.target instanceof Element && event.target.closest('input:not([type=range]), select, textarea, dialog, [role=menu]');
-    const isBlankKey = key === '.' || key === 'b';
-    return isBlankKey && !isTyped && !early.isSwitchedOff({ key, ctrlKey: false, metaKey: false });
+  function toggleFullScreen() {
+    if (document.fullscreenElement) document.exitFullscreen();
+    else if (document.fullscreenEnabled) html.requestFullscreen().catch(() => {});
   }
 
-  function blank() {
-    hasPaused = document.querySelector('.stage.plays') !== null;
-    if (hasPaused) document.getElementById('button-play')?.click();
-    document.body.append(cover);
-    cover.showModal();
-    loader.ownWords().then(words => { cover.ariaLabel = words['card.blank']; });
+  /** Safari grants the lock only after a press, so each press asks again. */
+  function keepAwake() {
+    if (document.hidden) return;
+    const forget = () => { wakeLock = undefined; };
+    wakeLock ??= navigator.wakeLock?.request('screen').then(lock => lock.addEventListener('release', forget), forget);
   }
 
-  function uncover() {
-    cover.close();
-    cover.remove();
-    if (hasPaused && !document.querySelector('.stage.plays')) document.getElementById('button-play')?.click();
-  }
-
-  /** @param {string} key */
-  async function say(key, disappears = true) {
-    notice.textContent = (await loader.ownWords())[key];
-    document.body.append(notice);
+  /**
+   * @param {string} text Nothing removes the notice.
+   * @param {number} delayMs
+   */
+  function say(text, delayMs = 0) {
+    if (text === notice) return;
+    notice = text;
+    const element = /** @type {HTMLElement} */ (document.querySelector('.lecture-notice'));
+    element.textContent = '';
     clearTimeout(noticeTimer);
-    if (disappears) noticeTimer = window.setTimeout(() => notice.remove(), NOTICE_MS);
+    noticeTimer = window.setTimeout(() => { element.textContent = text; }, delayMs);
   }
 
-  return { listen, say };
+  return { start, isBlank, toggleBlank, toggleFullScreen, keepAwake, say };
 })();

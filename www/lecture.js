@@ -16,6 +16,9 @@ var lecture = (() => {
   const SEPARATE_ENDS = 'playground.lecture-ends';
   const BOTH_ENDS = ['opening', 'summary'];
 
+  /** Many web servers refuse a request line of more than 8 KB, which also has the method and the protocol. */
+  const URL_LENGTH_MAX = 8000;
+
   /** @typedef {{ item: string, title: string, poster?: string }} OwnSlide */
 
   /** @type {string[]} The ids of the lecture's cards. */
@@ -270,17 +273,21 @@ var lecture = (() => {
    */
   const endsOf = slides => BOTH_ENDS.map(kind => slides.hasEnds ? lectureOutline.screens(kind, itemsOf(slides)) : []);
 
+  /** @param {Slides} slides */
+  const deckOf = slides => `deck=${itemsOf(slides).map(encodeURIComponent).join(',')}`;
+
   /**
-   * A lecture opens as its first slide, with all of them in the parameter `deck`.
+   * Some programs drop the fragment of a link, so the slides go there only if a server might refuse them in the query.
    * @param {Slides} slides
    * @returns {Offer}
    */
   function offerOfAll(slides) {
-    const first = slides.hasEnds ? { title: '', page: 'lecturers/', query: 'embed=1&outline=opening' } : offerOf(slides.cards[0]);
-    const query = `${first.query}&deck=${itemsOf(slides).map(encodeURIComponent).join(',')}`;
+    const deck = deckOf(slides);
+    const fits = `${site.ownUrl('lecture/')}?embed=1&${deck}&theme=light`.length <= URL_LENGTH_MAX;
+    const link = fits ? { query: `embed=1&${deck}` } : { query: 'embed=1', fragment: deck };
     const [opening, closing] = endsOf(slides).map(screens =>
       screens.map(({ title, lead, rows }) => ({ title, outline: { lead, rows: rows.map(({ text }) => text) } })));
-    return { ...first, kind: 'lecture', query, parts: [...opening, ...slides.cards.map(offerOf), ...closing] };
+    return { kind: 'lecture', title: '', page: 'lecture/', ...link, parts: [...opening, ...slides.cards.map(offerOf), ...closing] };
   }
 
   /**
@@ -299,6 +306,6 @@ var lecture = (() => {
 
   return Object.freeze({
     restored, cards, whole, toggle, toggleEnds, move, choose, removeOwnSlide, undoRemoval, isUnsaved, summary, duration,
-    offerOf, offerOfAll, itemOf, endsOf,
+    offerOf, offerOfAll, deckOf, itemOf, endsOf,
   });
 })();

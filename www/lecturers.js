@@ -11,6 +11,8 @@
   /** @type {SlidePicture[]} */
   let pictures = [];
   let press = 0;
+  /** Whether the dialog was last opened for one card, and not for the lecture. */
+  let isCardOpen = false;
   let lectureTheme = 'light';
 
   /** @type {Record<string, (pressed: HTMLElement) => void>} By the selector of what is pressed. */
@@ -44,11 +46,14 @@
 
   // The browser's own command would print before the slides are drawn.
   addEventListener('keydown', event => {
-    if (event.code !== 'KeyP' || !(event.ctrlKey || event.metaKey) || event.shiftKey || !lecture.cards().length) return;
-    if ('outline' in document.documentElement.dataset) return;
+    const isPrintKey = event.code === 'KeyP' && (event.ctrlKey || event.metaKey) && !event.shiftKey;
+    if (!isPrintKey || !document.getElementById('lecturers')) return;
+    const isInCard = isCardOpen && document.querySelector('dialog.share[open]') !== null;
+    const slides = isInCard ? { cards: [card], hasEnds: false } : lecture.whole();
+    if (!slides.cards.length) return;
     event.preventDefault();
     // If the app cannot load, the dialog says so.
-    lectureExport.save(lecture.whole(), 'print', lectureTheme, () => {}).catch(() => openLecture(0));
+    lectureExport.save(slides, 'print', lectureTheme, () => {}).catch(() => isInCard || openLecture(0));
   });
 
   /** @param {HTMLElement} inner */
@@ -61,6 +66,7 @@
   function openCard(pressed) {
     const own = card = cardOf(pressed);
     const offer = lecture.offerOf(own);
+    isCardOpen = true;
     [pictures, press] = [[], Number(own.dataset.keyPress)];
     part('.preview').replaceChildren(copyOfThumb(own));
     part('.pager').hidden = true;
@@ -110,6 +116,7 @@
     const whole = lecture.whole();
     const { cards } = whole;
     if (!cards.length) return shareDialog.close();
+    isCardOpen = false;
     part('.order').replaceChildren(...cards.map(orderItem));
     Object.assign(part('.ends input'), { checked: whole.hasEnds });
     const offer = { ...lecture.offerOfAll(whole), title: document.querySelector('#my-lecture b')?.textContent ?? '' };

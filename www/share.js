@@ -5,7 +5,7 @@
 
 /**
  * As in `crates/player/src/host/offer.rs`.
- * @typedef {{ kind: string, title: string, page?: string, query: string, presses?: number, poster?: string, resumes?: boolean, parts?: object[] }} Offer
+ * @typedef {{ kind: string, title: string, page?: string, query: string, presses?: number, poster?: string, fragment?: string, resumes?: boolean, parts?: object[] }} Offer
  */
 
 /**
@@ -63,10 +63,10 @@ var shareDialog = (() => {
 
   /** @param {string} theme */
   function setPresentLinks(theme) {
-    const { page, query, poster } = subject.offer;
+    const { page, query, poster, fragment = poster && `poster=${poster}` } = subject.offer;
     const others = query.split('&').filter(pair => pair && !/^(embed|theme)=/.test(pair));
     const url = withQuery(site.ownUrl(page), ['embed=1', ...others, `theme=${theme}`].join('&'));
-    for (const link of dialog().querySelectorAll('[data-presents]')) link.setAttribute('href', poster ? `${url}#poster=${poster}` : url);
+    for (const link of dialog().querySelectorAll('[data-presents]')) link.setAttribute('href', fragment ? `${url}#${fragment}` : url);
   }
 
   /**

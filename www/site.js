@@ -4,6 +4,7 @@
 // The site's public address is the one at which it is open, or else the one that it was built for. A file and a
 // loopback address are not public. Without a public address, links work only on this computer, and code names files
 // beside the deck.
+/* global loader */
 /* exported site */
 var site = (() => {
   'use strict';
@@ -11,6 +12,10 @@ var site = (() => {
   const isSingleFile = 'single' in html.dataset;
   const SINGLE_FILE = 'playground.html';
   const SCRIPT = 'embed.js';
+
+  /** The frame of a lecture's slide has no URL, and stands for the same copy of the site as its shell. */
+  const isInLecture = 'inLecture' in html.dataset;
+  const here = isInLecture ? document.baseURI : location.href;
 
   // A page on the disk cannot fetch itself, so the single file remembers its parts before `start.js` changes them.
   const originalRoot = html.cloneNode();
@@ -27,7 +32,7 @@ var site = (() => {
     return protocol.startsWith('http') && !loopback.test(hostname);
   }
 
-  const ownRoot = () => new URL(html.dataset.root ?? '', location.href).href;
+  const ownRoot = () => new URL(html.dataset.root ?? '', here).href;
 
   /** The public address of the folder version, if there is one. */
   function publicRoot() {
@@ -65,7 +70,7 @@ var site = (() => {
    * @param {string} [page]
    */
   function ownUrl(page) {
-    return (isSingleFile ? `${location.href.split(/[?#]/)[0]}?page=` : ownRoot()) + pathOf(page);
+    return (isSingleFile ? `${here.split(/[?#]/)[0]}?page=` : ownRoot()) + pathOf(page);
   }
 
   /**
@@ -74,16 +79,16 @@ var site = (() => {
    */
   function link(page) {
     const root = publicRoot();
-    return root && !isPublic(location.href) ? root + pathOf(page) : ownUrl(page);
+    return root && !isPublic(here) ? root + pathOf(page) : ownUrl(page);
   }
 
-  const hasPublicAddress = () => isPublic(location.href) || Boolean(publicRoot());
+  const hasPublicAddress = () => isPublic(here) || Boolean(publicRoot());
 
   /** A local copy of a published site can make code for either of the two. */
-  const isLocalCopy = () => hasPublicAddress() && !isPublic(location.href);
+  const isLocalCopy = () => hasPublicAddress() && !isPublic(here);
 
   function singleFileName() {
-    const name = isSingleFile && /[^/]+\.html?$/i.exec(location.pathname)?.[0];
+    const name = isSingleFile && /[^/]+\.html?$/i.exec(new URL(here).pathname)?.[0];
     // Browsers leave a `%` as it is if it begins no escape.
     return name ? decodeURIComponent(name.replace(/%(?![\da-f]{2})/gi, '%25')) : SINGLE_FILE;
   }
@@ -112,8 +117,10 @@ var site = (() => {
   /**
    * The text of a file in the site's root. The default is the single file.
    * @param {string} [name]
+   * @returns {Promise<string>}
    */
   async function readFile(name = singleFileName()) {
+    if (isInLecture) return loader.askLecture('download', name);
     if (isSingleFile) return name === singleFileName() ? ownSource() : unpack(document.getElementById(name));
     const response = await fetch(ownRoot() + name);
     if (!response.ok) throw new Error(`${name}: ${response.status}`);
@@ -128,6 +135,15 @@ var site = (() => {
     const packed = atob(/** @type {HTMLTemplateElement} */ (template).content.textContent);
     const bytes = Uint8Array.from(packed, letter => letter.charCodeAt(0));
     return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'))).text();
+  }
+
+  /**
+   * The template in which the single file has a page of the current language.
+   * @param {string} page
+   */
+  function packedPage(page) {
+    const path = pathOf(page);
+    return originalParts.flat().filter(node => node instanceof HTMLTemplateElement).find(({ dataset }) => dataset.path === path);
   }
 
   function ownSource() {
@@ -146,5 +162,5 @@ var site = (() => {
     return URL.createObjectURL(new Blob([await readFile(name)], { type: 'text/plain; charset=utf-8' }));
   }
 
-  return Object.freeze({ language, slideParameters, ownUrl, link, hasPublicAddress, isLocalCopy, embedding, deckFiles, readFile, unpack, embeddedUrl });
+  return Object.freeze({ pathOf, language, slideParameters, ownUrl, link, hasPublicAddress, isLocalCopy, embedding, deckFiles, readFile, unpack, packedPage, embeddedUrl });
 })();

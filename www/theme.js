@@ -1,7 +1,7 @@
 // Sets the theme before the first paint, and remembers the visitor's choice. The build puts this file before `start.js`.
 //
 // A frame follows only its URL and its host. Elsewhere, a theme in the URL wins until the visitor chooses another on
-// that page. A reload, the other language and a lecture's next slide all repeat that parameter, so the tab remembers
+// that page. A reload and the other language repeat that parameter, so the tab remembers
 // which value the visitor has overruled.
 /* exported pageTheme */
 var pageTheme = (() => {

@@ -6,8 +6,8 @@
 //! | `launch.js` | Downloads the wasm modules and the texts. A failed download is tried again when it is next needed |
 //! | `early.js` | Keeps presses, shortcuts and clicker keys in one queue |
 //! | `early-home.js`, `early-slide.js` | Respond to that input with a film, unless the URL changes the run or its look |
-//! | `early-deck.js`, `lecture-turn.js` | Share the keyboard with a deck, and turn a lecture's slides |
-//! | `lecture-room.js`, `lecture-pages.js` | Also later: blank a lecture, and lead through the slides that are not the app's |
+//! | `early-deck.js` | Shares the keyboard with a deck |
+//! | `lecture-frame.js` | Also later: connects a lecture's slide to the shell, and passes on the lecture's keys |
 //!
 //! Input has one owner at a time. The app calls [`take_over`] once, seeks to the time that the film is showing, and
 //! then handles the queue. An input without a film waits for that. The film pauses meanwhile, so that the input

@@ -46,7 +46,10 @@ pub fn mount<V: IntoView + 'static>(id: &str, view: impl FnOnce() -> V + 'static
 
 /// Enters or leaves full screen. Does nothing if the browser refuses.
 pub fn toggle_full_screen() {
-    if document().fullscreen_element().is_some() {
+    if page_config::attribute("data-in-lecture").is_some() {
+        // A frame's own full screen would end with its slide.
+        start_script::tell_lecture("full-screen", None);
+    } else if document().fullscreen_element().is_some() {
         document().exit_fullscreen();
     } else if let Some(html) = document().document_element() {
         let _ = html.request_fullscreen();

@@ -17,7 +17,7 @@ extern "C" {
     #[wasm_bindgen(js_namespace = playground, js_name = fail)]
     fn fail_as(kind: &str, text: &str);
 
-    /// The page's query. That of a saved lecture is not in `location.search`.
+    /// The page's query. That of a lecture's slide is not in `location.search`.
     #[wasm_bindgen(thread_local_v2, js_namespace = playground, js_name = search)]
     static SEARCH: String;
 
@@ -33,13 +33,9 @@ extern "C" {
     #[wasm_bindgen(js_namespace = pageTheme, js_name = choose)]
     pub fn choose_theme(name: &str);
 
-    /// Opens a slide of the lecture, given as an item of the parameter `deck`.
-    #[wasm_bindgen(js_namespace = ["loader", "lecture"], js_name = open)]
-    pub fn open_slide(item: &str, position: usize, is_at_end: bool);
-
-    /// Remembers the press of a lecture's slide, at which a reload opens.
-    #[wasm_bindgen(js_namespace = ["loader", "lecture"], js_name = keepPress)]
-    pub fn keep_press(press: u16);
+    /// Sends a message to the lecture's shell. `www/lecture-frame.js` lists the names.
+    #[wasm_bindgen(js_namespace = loader, js_name = tellLecture)]
+    pub fn tell_lecture(name: &str, press: Option<u16>);
 
     /// Whether the last wasm file that failed to load is missing from the server.
     #[wasm_bindgen(js_namespace = loader, js_name = isPartGone)]

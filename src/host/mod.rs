@@ -17,6 +17,7 @@ use crate::browser::start_script;
 use crate::lazy;
 use crate::share::slide_pictures::Task;
 use crate::slides::clicker::{FocusHint, take_clicker};
+use crate::slides::lecture;
 use crate::store::Store;
 use model::fields::Fields;
 use model::frame::GoalDone;
@@ -101,6 +102,9 @@ fn on_object(store: Store, message: &JsValue) {
 }
 
 fn handle_message(store: Store, message: &Fields) {
+    if is_finish_of_lecture(store, message) {
+        return store.dispatch(Action::FinishAnswer);
+    }
     let reference = incoming::reference(message);
     match incoming::parse(message) {
         Ok(Request::Pictures) => leptos::task::spawn_local(post_pictures(store, reference)),
@@ -112,6 +116,11 @@ fn handle_message(store: Store, message: &Fields) {
         }
         Err(rejection) => refuse_in_turn(store, reference, rejection),
     }
+}
+
+/// Only a lecture's shell has the command `finish`, which shows the end of a press that is still playing.
+fn is_finish_of_lecture(store: Store, message: &Fields) -> bool {
+    lecture::is_in_lecture(store) && message.get::<String>("cmd").is_ok_and(|command| command == "finish")
 }
 
 /// Answers after the earlier commands, because a host that sends no `ref` can match answers only by their order.

@@ -78,9 +78,9 @@ fn choice(form: Form, destination: Destination, files: &[Export]) -> AnyView {
 fn present(form: Form) -> Parts {
     let url = move || {
         let offer = form.offer.read();
-        let poster = offer.poster.as_ref().map(|poster| format!("#poster={poster}")).unwrap_or_default();
+        let fragment = offer.fragment.as_ref().map(|fragment| format!("#{fragment}")).unwrap_or_default();
         let link = offer.link(&site::own_url(offer.page.as_deref()));
-        with_parameters(&link, &format!("theme={}{poster}", form.theme()))
+        with_parameters(&link, &format!("theme={}{fragment}", form.theme()))
     };
     Parts {
         details: view! { <p>{form.text("share.gets.present")}</p> <p>{form.text("share.gets.in-room")}</p> {form.options(().into_any())} }.into_any(),

@@ -1,10 +1,10 @@
-//! A presenter's clicker on a slide that has the keyboard itself: a page of a saved lecture, or a plain iframe.
-//! With `host=deck`, the deck has the keyboard, and none of this applies.
+//! A presenter's clicker on a slide that has the keyboard itself: a page of its own, or a plain iframe.
+//! With `host=deck` the deck has the clicker, and in a lecture the shell.
 
 use leptos::prelude::*;
 use leptos::web_sys::KeyboardEvent;
 
-use super::{deck, pointer_focus};
+use super::pointer_focus;
 use crate::browser::page_config::is_framed;
 use crate::store::Store;
 use crate::widgets::keys;
@@ -18,33 +18,34 @@ pub fn listen(store: Store) {
     window_event_listener(leptos::ev::keydown, move |event| {
         let has_clicker = store.player.read_value().has_clicker();
         // At the end of a slide in a frame, `host` forwards the key to the deck.
-        if has_clicker && direction(store, &event).is_some_and(|is_forward| click(store, is_forward)) {
+        if has_clicker && direction(store, &event).is_some_and(|is_forward| go(store, is_forward)) {
             event.prevent_default();
         }
     });
     pointer_focus::listen(store);
 }
 
-/// One press of the clicker. Returns false if it has nothing to do.
-pub fn click(store: Store, is_forward: bool) -> bool {
-    if is_forward && store.player.read_value().has_answer_to_finish() {
-        store.dispatch(Action::FinishAnswer);
-        return true;
-    }
-    go(store, is_forward)
+/// Shows the next or the previous press. Returns false if there is none.
+pub fn go(store: Store, is_forward: bool) -> bool {
+    let Some(press) = store.player.read_value().adjacent_press(is_forward) else { return false };
+    store.dispatch(Action::ShowPress(press));
+    report_to_slide_element(press);
+    true
 }
 
-/// Shows the next or the previous press, or else turns the slide. Returns false if there is neither.
-pub fn go(store: Store, is_forward: bool) -> bool {
-    let press = store.player.read_value().adjacent_press(is_forward);
-    press.inspect(|press| store.dispatch(Action::ShowPress(*press))).is_some()
-        || deck::turn(store, is_forward)
+/// `www/slide-element.js` then moves its deck, whose count would otherwise fall behind.
+fn report_to_slide_element(press: u16) {
+    if let Ok(Some(parent)) = window().parent()
+        && window().name().as_deref() == Ok("consensus-slide")
+    {
+        // This fails only if the deck is gone.
+        let _ = parent.post_message(&format!("consensus-slide:press:{press}").into(), "*");
+    }
 }
 
 /// Forward (`true`) or back (`false`), if this is a key of the clicker that nothing else has handled.
 pub fn direction(store: Store, event: &KeyboardEvent) -> Option<bool> {
-    // A lecture lets its arrows pass at either end.
-    let is_own = matches!(keys::owner(store, event, keys::focus(event)), Owner::Clicker | Owner::Lecture);
+    let is_own = keys::owner(store, event, keys::focus(event)) == Owner::Clicker;
     (is_own && !event.default_prevented()).then(|| is_forward(&event.key()))
 }
 

@@ -1,8 +1,7 @@
-//! The controls of a slide: the clicker, the navigation between slides, and the buttons of a question.
+//! The controls of a slide: the clicker, its part in a lecture, and the buttons of a question.
 
 pub mod clicker;
-pub mod deck;
-pub mod lecture_bar;
+pub mod lecture;
 mod pointer_focus;
 pub mod question;
 pub mod stepping;

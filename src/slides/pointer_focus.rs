@@ -1,5 +1,5 @@
 //! Handles a clicker's keys while a server, a menu or a slider has the focus only because of a pointer or the page
-//! itself. A server then gets no outline, and a lecture keeps Right and Left. Somebody who has reached the element by
+//! itself. A server then gets no outline, and a question keeps Right and Left. Somebody who has reached the element by
 //! keyboard keeps the outline and the arrows.
 
 use leptos::prelude::*;
@@ -22,18 +22,14 @@ pub fn listen(store: Store) {
             is_by_keyboard.set_value(true);
         }
         let focus = Focus { is_after_pointer: !is_by_keyboard.get_value(), ..keys::focus(&event) };
-        let owner = keys::owner(store, &event, focus);
-        // After any key, a browser outlines the focus, here the server of a "what if".
-        if matches!(owner, Owner::Lecture | Owner::Clicker) && focus.is_after_pointer {
-            leave_server();
-        }
-        if owner != Owner::Lecture {
+        if !focus.is_after_pointer || keys::owner(store, &event, focus) != Owner::Clicker {
             return;
         }
+        // After any key, a browser outlines the focus, here the server of a "what if".
+        leave_server();
 
-        // The next step may focus a server by itself.
-        is_by_keyboard.set_value(false);
-        if clicker::click(store, is_forward(&key)) {
+        let is_own_question = store.player.with_value(|it| it.has_clicker() && it.question_step().is_some());
+        if is_own_question && key.starts_with("Arrow") && clicker::go(store, is_forward(&key)) {
             event.prevent_default();
             event.stop_propagation();
         }

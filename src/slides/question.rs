@@ -6,7 +6,7 @@ use leptos::prelude::*;
 use leptos::web_sys::Element;
 use wasm_bindgen::JsCast;
 
-use super::{clicker, deck};
+use super::lecture;
 use crate::browser::mount;
 use crate::lazy;
 use crate::store::Store;
@@ -45,7 +45,7 @@ pub fn install_listeners(store: Store) {
     window_event_listener(leptos::ev::click, move |event| {
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         if target.is_some_and(|target| matches!(target.closest("#try"), Ok(Some(_)))) {
-            clicker::go(store, true);
+            lecture::press_button(store, true);
         }
     });
     keep_focus_on_buttons(store);
@@ -85,7 +85,7 @@ fn keep_focus_on_buttons(store: Store) {
 }
 
 fn next_step_callback(store: Store) -> Callback<()> {
-    Callback::new(move |()| _ = clicker::go(store, true))
+    Callback::new(move |()| lecture::press_button(store, true))
 }
 
 /// The button below the game that goes to the answer.
@@ -133,6 +133,6 @@ pub fn Fix(store: Store) -> impl IntoView {
 #[component]
 fn NextQuestion(store: Store) -> impl IntoView {
     let press = next_step_callback(store);
-    deck::adjacent_slide(store, true)
-        .map(|_| view! { <BigButton id="answer".to_string() icon="" name=store.text("slide.next") press/> })
+    lecture::has_next_slide(store)
+        .then(|| view! { <BigButton id="answer".to_string() icon="" name=store.text("slide.next") press/> })
 }

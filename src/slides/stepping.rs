@@ -1,11 +1,11 @@
-//! The buttons that do what a clicker does: in a lecture's bar, and below a slide with `controls=steps`.
+//! The buttons that do what a clicker does, below a slide with `controls=steps`.
 
 use leptos::prelude::*;
 
-use super::{clicker, deck};
+use super::lecture;
 use crate::store::Store;
+use crate::widgets::Icon;
 use crate::widgets::guarded_link::GuardedLink;
-use crate::widgets::{Icon, clock_memo};
 use model::words::plain;
 use scene::text::labels::args;
 
@@ -42,16 +42,11 @@ fn next_animation(store: Store) -> Option<impl IntoView> {
 }
 
 #[component]
-pub fn Step(store: Store, is_forward: bool, #[prop(optional)] has_label: bool) -> impl IntoView {
+fn Step(store: Store, is_forward: bool, #[prop(optional)] has_label: bool) -> impl IntoView {
     let (key, icon) = if is_forward { ("button.step", "step") } else { ("button.back", "back") };
-    let has_answer_to_finish = clock_memo(store, move |_| store.player.read_value().has_answer_to_finish());
     let is_at_end = move || {
         store.press.track();
-        if is_forward && has_answer_to_finish.get() {
-            return false;
-        }
         store.player.read_value().adjacent_press(is_forward).is_none()
-            && deck::adjacent_slide(store, is_forward).is_none()
     };
     view! {
         <button
@@ -60,7 +55,7 @@ pub fn Step(store: Store, is_forward: bool, #[prop(optional)] has_label: bool) -
             class="press"
             aria-label=store.text(key)
             aria-disabled=move || is_at_end().then_some("true")
-            on:click=move |_| _ = clicker::click(store, is_forward)
+            on:click=move |_| lecture::press_button(store, is_forward)
         >
             <Icon name=icon/>
             {has_label.then(|| view! { <span>{store.text(key)}</span> })}

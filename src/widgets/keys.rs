@@ -17,9 +17,6 @@ const CONTROLS: [(&str, Control); 5] = [
     ("button, summary", Control::Button),
 ];
 
-const USES_ARROWS: &str =
-    ".servers, .selection, .queue, .timeline, #panels, input, [role=slider], [role=menu]";
-
 pub fn control(element: &Element) -> Control {
     let found = CONTROLS.into_iter().find(|(selector, _)| is_in(element, selector));
     found.map_or(Control::Other, |(_, control)| control)
@@ -34,8 +31,6 @@ pub fn focus(event: &KeyboardEvent) -> Focus {
         control: control(&target),
         is_in_menu: is_in(&target, "[role=menu]"),
         is_in_details: is_in(&target, ".details"),
-        uses_arrows: is_in(&target, USES_ARROWS),
-        is_on_stage: is_in(&target, ".stage"),
         is_after_pointer: false,
     }
 }

@@ -1,14 +1,13 @@
 //! Checks the owner of each key against `docs/reference/keys.md`.
 
 use player::Action;
-use player::keys::Owner::{Clicker, Deck, Element, Lecture, Nobody, Shortcuts};
+use player::keys::Owner::{Clicker, Deck, Element, Nobody, Shortcuts};
 use player::keys::{Control, Focus, Key, KeyContext, Owner, owner};
 
 use crate::support::screen::Screen;
 
 const SLIDE: &str = "sandbox?view=raft&presses=2";
 const QUESTION: &str = "heartbeat?ask=1";
-const LECTURE: &str = "heartbeat?ask=1&deck=heartbeat,majority-quorum";
 
 fn page(name: &str) -> KeyContext {
     let (url, presses, is_in_deck) = match name {
@@ -20,7 +19,6 @@ fn page(name: &str) -> KeyContext {
         "question" => (QUESTION, 0, false),
         "game" => (QUESTION, 1, false),
         "game in a deck" => (QUESTION, 1, true),
-        "lecture's game" => (LECTURE, 1, false),
         _ => panic!("no page is called `{name}`"),
     };
     let mut screen = Screen::at(url);
@@ -31,18 +29,15 @@ fn page(name: &str) -> KeyContext {
 }
 
 fn focus(name: &str) -> Focus {
-    let stage = Focus { is_on_stage: true, ..Focus::default() };
-    let server = Focus { uses_arrows: true, ..stage };
+    let element = Focus::default();
     match name {
-        "nothing" => Focus::default(),
-        "stage" => stage,
-        "button" => Focus { control: Control::Button, ..stage },
-        "field" => Focus { control: Control::Field, ..server },
-        "radio" => Focus { control: Control::Radio, ..server },
-        "slider" => Focus { control: Control::Slider, ..server },
-        "server" => server,
-        "menu" => Focus { control: Control::Button, is_in_menu: true, ..server },
-        "details" => Focus { is_in_details: true, ..server },
+        "nothing" | "stage" | "server" => element,
+        "button" => Focus { control: Control::Button, ..element },
+        "field" => Focus { control: Control::Field, ..element },
+        "radio" => Focus { control: Control::Radio, ..element },
+        "slider" => Focus { control: Control::Slider, ..element },
+        "menu" => Focus { control: Control::Button, is_in_menu: true, ..element },
+        "details" => Focus { is_in_details: true, ..element },
         _ => {
             let clicked = name.strip_prefix("clicked ").expect("a known element");
             Focus { is_after_pointer: true, ..focus(clicked) }
@@ -84,20 +79,13 @@ const TABLE: &[(&str, &str, &[&str], Owner)] = &[
 
     ("question", "nothing", &["PageDown", "ArrowRight", " ", "Enter"], Clicker),
     ("question", "button", &["Enter"], Element),
-    ("game", "nothing", &["ArrowRight", "Enter"], Shortcuts),
-    ("game", "stage", &["PageDown"], Clicker),
-    ("game in a deck", "nothing", &["ArrowRight", " "], Clicker),
-    ("game in a deck", "stage", &["ArrowRight", " "], Shortcuts),
-
-    ("lecture's game", "stage", &["ArrowRight", "ArrowLeft"], Lecture),
-    ("lecture's game", "stage", &["Shift+ArrowRight", " ", "b"], Shortcuts),
-    ("lecture's game", "clicked server", &["ArrowRight"], Lecture),
-    ("lecture's game", "clicked slider", &["ArrowRight"], Lecture),
-    ("lecture's game", "clicked radio", &["ArrowRight"], Element),
-    ("lecture's game", "clicked field", &["ArrowRight"], Element),
-    ("lecture's game", "slider", &["ArrowRight"], Element),
-    // The server handles the key first. At the edge of a list, the clicker gets it.
-    ("lecture's game", "server", &["ArrowRight"], Clicker),
+    ("game", "nothing", &["ArrowRight", " ", "Enter"], Clicker),
+    ("game", "stage", &["PageDown", "ArrowRight", "ArrowLeft"], Clicker),
+    ("game", "stage", &["Shift+ArrowRight", "b"], Shortcuts),
+    ("game", "clicked slider", &["ArrowRight"], Clicker),
+    ("game", "slider", &["ArrowRight"], Element),
+    ("game", "clicked radio", &["ArrowRight"], Element),
+    ("game in a deck", "clicked server", &["ArrowRight", " "], Clicker),
 ];
 
 #[test]

@@ -1,7 +1,8 @@
-//! The questions of a lecture (`?deck=…`), whose answers the class must see to their ends.
+//! The questions of a lecture, whose answers the class must see to their ends.
 
 use model::time::Time;
 use lessons::Lesson;
+use player::host::incoming::Request;
 use player::{Action, Input, rule_note};
 use scene::heading::{Context, Replay, heading, is_replay_over};
 use tests::words;
@@ -14,7 +15,7 @@ const ANSWER: u16 = 2;
 #[test]
 fn a_forward_press_finishes_each_answer_and_leaves_no_question_open() {
     for (lesson, _) in Lesson::with_questions() {
-        let mut screen = Screen::at(&format!("{0}?ask=1&deck={0}", lesson.id));
+        let mut screen = Screen::at(&format!("{}?ask=1&in-lecture=", lesson.id));
         assert!(!screen.player.has_answer_to_finish());
         screen.press(Action::ShowPress(ANSWER));
         assert!(screen.player.has_answer_to_finish(), "{}", lesson.id);
@@ -43,8 +44,8 @@ fn a_single_question_has_no_answer_to_finish() {
 fn one_press_finishes_an_answer_however_late_the_worker_replies() {
     // The press comes while the answer opens, and at last while it plays.
     for replies_before_press in 0..8 {
-        let mut screen = Screen::at("heartbeat?ask=1&deck=heartbeat");
-        screen.input(Input::Action(Action::ShowPress(ANSWER)));
+        let mut screen = Screen::at("heartbeat?ask=1&in-lecture=");
+        screen.input(Input::Action(Action::Host(None, Request::Press(ANSWER.into()))));
         for _ in 0..replies_before_press {
             screen.reply();
         }
@@ -83,11 +84,11 @@ fn the_note_waits_only_after_an_opening_and_if_the_question_states_the_change() 
         screen.press(Action::ShowPress(press));
         rule_note::note(&screen.frame, screen.player.situation(), None, &words("en")).is_some()
     };
-    let after_opening = "leader-and-followers?ask=1&deck=opening,leader-and-followers";
+    let after_opening = "leader-and-followers?ask=1&in-lecture=opening";
     assert_eq!([has_note(after_opening, 0), has_note(after_opening, 1)], [false, true]);
-    assert!(has_note("leader-and-followers?ask=1&deck=leader-and-followers", 0));
-    assert!(has_note("leader-and-followers?ask=Why&deck=opening,leader-and-followers", 0));
-    assert!(has_note("boss?ask=1&deck=opening,boss", 0));
+    assert!(has_note("leader-and-followers?ask=1&in-lecture=", 0));
+    assert!(has_note("leader-and-followers?ask=Why&in-lecture=opening", 0));
+    assert!(has_note("boss?ask=1&in-lecture=opening", 0));
 }
 
 #[test]

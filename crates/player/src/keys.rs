@@ -1,12 +1,10 @@
 //! Decides who gets a key. The page has several listeners, and each acts only on the keys that [`owner`] gives to it.
-//! `docs/reference/keys.md` describes the result.
+//! In a lecture, `www/lecture-keys.js` has taken its keys before. `docs/reference/keys.md` describes the result.
 
-use crate::{Player, QuestionStep};
+use crate::Player;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Owner {
-    /// The clicker of a lecture, before any element hears the key.
-    Lecture,
     /// The slide deck around the page, before any element hears the key.
     Deck,
     /// The element that has the focus.
@@ -35,9 +33,6 @@ pub struct Focus {
     pub is_in_menu: bool,
     /// It is in a list of values that scrolls by itself.
     pub is_in_details: bool,
-    /// It is a server, or part of a panel or a list in which the arrows move the focus.
-    pub uses_arrows: bool,
-    pub is_on_stage: bool,
     /// A pointer or the page itself has put the focus there, and not the keyboard.
     pub is_after_pointer: bool,
 }
@@ -61,8 +56,6 @@ pub struct KeyContext {
     pub has_presses: bool,
     /// The slide offers nothing but its presses.
     pub is_only_stepped: bool,
-    pub question_step: Option<QuestionStep>,
-    pub is_in_lecture: bool,
     pub is_in_deck: bool,
     /// A server's menu is open, or the slide must keep the focus for its clicker.
     pub keeps_arrows: bool,
@@ -72,7 +65,6 @@ pub struct KeyContext {
 pub fn owner(key: Key, focus: Focus, page: KeyContext) -> Owner {
     let is_plain = !key.shift && !key.alt && !key.command;
     let is_arrow = matches!(key.name, "ArrowLeft" | "ArrowRight");
-    let is_lecture_key = page.is_in_lecture && is_plain && is_arrow;
 
     if matches!(key.name, "PageUp" | "PageDown") && (page.is_slide || page.is_in_deck) {
         return Owner::Clicker;
@@ -82,18 +74,19 @@ pub fn owner(key: Key, focus: Focus, page: KeyContext) -> Owner {
     }
 
     // Some clickers send arrows. They must work even if a click has left the focus on something that uses them.
-    let is_operated_by_keyboard = focus.uses_arrows && !focus.is_after_pointer;
-    if is_lecture_key && focus.control != Control::Radio && !is_operated_by_keyboard {
-        return Owner::Lecture;
-    }
-    if is_arrow && page.is_in_deck && focus.is_after_pointer && !page.keeps_arrows {
-        return Owner::Deck;
+    if is_arrow && focus.is_after_pointer {
+        if page.is_in_deck && !page.keeps_arrows {
+            return Owner::Deck;
+        }
+        if page.is_slide && is_plain && focus.control == Control::Slider {
+            return Owner::Clicker;
+        }
     }
 
     if is_needed_by_element(key, focus) {
         return Owner::Element;
     }
-    if is_lecture_key || (is_plain && is_press_of_slide(key, focus, page)) {
+    if is_plain && is_press_of_slide(key, page) {
         return Owner::Clicker;
     }
 
@@ -119,15 +112,11 @@ fn is_needed_by_element(key: Key, focus: Focus) -> bool {
     operates_control || scrolls || chooses_item
 }
 
-fn is_press_of_slide(key: Key, focus: Focus, page: KeyContext) -> bool {
-    let is_at_question = page.question_step == Some(QuestionStep::Question);
-    let is_question_in_deck = page.question_step.is_some() && page.is_in_deck;
+fn is_press_of_slide(key: Key, page: KeyContext) -> bool {
+    let is_question = page.is_slide && !page.has_presses;
     match key.name {
-        // On the stage of a question slide, these play and step the run.
-        "ArrowLeft" | "ArrowRight" | " " => {
-            page.has_presses || ((is_at_question || is_question_in_deck) && !focus.is_on_stage)
-        }
-        "Enter" => is_at_question,
+        "ArrowLeft" | "ArrowRight" | " " => page.is_slide,
+        "Enter" => is_question,
         _ => false,
     }
 }
@@ -145,16 +134,14 @@ impl Player {
             is_slide: self.press().is_some(),
             has_presses: settings.presses.is_some(),
             is_only_stepped: settings.presses.is_some() && settings.only_steps,
-            question_step: self.question_step(),
-            is_in_lecture: self.is_in_lecture(),
             is_in_deck,
             keeps_arrows: has_server_menu || self.must_keep_focus(),
         }
     }
 
-    /// Whether the page is a slide that counts its presses itself. With `host=deck`, the deck does.
+    /// Whether the page is a slide that counts its presses itself. With `host=deck` the deck does, and in a lecture the shell.
     pub fn has_clicker(&self) -> bool {
-        self.press().is_some() && !self.visit.settings.deck_counts
+        self.press().is_some() && !self.visit.settings.deck_counts && !self.is_in_lecture()
     }
 
     /// Whether this iframe must keep the focus to receive the clicker's keys. A deck that reports its slides

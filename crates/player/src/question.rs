@@ -3,10 +3,10 @@
 
 use model::time::Time;
 use model::wire::ToWorker;
-use scene::slide::{DeckSlide, OwnPage};
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
+use crate::host::incoming::Request;
 use crate::host::url_params::Page;
 use crate::task::Task;
 use crate::worker::Purpose;
@@ -92,10 +92,9 @@ impl Visit {
 }
 
 impl Player {
-    /// Whether the page is a slide of a lecture (`?deck=…`), and no host counts its presses.
+    /// Whether the page is a frame of a lecture's shell, which has the clicker and counts the presses.
     pub fn is_in_lecture(&self) -> bool {
-        let settings = &self.visit.settings;
-        !settings.deck.is_empty() && !settings.deck_counts && self.press().is_some()
+        self.visit.settings.lecture.is_some()
     }
 
     /// The answer is open behind the question, and a prepared run opens at its end before it is rewound.
@@ -112,7 +111,7 @@ impl Player {
         let is_lessons_own =
             settings.ask.as_ref().is_some_and(|ask| ask.text.is_none()) && settings.rules.is_empty();
         self.question_step() == Some(QuestionStep::Question)
-            && settings.deck.contains(&DeckSlide::Page(OwnPage::Opening))
+            && settings.lecture.is_some_and(|lecture| lecture.has_opening)
             && is_lessons_own
             && data.question.as_ref().is_some_and(|question| question.states_change)
     }
@@ -130,7 +129,7 @@ impl Player {
 
         // The frame does not show the effect of presses that still wait for their turn, or for the worker.
         let of_waiting_press = self.actions.iter().rev().find_map(|action| match action {
-            Action::ShowPress(_) => Some(true),
+            Action::Host(_, Request::Press(_)) => Some(true),
             Action::FinishAnswer => Some(false),
             _ => None,
         });

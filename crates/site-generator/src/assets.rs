@@ -8,15 +8,13 @@ use std::sync::{LazyLock, Mutex};
 use anyhow::{Result, anyhow};
 use flate2::Compression;
 use flate2::write::GzEncoder;
-use model::lesson::LessonId;
 use model::words::toml_loader::Language;
 use model::words::{Words, panic_on_missing};
 use player::host::url_params::HOME_PARAMETERS;
-use scene::slide::{OwnPage, Slide};
 
 use crate::minify::{minify, minify_all};
 use crate::pages::{article, prepared_slides};
-use crate::routes::PageKind::{self, Article, Exercises, Homework, Lecturers, YourRaft};
+use crate::routes::PageKind::{self, Article, Exercises, Homework, Lecture, Lecturers, YourRaft};
 use crate::{Files, ROOT, home_film, read_text, styles, words};
 
 /// Files of `www/` that other sites, browsers, hosts and cached pages look for in the root of the site.
@@ -39,8 +37,12 @@ pub(crate) enum LoadedBy {
 }
 
 /// In the order in which they run.
-pub(crate) const SCRIPTS: [Script; 13] = [
-    Script { name: "start.js", uses: &["site.js", "theme.js"], loaded_by: LoadedBy::EveryPage },
+pub(crate) const SCRIPTS: [Script; 14] = [
+    Script {
+        name: "start.js",
+        uses: &["site.js", "theme.js", "lecture-link.js"],
+        loaded_by: LoadedBy::EveryPage,
+    },
     Script {
         name: "launch.js",
         uses: &[
@@ -49,10 +51,9 @@ pub(crate) const SCRIPTS: [Script; 13] = [
             "early.js",
             "early-deck.js",
             "early-home.js",
-            "lecture-turn.js",
             "early-slide.js",
-            "lecture-room.js",
-            "lecture-pages.js",
+            "lecture-keys.js",
+            "lecture-frame.js",
         ],
         loaded_by: LoadedBy::EveryPage,
     },
@@ -60,7 +61,19 @@ pub(crate) const SCRIPTS: [Script; 13] = [
     Script::of("article.js", &[Article]),
     Script::of("share.js", &[Lecturers, Exercises]),
     Script::of("exercises.js", &[Exercises]),
-    Script::of("lecture-outline.js", &[Lecturers]),
+    Script::of("lecture-outline.js", &[Lecturers, Lecture]),
+    Script {
+        name: "lecture-shell.js",
+        uses: &[
+            "lecture-items.js",
+            "lecture-files.js",
+            "lecture-view.js",
+            "lecture-bar.js",
+            "lecture-room.js",
+            "lecture-host.js",
+        ],
+        loaded_by: LoadedBy::Pages(&[Lecture]),
+    },
     Script::of("lecture.js", &[Lecturers]),
     Script::of("lecture-export.js", &[Lecturers]),
     Script::of("lecturers.js", &[Lecturers]),
@@ -76,12 +89,14 @@ impl Script {
 
     fn bundle(&self) -> Result<String> {
         let code = joined(&[self.uses, &[self.name]].concat())?;
-        if self.name != "launch.js" {
-            return Ok(code);
-        }
+        let constants = match self.name {
+            "launch.js" => format!("const BUILD = {};\n", build_facts()),
+            "lecture-shell.js" => String::new(),
+            _ => return Ok(code),
+        };
         // Within the block, the files see each other's constants, which do not become globals. There is no
         // `playground` if `start.js` has left for another page.
-        Ok(format!("'use strict';\nif (window.playground) {{\nconst BUILD = {};\n{code}}}\n", build_facts()))
+        Ok(format!("'use strict';\nif (window.playground) {{\n{constants}{code}}}\n"))
     }
 }
 
@@ -89,10 +104,7 @@ impl Script {
 fn build_facts() -> serde_json::Value {
     serde_json::json!({
         "homeParameters": HOME_PARAMETERS,
-        "slideParameters": Slide::parameter_names(),
-        "ownPages": OwnPage::ALL.map(|page| page.into_str()),
         "topics": prepared_slides::topics(),
-        "lessons": Vec::from_iter(PageKind::all().filter_map(PageKind::lesson).map(LessonId::name)),
     })
 }
 

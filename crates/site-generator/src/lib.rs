@@ -32,7 +32,7 @@ use pages::Site;
 use pages::class_questions::ClassQuestion;
 use pages::home_counterexample::HomeCounterexample;
 use pages::lesson;
-use routes::Route;
+use routes::{PageKind, Route};
 use template::{Page, Template};
 
 /// File contents by file name.
@@ -178,7 +178,9 @@ fn robots(url: Option<&str>) -> String {
 }
 
 fn sitemap(address: &str, pages: &[(Route, Page)]) -> String {
-    let paths = std::iter::once(String::new()).chain(pages.iter().map(|(address, _)| address.path()));
+    // Without a deck, a lecture's shell has no content.
+    let listed = pages.iter().filter(|(route, _)| route.kind != PageKind::Lecture);
+    let paths = std::iter::once(String::new()).chain(listed.map(|(address, _)| address.path()));
     let urls: String = paths
         .map(|path| format!("  <url><loc>{}</loc></url>\n", Escaped(&format!("{address}/{path}"))))
         .collect();

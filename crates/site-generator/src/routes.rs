@@ -23,6 +23,8 @@ pub(crate) enum PageKind {
     Bug(&'static Bug),
     /// Slides and questions for a lecture, and how to embed and cite the site.
     Lecturers,
+    /// The shell that presents the slides of `deck`.
+    Lecture,
     /// Sets homework and grades it.
     Homework,
     /// "Could these logs occur?"
@@ -53,6 +55,7 @@ impl PageKind {
         let texts = [
             PageKind::Article,
             PageKind::Lecturers,
+            PageKind::Lecture,
             PageKind::Homework,
             PageKind::Exercises,
             PageKind::Glossary,
@@ -87,6 +90,7 @@ impl PageKind {
             PageKind::Bug(bug) => bug.id,
             PageKind::WrongRule(word) => word.id,
             PageKind::Lecturers => "lecturers",
+            PageKind::Lecture => "lecture",
             PageKind::Homework => "homework",
             PageKind::Exercises => "exercises",
             PageKind::Article => "how-raft-works",

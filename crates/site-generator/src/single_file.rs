@@ -36,7 +36,7 @@ pub(crate) fn file(site: &Site, pages: &[(Route, Page)], texts: &[(&str, String)
          <meta charset=\"utf-8\">\n<meta http-equiv=\"Content-Security-Policy\" content=\"{POLICY}\">\n\
          <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
          <link rel=\"icon\" href=\"data:,\">\n\
-         <title>Consensus Playground</title>\n<style>\n{}</style>\n",
+         <title>Consensus Playground</title>\n<style data-source=\"style.css\">\n{}</style>\n",
         template.build,
         template.text("style.css")
     );
@@ -57,8 +57,9 @@ pub(crate) fn file(site: &Site, pages: &[(Route, Page)], texts: &[(&str, String)
         };
         let _ = writeln!(html, "<script type=\"text/plain\" data-file=\"{name}\">{encoded}</script>");
     }
+    // A lecture's shell copies the styles and scripts into its frames, and finds them by `data-source`.
     for name in inlined {
-        let _ = writeln!(html, "<script>{}</script>", template.text(name));
+        let _ = writeln!(html, "<script data-source=\"{name}\">{}</script>", template.text(name));
     }
     for (name, text) in texts {
         let _ = writeln!(html, "<template id=\"{name}\">{}</template>", gzip_base64(name, text.as_bytes())?);

@@ -14,13 +14,14 @@ pub(crate) const STAGE_STYLES: &str = "stage.css";
 const REQUIRED_CSS_FEATURES: &str = "selector(&) and selector(:has(a)) and (grid-template-rows: subgrid)";
 
 /// The style sheets that home, the lessons and the sandbox do without.
-const NOT_FOR_STAGES: [&str; 11] = [
+const NOT_FOR_STAGES: [&str; 12] = [
     "article.css",
     "exercises.css",
     "handouts.css",
     "homework.css",
     "layout/editor.css",
     "layout/rulebook.css",
+    "lecture-shell.css",
     "lecturers.css",
     "outline.css",
     "task-bar.css",

@@ -5,8 +5,11 @@ use std::borrow::Cow;
 use std::hash::Hasher;
 
 use anyhow::{Context, Result, bail};
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 use maud::Markup;
 use model::escape::Escaped;
+use sha2::{Digest, Sha256};
 use siphasher::sip::SipHasher13;
 
 use crate::styles::STAGE_STYLES;
@@ -31,6 +34,9 @@ pub(crate) struct Template {
     /// The wasm modules, scripts, styles and translations of this build.
     pub app: Files,
 }
+
+/// The attribute of `<html>` that marks a lecture's shell.
+pub(crate) const SHELL_ATTRIBUTE: &str = "data-shell";
 
 const HTML: &str = "<html lang=\"en\">";
 const HEAD: &str = "<!--page:head-->";
@@ -64,15 +70,29 @@ impl Template {
         let is_stage = |(name, value): &(&str, String)| {
             *name == "data-page" && ["home", "lesson", "sandbox"].contains(&value.as_str())
         };
+        let is_shell = page.attributes.iter().any(|(name, _)| *name == SHELL_ATTRIBUTE);
+        let html = if is_shell { self.with_policy_for_frames() } else { self.html.clone() };
+        html.replace(
+            "style.css",
+            if page.attributes.iter().any(is_stage) { STAGE_STYLES } else { "style.css" },
+        )
+        .replace("=\"./", &format!("=\"{}", Escaped(&page.root)))
+        .replacen(HTML, &format!("<html{attributes}>"), 1)
+        .replacen(HEAD, &format!("<title>{}</title>{}", Escaped(&page.title), page.head.0), 1)
+        .replacen(BODY, &page.body.0, 1)
+    }
+
+    /// The frames of a lecture inherit the shell's content security policy. Their styles and first scripts are inline,
+    /// and they import the app from a blob.
+    fn with_policy_for_frames(&self) -> String {
+        let hash = |name: &str| format!("'sha256-{}'", STANDARD.encode(Sha256::digest(&self.app[name])));
         self.html
-            .replace(
-                "style.css",
-                if page.attributes.iter().any(is_stage) { STAGE_STYLES } else { "style.css" },
+            .replacen(
+                "script-src ",
+                &format!("script-src blob: {} {} ", hash("start.js"), hash("launch.js")),
+                1,
             )
-            .replace("=\"./", &format!("=\"{}", Escaped(&page.root)))
-            .replacen(HTML, &format!("<html{attributes}>"), 1)
-            .replacen(HEAD, &format!("<title>{}</title>{}", Escaped(&page.title), page.head.0), 1)
-            .replacen(BODY, &page.body.0, 1)
+            .replacen("style-src ", "style-src 'unsafe-inline' ", 1)
     }
 
     /// The contents of a text file in `app`, such as a script or the style sheet.

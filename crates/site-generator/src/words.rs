@@ -19,6 +19,7 @@ pub(crate) fn own(language: &Language, kind: PageKind) -> Result<Markup> {
         PageKind::Editor => "write.".to_string(),
         PageKind::YourRaft => "recording.".to_string(),
         PageKind::Sandbox => "sandbox.try.".to_string(),
+        PageKind::Lecture => "lecture.".to_string(),
         PageKind::Lesson(id) => format!("{id}.game."),
         _ => "card.".to_string(),
     };

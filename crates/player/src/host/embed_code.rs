@@ -60,6 +60,12 @@ impl EmbedTarget {
         matches!(self, EmbedTarget::Slidev | EmbedTarget::Marp)
     }
 
+    /// Separates pasted code from the text before it. Directly below a line of text, `---` would turn that line into a
+    /// heading, and in the first line of a file it would open the front matter. Slidev splits its slides before that.
+    pub(super) const fn separator(self) -> &'static str {
+        if matches!(self, EmbedTarget::Marp | EmbedTarget::Quarto) { "\n\n" } else { "" }
+    }
+
     /// reveal.js neither preloads nor prints a background whose URL contains the text `autoplay=1`, because it takes
     /// that for a video. `%31` is the same value, percent-encoded.
     const fn autoplay_parameter(self) -> &'static str {

@@ -98,6 +98,9 @@ pub struct Offer {
     pub presses: u16,
     /// The encoded picture that a slide shows while it loads.
     pub poster: Option<String>,
+    /// The part of a lecture's link after the `#`, if its slides do not fit into the query.
+    #[serde(skip_serializing)]
+    pub fragment: Option<String>,
     /// Whether the run does not fit into a link.
     #[serde(skip)]
     pub is_too_long: bool,
@@ -222,6 +225,10 @@ impl Offer {
 
     /// The code to paste. [`EmbedCode::counted_slide`] explains `script` and `needs`.
     pub fn code(&self, page: String, choices: Choices, script: &str, needs: &str) -> String {
+        format!("{}{}", choices.target.separator(), self.markup(page, choices, script, needs))
+    }
+
+    fn markup(&self, page: String, choices: Choices, script: &str, needs: &str) -> String {
         if let Some(Outline { lead, rows }) = &self.outline {
             return list_slide(choices.target, &self.title, lead, rows);
         }
@@ -263,6 +270,16 @@ mod tests {
             let code = offer.code(String::new(), Choices { target, ..Choices::default() }, "", "");
             assert!(code.contains("<li>&lt;b&gt;{{ 1 }}  # *</li>"), "{code}");
             assert_eq!(code.contains("v-pre"), target == EmbedTarget::Slidev, "{code}");
+        }
+    }
+
+    #[test]
+    fn markdown_cannot_join_the_text_before_it_or_open_the_front_matter() {
+        for target in [EmbedTarget::Marp, EmbedTarget::Quarto] {
+            for (kind, fills_slide) in [(Kind::Run, true), (Kind::Run, false), (Kind::Slide, true)] {
+                let code = code(kind, "", Choices { target, fills_slide, ..Choices::default() });
+                assert!(code.starts_with("\n\n"), "{code}");
+            }
         }
     }
 

@@ -1,4 +1,4 @@
-//! A slide as one value, and its form in the parameter `deck`. `www/lecture.js` reads that form too.
+//! A slide as one value, and its form in the parameter `deck`. `www/site.js` reads that form too.
 
 pub mod panels;
 pub mod presses;
@@ -7,10 +7,8 @@ pub mod topics;
 use std::fmt;
 
 use model::frame::Stride;
-use model::lesson::LessonId;
 use panels::Panels;
 use presses::Presses;
-use strum::IntoStaticStr;
 
 /// A run to step through in the Raft view.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -67,38 +65,6 @@ impl fmt::Display for Slide {
     }
 }
 
-/// One item of the parameter `deck`.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum DeckSlide {
-    /// A lesson's question, written as the lesson's name.
-    Question(LessonId),
-    Run(Slide),
-    Page(OwnPage),
-}
-
-/// A slide of a lecture whose clicker is a script (`www/lecture-pages.js`).
-#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
-#[strum(serialize_all = "kebab-case", const_into_str)]
-pub enum OwnPage {
-    Opening,
-    Summary,
-    /// The home page's picture.
-    TwoButtons,
-}
-
-impl OwnPage {
-    pub const ALL: [OwnPage; 3] = [OwnPage::Opening, OwnPage::Summary, OwnPage::TwoButtons];
-}
-
-impl DeckSlide {
-    pub fn parse(value: &str) -> Option<DeckSlide> {
-        if let Some(page) = OwnPage::ALL.into_iter().find(|page| page.into_str() == value) {
-            return Some(DeckSlide::Page(page));
-        }
-        value.parse().ok().map(DeckSlide::Question).or_else(|| Slide::parse(value).map(DeckSlide::Run))
-    }
-}
-
 /// Reads the name of a topic or a frame.
 pub fn parse_name(value: &str) -> Option<String> {
     let good = |byte: u8| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-');
@@ -131,6 +97,7 @@ mod tests {
         let lists = [
             (include_str!("../../../../www/embed.js"), "const PARAMETERS =", "...PARAMETERS"),
             (include_str!("../../../../www/site.js"), "const moves =", ")"),
+            (include_str!("../../../../www/lecture-link.js"), "const OF_SLIDE =", "]"),
         ];
         for (script, start, end) in lists {
             let list = script.split_once(start).and_then(|(_, rest)| rest.split(end).next()).expect(start);
@@ -149,11 +116,6 @@ mod tests {
     fn a_retired_topic_gives_its_successor() {
         let slide = Slide::parse("3.v4AB.raft.figure-8-d").unwrap();
         assert_eq!(slide.presses.topic.as_deref(), Some("old-term-entry"));
-    }
-
-    #[test]
-    fn no_lesson_has_the_name_of_another_item() {
-        assert!(OwnPage::ALL.iter().all(|page| page.into_str().parse::<LessonId>().is_err()));
     }
 
     #[test]

@@ -27,6 +27,16 @@ pub(super) struct Card<'a> {
 }
 
 impl Card<'_> {
+    /// The part of the card from which a lecture's shell takes a slide's title, picture and presses.
+    pub(super) fn for_shell(self) -> Markup {
+        html! {
+            li id=(self.id) data-offer=(serde_json::json!(self.offer)) data-point=[self.point] {
+                span.thumb aria-hidden="true" { (self.picture) }
+                @for id in self.former_ids { span id=(id) {} }
+            }
+        }
+    }
+
     pub(super) fn markup(self, words: &Words) -> Markup {
         let url = self.offer.link(&format!("../{}", self.offer.page.as_deref().unwrap_or_default()));
         let (item, minutes) = self.in_lecture.unzip();

@@ -158,10 +158,15 @@ pub(crate) fn question_list(
         ul.cards.shelf {
             @for class_question in class_questions {
                 @let path = format!("{lang}/{}/", class_question.lesson.id);
-                (Slide { class_question, words }.card(join_link(site, &path))?)
+                (Slide { class_question, words }.card(join_link(site, &path))?.markup(words))
             }
         }
     })
+}
+
+/// The same cards without their links for the class.
+pub(super) fn cards<'a>(class_questions: &'a [ClassQuestion], words: &'a Words) -> Result<Vec<Card<'a>>> {
+    class_questions.iter().map(|class_question| Slide { class_question, words }.card(None)).collect()
 }
 
 /// A question in one language.
@@ -171,7 +176,7 @@ struct Slide<'a> {
     words: &'a Words,
 }
 
-impl Slide<'_> {
+impl<'a> Slide<'a> {
     fn text(&self, part: &str) -> String {
         self.words.text(&format!("{}.{part}", self.class_question.lesson.id)).to_string()
     }
@@ -201,7 +206,7 @@ impl Slide<'_> {
     }
 
     /// The question's card on the lecturers' page, which prints as a one-page handout.
-    fn card(&self, join_link: Option<Shape>) -> Result<Markup> {
+    fn card(&self, join_link: Option<Shape>) -> Result<Card<'a>> {
         let Slide { class_question: ClassQuestion { lesson, premise, last_frame, fix, .. }, words } = *self;
         let id = lesson.id;
         let is_incident = LessonId::INCIDENTS.contains(&id);
@@ -233,7 +238,7 @@ impl Slide<'_> {
             presses: 2 + u16::from(fix.is_some()),
             ..Offer::default()
         };
-        let card = Card {
+        Ok(Card {
             id: id.name(),
             offer,
             picture: if is_incident {
@@ -247,8 +252,7 @@ impl Slide<'_> {
             point: Some(words.text(&format!("lecturers.point.{id}"))),
             more: handout,
             ..Card::default()
-        };
-        Ok(card.markup(words))
+        })
     }
 
     /// The numbered answers, or only the right one.

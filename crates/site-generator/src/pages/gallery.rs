@@ -17,7 +17,6 @@ use scene::cluster::layout::{Form, Layout};
 use scene::export::pptx::Heading;
 use scene::graphics::geometry::Point;
 use scene::ring_and_logs;
-use scene::slide::OwnPage;
 use scene::slide::panels::Panels;
 use scene::story_view::{describe_story, draw_at_rest};
 use scene::text::episode::EpisodeView;
@@ -32,10 +31,10 @@ use crate::{stills, thumbnails};
 const SEED: u32 = 7;
 
 /// The id of the home page's card, and its item in the parameter `deck`.
-pub(super) const TWO_BUTTONS: &str = OwnPage::TwoButtons.into_str();
+pub(super) const TWO_BUTTONS: &str = "two-buttons";
 pub(super) const TWO_BUTTONS_PRESSES: u16 = EarlyButton::ALL.len() as u16;
 
-pub(super) fn two_buttons(words: &Words) -> Result<Markup> {
+pub(super) fn two_buttons(words: &Words) -> Result<Card<'_>> {
     let picture = html! {
         (stills::picture(&replication(Start::lost_receipt())?, Form::Wide, words))
         span.drawn-buttons { @for name in ["crash-leader", "retry"] { span { (words.text(&format!("button.{name}"))) } } }
@@ -45,14 +44,13 @@ pub(super) fn two_buttons(words: &Words) -> Result<Markup> {
         button.btn.main.live type="button" aria-haspopup="dialog" { (words.text("lecturers.use")) }
         div.slide-image hidden { (PreEscaped(image_of_both_presses(point, words)?)) }
     };
-    let card = Card {
+    Ok(Card {
         id: TWO_BUTTONS,
         in_lecture: Some((TWO_BUTTONS.to_string(), minutes_of_slide(TWO_BUTTONS_PRESSES))),
         point: Some(point),
         more,
         ..card("home", "", "&autoplay=1", picture, words)
-    };
-    Ok(card.markup(words))
+    })
 }
 
 /// For paper and PowerPoint: the leader has crashed, and its successor has answered the retry.

@@ -39,9 +39,9 @@ impl TextPage<'_> {
                     section #animation {
                         h2.unseen { (text("errand.animation")) }
                         ul.cards {
-                            (gallery::two_buttons(words)?)
+                            (gallery::two_buttons(words)?.markup(words))
                             (gallery::free_play(words)?)
-                            @for slide in slides { (slide) }
+                            @for slide in slides { (slide.markup(words)) }
                             (own_slides(words))
                         }
                     }
@@ -83,7 +83,7 @@ fn own_slides(words: &Words) -> Markup {
 }
 
 /// The words of a lecture's opening and summary, for `lecture-outline.js`.
-fn outline_words(words: &Words) -> Markup {
+pub(super) fn outline_words(words: &Words) -> Markup {
     let text = |key: &str| words.text(&format!("lecturers.outline.{key}"));
     let all = serde_json::json!({
         "opening": { "title": text("opening"), "lead": [text("lead"), text("lead-more")], "footer": text("keys") },

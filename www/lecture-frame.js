@@ -1,0 +1,117 @@
+// Runs in the frame of a lecture's slide. Such a frame has no URL: it gets its files from the shell, and tells the shell
+// (`lecture-view.js`) these things:
+//
+//   next, back, blank, full-screen   a key of the lecture, or a button with the same meaning
+//   skip                             a button for the next press, which does not finish the current one first
+//   listens                          commands no longer get lost
+//   still                            it shows a picture without the app: a question, or a film
+//   drawn                            the app has drawn its picture
+//   rests                            this press has nothing left to play
+//   reached                          the user has made this press with the slide's own buttons
+//   theme                            the user or the host has chosen this theme
+//   failed                           it shows the error card of this kind
+/* global early, lectureKeys, playground */
+/* exported lectureFrame */
+const lectureFrame = (() => {
+  const html = document.documentElement;
+  const isActive = 'inLecture' in html.dataset;
+
+  /** A slide whose run is damaged never gets its picture, and shows a notice instead. */
+  const ANIMATION_FRAMES_MAX = 30;
+
+  /**
+   * @param {string} name
+   * @param {string | number} [value]
+   */
+  function tell(name, value) {
+    if (isActive) window.parent.postMessage({ lecture: name, value }, '*');
+  }
+
+  /**
+   * @param {'bytes' | 'module' | 'download'} form
+   * @param {string} name
+   * @returns {Promise<any>}
+   */
+  function ask(form, name) {
+    return new Promise((resolve, reject) => {
+      const { port1, port2 } = new MessageChannel();
+      port1.onmessage = ({ data: { file, error } }) => {
+        port1.close();
+        if (error) reject(Object.assign(new Error(error.message), { kind: error.kind }));
+        else resolve(file);
+      };
+      window.parent.postMessage({ lecture: form, value: name }, '*', [port2]);
+    });
+  }
+
+  /**
+   * A compiled module cannot cross origins, and in a sandbox each frame has its own.
+   * @param {string} name
+   */
+  async function compile(name) {
+    return window.origin === 'null' ? WebAssembly.compile(await ask('bytes', name)) : ask('module', name);
+  }
+
+  /** Call this before `early.listen`, so that the lecture gets a key first. */
+  function start() {
+    lectureKeys.listen(tell);
+    addEventListener('click', keepSlide, true);
+    addEventListener('focus', focusStage);
+    playground.atEnd(kind => tell('failed', kind));
+    new MutationObserver(() => tell('theme', html.dataset.theme ?? 'auto')).observe(html, { attributeFilter: ['data-theme'] });
+    new MutationObserver(reportDrawn).observe(html, { attributeFilter: ['data-ready'] });
+    new MutationObserver(focusStage).observe(html, { attributeFilter: ['data-step'] });
+    if (!early.hasPresses()) playground.parsed.then(() => tell('still'));
+    if (html.dataset.page === 'home') leadButtons();
+    tell('listens');
+  }
+
+  async function reportDrawn() {
+    const painted = () => new Promise(requestAnimationFrame);
+    const lacksPicture = () => early.hasPresses() && !document.querySelector('.stage > .presses');
+    for (let count = 0; count < ANIMATION_FRAMES_MAX && lacksPicture(); count++) await painted();
+    await painted();
+    focusStage();
+    tell('drawn');
+  }
+
+  /** The shortcuts work only while the focus is on the stage. */
+  function focusStage() {
+    if (!document.hasFocus() || document.activeElement !== document.body) return;
+    /** @type {HTMLElement | null} */ (document.querySelector('#stage .stage'))?.focus({ preventScroll: true });
+  }
+
+  /**
+   * A link would replace the slide with its target.
+   * @param {MouseEvent} event
+   */
+  function keepSlide({ target }) {
+    const link = target instanceof Element ? target.closest('a[href]:not([download])') : null;
+    link?.setAttribute('target', '_blank');
+  }
+
+  /** The item `two-buttons`. Each of its presses is the first button that nobody has pressed yet. */
+  function leadButtons() {
+    const unpressed = new Map([['c', 'button-crash-leader'], ['r', 'button-retry']]);
+    const count = unpressed.size;
+    const notePress = (/** @type {string} */ shortcut) => unpressed.delete(shortcut) && tell('reached', count - unpressed.size);
+
+    addEventListener('message', async ({ source, data }) => {
+      if (source !== window.parent || data?.lecture !== 'buttons') return;
+      await playground.parsed;
+      for (const [shortcut, id] of unpressed) {
+        if (count - unpressed.size >= data.press) return;
+        unpressed.delete(shortcut);
+        document.getElementById(id)?.click();
+      }
+    });
+    addEventListener('click', ({ target }) => {
+      const pressed = target instanceof Element ? target.closest('button')?.id : undefined;
+      for (const [shortcut, id] of unpressed) if (id === pressed) notePress(shortcut);
+    }, true);
+    // The app cancels the key of a shortcut that it has run.
+    addEventListener('keydown', ({ key, defaultPrevented }) => defaultPrevented && notePress(key.toLowerCase()));
+  }
+
+  return { isActive, start, tell, ask, compile };
+})();
