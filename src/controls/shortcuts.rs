@@ -15,7 +15,7 @@ use model::frame::Frame;
 use model::time::Time;
 use player::Action;
 use player::host::url_params::SPEEDS;
-use player::keys::{Focus, Owner};
+use player::keys::Owner;
 use scene::playback::keys::normalize_key;
 use scene::selection::focus_target;
 
@@ -26,9 +26,7 @@ pub fn switch_characters(store: Store, is_on: bool) {
 
 /// Runs the shortcut, unless the key belongs to somebody else.
 pub fn on_key(store: Store, event: &KeyboardEvent) {
-    // The stage also stands in for a page on which nothing has the focus.
-    let focus = Focus { is_on_stage: true, ..keys::focus(event) };
-    if event.default_prevented() || keys::owner(store, event, focus) != Owner::Shortcuts {
+    if event.default_prevented() || keys::owner(store, event, keys::focus(event)) != Owner::Shortcuts {
         return;
     }
     let key = normalize_key(event.key(), &event.code());

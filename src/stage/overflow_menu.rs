@@ -12,7 +12,7 @@ use crate::browser::toggle_full_screen;
 use crate::controls::dropdowns::{Customer, ItemChoice, Speed};
 use crate::controls::{AddServer, MakeSlide};
 use crate::lazy::{SharedView, shared_view};
-use crate::slides::deck;
+use crate::slides::lecture;
 use crate::store::Store;
 use crate::widgets::focus::focus;
 use crate::widgets::shapes::StaticPicture;
@@ -90,7 +90,7 @@ pub fn Opened(store: Store) -> impl IntoView {
     view! {
         <div class="popup">
             <div class="steps">
-                {(!is_raft && !is_sandbox && deck::position(store).is_none()).then(|| view! {
+                {(!is_raft && !is_sandbox && !lecture::is_in_lecture(store)).then(|| view! {
                     <IconButton store key="button.back" icon="back" action=|_| Action::Back/>
                     <IconButton store key="button.step" icon="step" action=|_| Action::Step/>
                 })}
