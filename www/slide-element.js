@@ -19,6 +19,9 @@
   /** How long a frame may give no sign of life before the element shows its text. */
   const SILENCE_MS = 3_000;
 
+  /** Slidev watches which keys are down, and misses one that comes up at once. */
+  const KEY_HELD_MS = 30;
+
   /** In a frame with this name, `start.js` sends a message at once. Browsers tell nobody that a frame's file is missing. */
   const FRAME_NAME = 'consensus-slide';
 
@@ -92,6 +95,8 @@
     #timer = 0;
     /** @type {number | undefined} */
     #shown;
+    /** @type {number | undefined} The press that the frame has reached with its own buttons, and that the deck has yet to count. */
+    #reached;
     #hasOpenPanel = false;
 
     /** Escape closes the frame's panel before it reaches the deck. */
@@ -132,10 +137,27 @@
       if (data?.ev === 'state') this.#frame.dataset.shown = data.ref;
       if (data === 'consensus-slide:open') this.#hasOpenPanel = true;
       if (data === 'consensus-slide:closed') this.#hasOpenPanel = false;
+      const reached = /^consensus-slide:press:(\d+)$/.exec(typeof data === 'string' ? data : '');
+      if (reached) this.#moveDeck(Number(reached[1]));
       // A prepared slide takes presses from its first sign of life on.
       if (data?.ev !== 'ready' && data !== 'consensus-slide:found') return;
       this.#shown = undefined;
       this.#update();
+    }
+
+    /**
+     * The decks share no function for their next fragment, but they all take a clicker's keys.
+     * @param {number} press
+     */
+    #moveDeck(press) {
+      const slide = this.closest(SLIDES);
+      if (Math.abs(press - this.#press) !== 1 || press > this.#last || (slide && !isCurrent(slide))) return;
+      this.#reached = press;
+      const [key, keyCode] = press > this.#press ? ['PageDown', 34] : ['PageUp', 33];
+      const send = (/** @type {string} */ type) =>
+        this.dispatchEvent(new KeyboardEvent(type, { key, code: key, keyCode, bubbles: true, cancelable: true }));
+      send('keydown');
+      setTimeout(send, KEY_HELD_MS, 'keyup');
     }
 
     get #last() {
@@ -202,8 +224,12 @@
         this.#loadingSince = performance.now();
         this.#root.replaceChildren(frame);
       }
-      // The position is absolute, so a lost or late message does no harm.
-      if (press !== this.#shown) frame.contentWindow?.postMessage({ playground: 1, cmd: 'press', press, ref: String(press) }, '*');
+      if (press !== this.#shown) {
+        // The position is absolute, so a lost or late message does no harm. A press that is already playing would start again.
+        const command = press === this.#reached ? { cmd: 'state' } : { cmd: 'press', press };
+        frame.contentWindow?.postMessage({ playground: 1, ...command, ref: String(press) }, '*');
+        this.#reached = undefined;
+      }
       this.#shown = press;
       if (this.#root.activeElement !== frame) return;
       frame.blur();
