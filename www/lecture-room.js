@@ -49,7 +49,9 @@ const lectureRoom = (() => {
 
   /** Safari grants the lock only after a press, so each press asks again. */
   function keepAwake() {
-    if (document.hidden) return;
+    // In a frame that lacks the permission, Chromium would log an error at each press.
+    const isForbidden = /** @type {any} */ (document).featurePolicy?.allowsFeature('screen-wake-lock') === false;
+    if (document.hidden || isForbidden) return;
     const forget = () => { wakeLock = undefined; };
     wakeLock ??= navigator.wakeLock?.request('screen').then(lock => lock.addEventListener('release', forget), forget);
   }

@@ -38,7 +38,7 @@ class DrawnView {
 }
 
 class FrameView {
-  element = Object.assign(document.createElement('iframe'), { allow: 'fullscreen; clipboard-write; web-share' });
+  element = Object.assign(document.createElement('iframe'), { allow: 'fullscreen; clipboard-write' });
   press = 0;
 
   /** Whether a forward press must first show the end of the current one. */

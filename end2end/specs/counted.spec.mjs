@@ -18,6 +18,17 @@ test('the clicker leads through a slide and a question, past both ends and after
   await follow(page, 'PageUp', [2, 1, 0, 6, 5, 4, 3, 2, 1, 0, 'Before']);
 });
 
+test('the deck counts the presses of a question\'s own buttons', async ({ page }) => {
+  await openDeck(page, ['heartbeat']);
+  await follow(page, 'PageDown', [0]);
+  for (const [press, name] of [['1', 'Try it'], ['2', 'What really happens']]) {
+    await page.frameLocator('consensus-slide iframe').getByRole('button', { name }).click();
+    await expect.poll(() => page.evaluate(shownInDeck)).toBe(press);
+  }
+  await expect.poll(() => page.evaluate(() => document.activeElement.tagName)).toBe('BODY');
+  await follow(page, 'ArrowRight', ['After']);
+});
+
 test('the audience follows the speaker view', async ({ page, context }) => {
   await openDeck(page, ['election']);
   const [speaker] = await Promise.all([context.waitForEvent('page'), page.keyboard.press('s')]);

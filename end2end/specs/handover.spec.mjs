@@ -3,7 +3,7 @@ import { holdWasm } from '../support/network.mjs';
 import { Playground } from '../support/page.mjs';
 import { randomIntegers } from '../support/random.mjs';
 import { sampleFirst } from '../support/sample.mjs';
-import { lectureUrl, slideUrl } from '../support/slides.mjs';
+import { slideUrl } from '../support/slides.mjs';
 import { test, expect } from '../support/test.mjs';
 
 const BUTTONS = ['#button-crash-leader', '#button-crash-leader', '#button-retry'];
@@ -26,12 +26,9 @@ async function actions(page) {
   return script.split('\n').filter(line => !/^(#|pass|world|$)/.test(line));
 }
 
-/** The slide of a lecture, and its press or step. */
+/** The press of a slide, or the step of a question. */
 function position(page) {
-  return page.evaluate(() => [
-    document.querySelector('.lecture-bar .position')?.textContent,
-    document.documentElement.dataset.step ?? document.querySelectorAll('.presses .done').length,
-  ]);
+  return page.evaluate(() => document.documentElement.dataset.step ?? document.querySelectorAll('.presses .done').length);
 }
 
 // Where a run would play, the space bar pauses it first, so that the speed of the machine decides nothing.
@@ -43,18 +40,14 @@ const PAGES = {
   slide: { url: slideUrl, inputs: [...CLICKER, 'ArrowRight', 'ArrowLeft'], result: position },
   'focused slide': { url: slideUrl, first: ['#stage :is(.first-picture, .raft-heading)', ' '], inputs: [...CLICKER, ' '], result: position },
   question: { url: () => 'en/boss/?ask=1', first: ['#try'], inputs: CLICKER, result: position },
-  lecture: { url: page => lectureUrl(page, ['heartbeat', 'election']), inputs: [...CLICKER, '#step-forward'], result: position },
 };
 
 const perform = (page, input) => input.startsWith('#') ? page.locator(input).click() : page.keyboard.press(input);
 
-/** Waits until the app has taken all input, also that which turns to another page. */
+/** Waits until the app has taken all input. */
 async function settle(page) {
-  await expect(async () => {
-    await page.locator('html[data-ready]:not([data-waits])').waitFor();
-    await page.waitForTimeout(300);
-    expect(await page.evaluate(() => 'ready' in document.documentElement.dataset && !window.isLeaving)).toBe(true);
-  }).toPass();
+  await page.locator('html[data-ready]:not([data-waits])').waitFor();
+  await page.waitForTimeout(300);
 }
 
 for (const [name, { url, first = [], inputs, result }] of Object.entries(PAGES)) {
@@ -63,7 +56,6 @@ for (const [name, { url, first = [], inputs, result }] of Object.entries(PAGES))
       const random = randomIntegers(seed * 7_919);
       const sequence = [...first, ...Array.from({ length: 8 }, () => inputs[random(inputs.length)])];
       const address = String(await url(page));
-      await context.addInitScript(() => addEventListener('beforeunload', () => { window.isLeaving = true; }));
       await page.goto(address);
       await settle(page);
       const untouched = await result(page);

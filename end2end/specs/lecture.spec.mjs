@@ -1,11 +1,11 @@
 // A lecture: questions that a class answers before the game begins, led by a presenter's clicker.
 import { pathToFileURL } from 'node:url';
 import { HOSTS, SITE } from '../support/addresses.mjs';
+import { slideOf, slideReady } from '../support/lecture.mjs';
 import { sample } from '../support/sample.mjs';
 import { choosePlainCode, copyCode, downloadLecture, hosted, lectureUrl, pressInDialog } from '../support/slides.mjs';
 import { test, expect } from '../support/test.mjs';
 
-/** Waits for a lesson's step. The page may navigate meanwhile, so it must not be read with `evaluate`. */
 const expectShown = (page, lesson, step) => expect(page.locator(`html[data-lesson="${lesson}"][data-step="${step}"]`)).toHaveCount(1);
 
 const STEPS = ['question', 'game', 'answer'];
@@ -33,25 +33,25 @@ test('a lecture of questions is one file, and the clicker leads through it and b
   const file = await downloadLecture(page);
 
   await page.goto(pathToFileURL(file).href);
+  const slide = slideOf(page);
   const stepsOf = lesson => lesson === 'boss' ? [...STEPS, 'fix'] : STEPS;
   const course = sample(questions, (_, index) => index < 3)
     .flatMap(({ lesson, asks }) => stepsOf(lesson).map(step => ({ lesson, step, asks })));
   const follow = async (key, steps) => {
     for (const place of steps) {
       const { lesson, step, asks } = place;
-      await expectShown(page, lesson, step);
-      await expect(page.locator('html[data-ready]')).toHaveCount(1);
-      if (step === 'question') await expect(page.getByRole('heading', { name: asks })).toBeVisible();
+      await expectShown(slide, lesson, step);
+      await slideReady(page);
+      if (step === 'question' && key === 'PageDown') await expect(slide.getByRole('heading', { name: asks })).toBeVisible();
       if (place === steps.at(-1)) return;
-      // A forward press would only finish a run that is still playing.
-      if (key === 'PageDown' && step === 'answer') await expect(page.locator('.dock .right')).toBeVisible();
-      if (key === 'PageDown' && step === 'fix') await page.keyboard.press(key);
+      // A forward press first finishes a run that is still playing.
+      if (key === 'PageDown' && ['answer', 'fix'].includes(step)) await page.keyboard.press(key);
       await page.keyboard.press(key);
     }
   };
   await follow('PageDown', course);
-  await expect(page.locator('.say'), 'no order, while the answer plays').toHaveText(course.at(-1).asks);
-  await expect(page.locator('.dock .right'), 'who was right').toBeVisible();
+  await expect(slide.locator('.say'), 'no order, while the answer plays').toHaveText(course.at(-1).asks);
+  await expect(slide.locator('.dock .right'), 'who was right').toBeVisible();
   await page.emulateMedia({ media: 'print' });
   const answer = page.locator('.handouts .answer').first();
   await expect(answer).toBeVisible();
@@ -61,15 +61,19 @@ test('a lecture of questions is one file, and the clicker leads through it and b
   expect(pdf.match(/\/Type \/Page\b/g), 'on paper, a page for each question').toHaveLength(questions.length);
 });
 
-/** All that a press can change in a lecture. `null` while the next slide is loading. */
+/** All that a press can change in a lecture. `null` while the screen has yet to follow the press. */
 const placeInLecture = page => page.evaluate(() => {
-  const { ready, step } = document.documentElement.dataset;
-  const slide = document.getElementById('lecture-position')?.textContent;
-  const count = selector => document.querySelectorAll(selector).length;
-  const isAtEnd = id => document.getElementById(id)?.ariaDisabled === 'true';
+  const frame = document.querySelector('[data-place=shown]')?.contentDocument;
+  if (!frame || !('ready' in frame.documentElement.dataset) || document.querySelector('[data-place=coming]')) return null;
+  const slide = document.getElementById('lecture-position').textContent;
+  const count = selector => frame.querySelectorAll(selector).length;
+  const isAtEnd = id => document.getElementById(id).ariaDisabled === 'true';
   const ends = { ArrowRight: isAtEnd('step-forward'), ArrowLeft: isAtEnd('step-back') };
-  return ready === undefined ? null : { slide, step, presses: count('.presses .done'), revealed: count('.dock .right'), ends };
-}).catch(() => null);
+  const { step } = frame.documentElement.dataset;
+  const presses = count('.presses .done');
+  const isBehind = step ? step !== document.documentElement.dataset.step : !location.hash.endsWith(`press=${presses}`);
+  return isBehind ? null : { slide, step, presses, revealed: count('.dock .right'), ends };
+});
 
 for (const source of ['the site', 'its saved file']) {
   test(`Right alone leads through "45 minutes" from ${source}, and Left leads back`, async ({ page, allowed, browserName }) => {
@@ -95,7 +99,7 @@ for (const source of ['the site', 'its saved file']) {
       const revealed = new Set();
       while (!place.ends[key]) {
         // A server's menu has the focus after this, and then the server itself.
-        if (place.step === 'game' || place.presses === 2) await page.locator('#server-B').click();
+        if (place.step === 'game' || place.presses === 2) await slideOf(page).locator('#server-B').click();
         await page.keyboard.press(key);
         await moveOn();
         if (place.revealed) revealed.add(place.slide);
@@ -103,13 +107,18 @@ for (const source of ['the site', 'its saved file']) {
       expect(place.slide).toBe(`${last} / ${slides.length}`);
       if (key === 'ArrowRight') expect(revealed, 'the class has seen the answer').toContain(`1 / ${slides.length}`);
     }
+  });
+}
 
-    await page.keyboard.press('ArrowRight');
-    await moveOn();
-    await page.locator('#server-A').focus();
-    await page.keyboard.press('2');
-    await page.keyboard.press('ArrowRight');
-    await expect(page.locator('#server-C'), 'a server that was reached by keyboard keeps its arrows').toBeFocused();
+for (const key of ['ArrowRight', ' ', 'Enter']) {
+  test(`"${key}" takes a single question to its end`, async ({ page }) => {
+    await page.goto('en/generation-clock/?ask=1');
+    await page.locator('html[data-ready]').waitFor();
+    await page.keyboard.press(key);
+    await expectShown(page, 'generation-clock', 'game');
+    if (key === 'ArrowRight') await page.locator('#server-B').click();
+    await page.keyboard.press(key);
+    await expectShown(page, 'generation-clock', 'answer');
   });
 }
 

@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { unzipSync } from 'fflate';
 import { SITE } from '../support/addresses.mjs';
+import { slideOf } from '../support/lecture.mjs';
 import { Playground } from '../support/page.mjs';
 import { sampleFirst } from '../support/sample.mjs';
 import { copyCode, download, downloadLecture, follow, makeSlide, pressInDialog } from '../support/slides.mjs';
@@ -73,7 +74,7 @@ for (const [source, sandbox] of sampleFirst([['the downloaded file', downloadedS
     for (const name of [TITLE, 'B leads term 2.']) await expect(deck.getByAltText(name)).toBeVisible();
 
     await deck.goto(`${pathToFileURL(lecture)}?embed=1&page=2&token=abc`);
-    await expect(deck.getByRole('status'), 'with the query of a learning platform').toContainText(TITLE);
+    await expect(slideOf(deck).getByRole('status'), 'with the query of a learning platform').toContainText(TITLE);
     await expect(deck).toHaveURL(/token=abc/);
     await hall.close();
   });
@@ -96,12 +97,12 @@ test('a saved lecture plays by touch, from a server that accepts one exact URL',
   const position = bar.locator('.position');
   await expect(position).toHaveText('1 / 2');
   for (let press = 0; press < 3; press++) await bar.getByRole('button', { name: 'Step forward' }).tap();
-  await expect(tablet.locator('.dock .right'), 'the third press has finished the answer').toBeVisible();
+  await expect(slideOf(tablet).locator('.dock .right'), 'the third press has finished the answer').toBeVisible();
   await bar.getByRole('button', { name: 'Step forward' }).tap();
   await expect(position).toHaveText('2 / 2');
   await bar.getByRole('button', { name: 'Step back' }).tap();
   await expect(position).toHaveText('1 / 2');
-  await expect(tablet.locator('html')).toHaveAttribute('data-step', 'answer');
+  await expect(slideOf(tablet).locator('html')).toHaveAttribute('data-step', 'answer');
   await position.tap();
   await bar.getByRole('listitem').last().tap();
   await expect(position).toHaveText('2 / 2');

@@ -1,5 +1,6 @@
 // A failed download costs only what needs it, and is tried again on the next need.
 import { fileURLToPath } from 'node:url';
+import { slideOf, slideReady } from '../support/lecture.mjs';
 import { serveFolder } from '../support/network.mjs';
 import { Playground } from '../support/page.mjs';
 import { lectureUrl } from '../support/slides.mjs';
@@ -13,20 +14,20 @@ test('a lecture goes on from its recordings without the app, which takes over on
   const url = await lectureUrl(page, ['election', 'heartbeats']);
   await cut(page, /\.wasm|page\.js/);
   await page.goto(url);
-  await expect(page.getByText('the simulation did not load')).toBeVisible();
+  await expect(slideOf(page).getByText('the simulation did not load')).toBeVisible();
   await page.getByRole('button', { name: 'Step forward' }).focus();
   for (let press = 0; press < 7; press++) await page.keyboard.press('Enter');
   await expect(page).toHaveTitle(/^Heartbeats/);
-  await expect(page.locator('.first-picture svg')).toBeVisible();
+  await expect(slideOf(page).locator('.first-picture svg')).toBeVisible();
   await expect(page.getByRole('button', { name: 'Step forward' })).toBeFocused();
   await page.keyboard.press('PageUp');
-  await expect(page.getByRole('img', { name: 'A majority elects the leader.' })).toBeVisible();
-  await expect(page.getByText('the simulation did not load')).toBeVisible();
+  await expect(slideOf(page).getByRole('img', { name: 'A majority elects the leader.' })).toBeVisible();
+  await expect(slideOf(page).getByText('the simulation did not load')).toBeVisible();
 
   await page.unrouteAll();
   await page.keyboard.press('PageUp');
-  await new Playground(page).ready();
-  await expect(page.getByRole('status').first()).toContainText('B leads term 2.');
+  await slideReady(page);
+  await expect(slideOf(page).getByRole('status').first()).toContainText('B leads term 2.');
   await expect(page.getByRole('button', { name: 'Step forward' })).toBeFocused();
 });
 
