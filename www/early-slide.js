@@ -92,7 +92,7 @@ const earlySlide = (() => {
       recorded = presses;
       document.title = recorded[0].lines[0];
       show();
-      lectureFrame.tell('still');
+      lectureFrame.tell('film');
     } catch {
       loading = undefined;
     }

@@ -4,7 +4,8 @@
 //   next, back, blank, full-screen   a key of the lecture, or a button with the same meaning
 //   skip                             a button for the next press, which does not finish the current one first
 //   listens                          commands no longer get lost
-//   still                            it shows a picture without the app: a question, or a film
+//   still                            it shows its first picture without the app
+//   film                             it can show each press without the app
 //   drawn                            the app has drawn its picture
 //   rests                            this press has nothing left to play
 //   reached                          the user has made this press with the slide's own buttons

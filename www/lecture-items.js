@@ -1,4 +1,4 @@
-// The kinds of item in the parameter `deck`, and what the shell must know to present each.
+// The kinds of item in the parameter `deck`, and the slide that each stands for.
 /* global lectureOutline, site */
 /* exported lectureItems */
 

@@ -1,4 +1,4 @@
-// What a lecture does to the room's screen: it blanks it, fills it, keeps it awake, and shows notices on it.
+// The room's screen during a lecture: blanking, full screen, the wake lock and notices.
 /* exported lectureRoom */
 const lectureRoom = (() => {
   const html = document.documentElement;

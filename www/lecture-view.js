@@ -5,7 +5,7 @@
 /** @typedef {DrawnView | FrameView} LectureView */
 
 class DrawnView {
-  element = Object.assign(document.createElement('div'), { tabIndex: -1, ariaLive: 'polite' });
+  element = Object.assign(document.createElement('div'), { tabIndex: -1, role: 'group', ariaLive: 'polite' });
   press = -1;
   isPlaying = false;
   isUsed = false;
@@ -19,6 +19,7 @@ class DrawnView {
   constructor(slide, open) {
     this.slide = slide;
     this.open = open;
+    this.element.setAttribute('aria-label', slide.title);
   }
 
   /** @param {number} press */
@@ -58,6 +59,7 @@ class FrameView {
 
   #listens = false;
   #hasStill = false;
+  #hasFilm = false;
   #isDrawn = false;
   #sentPresses = 0;
   #isAnswered = true;
@@ -103,10 +105,10 @@ class FrameView {
     this.send({ playground: 1, cmd: 'press', press: this.press, ref: `lecture-${++this.#sentPresses}` });
   }
 
-  /** While the app is on its way, a film can show each press, and a question its first. */
+  /** Once all files are there, the app's picture is only a moment away, and a still would flash. */
   #showsStill() {
-    const fitsPress = this.press === 0 || !this.slide.steps;
-    return this.#hasStill && fitsPress && !this.isRetry && !lectureFiles.isComplete();
+    const fitsPress = this.press === 0 || this.slide.hasButtons === true;
+    return this.#hasFilm || (this.#hasStill && fitsPress && !this.isRetry && !lectureFiles.isComplete());
   }
 
   isLoaded() {
@@ -132,6 +134,7 @@ class FrameView {
   hear(name, value) {
     if (name === 'listens') this.#start();
     if (name === 'still') this.#hasStill = true;
+    if (name === 'film') this.#hasFilm = true;
     if (name === 'drawn') this.#isDrawn = true;
     if (name === 'rests' && value === this.press) this.isPlaying = false;
     if (name === 'reached') this.press = Math.max(this.press, value);
