@@ -40,7 +40,7 @@ const early = (() => {
   const isQuestion = () => html.matches('.ask');
   const hasPresses = () => !isQuestion() && query.get('view') === 'raft' && Number(query.get('presses') ?? query.get('steps')) > 0;
   const isCountedByDeck = () => (query.get('host') === 'deck' && html.matches('.framed')) || html.matches('.in-lecture');
-  const takesClicker = () => 'shell' in html.dataset || ((isQuestion() || hasPresses()) && !isCountedByDeck());
+  const takesClicker = () => 'shell' in html.dataset || ((isQuestion() || hasPresses() || query.has('story')) && !isCountedByDeck());
 
   /** Speaks until `src/widgets/announcer.rs` does. */
   const announcer = element('div', { className: 'unseen', ariaLive: 'polite' });

@@ -3,6 +3,10 @@
 use futures_channel::oneshot;
 use js_sys::{Array, Function, Uint8Array};
 use leptos::prelude::*;
+use model::story::{Screen, Story};
+use player::story::{self, StillScreen};
+use scene::story_slide::{HEADING_BOTTOM, StoryItem, StoryPage};
+use scene::text::explanation::Reason;
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
@@ -114,19 +118,20 @@ pub async fn run(task: Task) -> Result<JsValue, JsValue> {
         Task::Draw { port, words, slide, is_prepared, theme } => {
             let worker = WorkerClient::open(port, drop);
             let send = |request, on_reply| worker.send(&request, on_reply);
-            let Slide { share, presses, panels } = Slide::parse(&slide).ok_or("the slide cannot be read")?;
-            let Ok(FromWorker::Opened { start, .. }) = reply(&send, ToWorker::Open { share }).await else {
-                return Err("the slide's run cannot be opened".into());
-            };
-            let presses = Presses { has_remarks: is_prepared, ..presses };
-            let frames = frames(&send, &start, &presses).await;
-            draw(
-                &frames,
-                &presses,
-                panels,
-                Some(&theme),
-                &Words::new(serde_wasm_bindgen::from_value(words)?),
-            )?
+            let words = Words::new(serde_wasm_bindgen::from_value(words)?);
+            match StoryItem::parse(&slide) {
+                Some(item) => {
+                    let story = open_story(&send, &item).await?;
+                    draw_story(&story, item.page, &screens(&send, &story).await?, Some(&theme), &words)?
+                }
+                None => {
+                    let Slide { share, presses, panels } =
+                        Slide::parse(&slide).ok_or("the slide cannot be read")?;
+                    let presses = Presses { has_remarks: is_prepared, ..presses };
+                    let frames = frames(&send, &open(&send, share).await?, &presses).await;
+                    draw(&frames, &presses, panels, Some(&theme), &words)?
+                }
+            }
         }
         Task::DrawShown(store) => {
             // A host gets only the keys of `docs/reference/host-api.md`.
@@ -155,6 +160,16 @@ pub async fn run(task: Task) -> Result<JsValue, JsValue> {
 
 async fn draw_shown(store: Store) -> Result<Vec<Picture>, JsValue> {
     let send = |request, on_reply| store.ask(request, on_reply);
+    let shown_story = store.player.read_value().story();
+    if let Some((story, page)) = shown_story.zip(super::story::page_of(store)) {
+        let all = screens(&send, &story).await?;
+        let player = store.player.read_value();
+        let presses = 0..=player.story_presses().unwrap_or(0);
+        let shown = Vec::from_iter(
+            presses.filter_map(|press| all.get(usize::from(player.screen_of(press))).cloned()),
+        );
+        return draw_story(&story, page, &shown, attribute("data-theme").as_deref(), &store.words());
+    }
     store.dispatch(Action::Pause);
     // Once this is answered, every earlier action has had its effect on the run.
     reply(&send, ToWorker::Share).await.map_err(|_| "the simulation has ended")?;
@@ -164,6 +179,29 @@ async fn draw_shown(store: Store) -> Result<Vec<Picture>, JsValue> {
     store.dispatch(Action::ShowPress(store.player.with_value(Player::coming_press).unwrap_or(0)));
     let panels = store.settings.with_value(|settings| settings.panels);
     draw(&frames.await, &presses, panels, attribute("data-theme").as_deref(), &store.words())
+}
+
+async fn open(send: &dyn Fn(ToWorker, OnReply), share: String) -> Result<Start, JsValue> {
+    match reply(send, ToWorker::Open { share }).await {
+        Ok(FromWorker::Opened { start, .. }) => Ok(start),
+        _ => Err("the slide's run cannot be opened".into()),
+    }
+}
+
+async fn open_story(send: &dyn Fn(ToWorker, OnReply), item: &StoryItem) -> Result<Story, JsValue> {
+    let start = match (&item.share, item.page) {
+        (Some(share), _) => Start { chapter: item.chapter, ..open(send, share.clone()).await? },
+        (None, StoryPage::Lesson(lesson)) => Start::of_lesson(lesson),
+        (None, _) => Start::lost_receipt(),
+    };
+    Ok(Story { start, path: item.path.clone() })
+}
+
+async fn screens(send: &dyn Fn(ToWorker, OnReply), story: &Story) -> Result<Vec<Screen>, JsValue> {
+    match reply(send, ToWorker::Screens(story.clone())).await {
+        Ok(FromWorker::Screens(screens)) if !screens.is_empty() => Ok(screens),
+        _ => Err("the story does not fit its run".into()),
+    }
 }
 
 fn reply(send: &dyn Fn(ToWorker, OnReply), request: ToWorker) -> oneshot::Receiver<FromWorker> {
@@ -211,12 +249,39 @@ pub fn draw(
             pptx::Heading { title, caption, height, is_dark, description, ..pptx::Heading::new(words) };
         Some(Picture { svg, text, heading: Some(heading) })
     };
-    // The colours come from the page's styles. Its own theme is back before the browser paints.
+    in_theme(theme, || (0..).zip(frames).map(picture).collect())
+}
+
+pub fn draw_story(
+    story: &Story,
+    page: StoryPage,
+    screens: &[Screen],
+    theme: Option<&str>,
+    words: &Words,
+) -> Result<Vec<Picture>, JsValue> {
+    let picture = |screen| {
+        let StillScreen { svg, description, caption } = story::still(story, page, screen, words);
+        let text = story::notes(&caption, screen, words).join("\n");
+        let heading = pptx::Heading {
+            title: caption.headline,
+            caption: vec![Reason { parts: vec![(caption.sentence, caption.is_answer)], is_skipped: false }],
+            height: HEADING_BOTTOM,
+            is_dark: theme == Some("dark"),
+            description,
+            ..pptx::Heading::new(words)
+        };
+        Some(Picture { svg: image_export::export_markup(&svg)?, text, heading: Some(heading) })
+    };
+    in_theme(theme, || screens.iter().map(picture).collect())
+}
+
+/// The colours come from the page's styles. Its own theme is back before the browser paints.
+fn in_theme<T>(theme: Option<&str>, draw: impl FnOnce() -> Option<T>) -> Result<T, JsValue> {
     let own_theme = attribute("data-theme");
     set_attribute("data-theme", theme);
-    let pictures: Option<_> = (0..).zip(frames).map(picture).collect();
+    let drawn = draw();
     set_attribute("data-theme", own_theme.as_deref());
-    Ok(pictures.ok_or("the picture cannot be drawn")?)
+    Ok(drawn.ok_or("the picture cannot be drawn")?)
 }
 
 pub async fn save_powerpoint(

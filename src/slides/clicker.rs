@@ -25,8 +25,12 @@ pub fn listen(store: Store) {
     pointer_focus::listen(store);
 }
 
-/// Shows the next or the previous press. Returns false if there is none.
+/// Shows the next or the previous press, or first the screen that a story is playing to. Returns false if there is none.
 pub fn go(store: Store, is_forward: bool) -> bool {
+    if is_forward && store.player.read_value().has_answer_to_finish() {
+        store.dispatch(Action::FinishAnswer);
+        return true;
+    }
     let Some(press) = store.player.read_value().adjacent_press(is_forward) else { return false };
     store.dispatch(Action::ShowPress(press));
     report_to_slide_element(press);

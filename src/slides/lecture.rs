@@ -31,6 +31,7 @@ pub fn report_rests(store: Store) {
     }
     let resting_press = clock_memo(store, move |_| {
         store.press.track();
+        store.playing.track();
         let player = store.player.read_value();
         if player.has_answer_to_finish() { None } else { player.coming_press() }
     });

@@ -70,7 +70,7 @@ pub fn Picture(
             <Servers store scene/>
             {overlay.map(|shapes| view! { <ShapeGroup class="overlay" shapes/> })}
             <ShapeGroup class="clients" shapes=layer(paint::customers) attr:aria-hidden="true"/>
-            {(!has_logs).then(|| view! { <LessonInput store layout/> })}
+            {(!has_logs && !store.is_story()).then(|| view! { <LessonInput store layout/> })}
             <ShapeGroup class="dragged" shapes=Signal::derive(move || Vec::from_iter(pointer.wall()))/>
         </svg>
         {(!has_logs).then(|| view! { <MessageList store/> })}

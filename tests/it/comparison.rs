@@ -1,8 +1,8 @@
 //! The two sides of a comparison, as the page tells them.
 
-use model::command::Command;
 use driver::counterexample;
 use driver::counterexample::decisions_until;
+use model::command::Command;
 use model::frame::{Frame, Role};
 use model::wire::{Start, ToWorker};
 use player::Action;

@@ -180,14 +180,17 @@ fn a_missing_ending_has_a_hint_that_fits_the_rule_in_force() {
     let press = |name: &str| Hint::Move(name.to_string());
     assert_eq!(hints(LessonId::WriteAheadLog, false), [Earlier, Between, Later, Switch]);
     assert_eq!(hints(LessonId::WriteAheadLog, true), [Switch, Switch, Switch, press("pull")]);
-    assert_eq!(hints(LessonId::HighWaterMark, false), [Extra, Extra, Extra, Extra, Switch, press("tell"), Wait]);
+    assert_eq!(
+        hints(LessonId::HighWaterMark, false),
+        [Extra, Extra, Extra, Extra, Switch, press("tell"), Wait]
+    );
     let in_extra = Lesson::of(LessonId::HighWaterMark).game.endings[..4].iter();
     let in_extra = in_extra.map(|ending| Lesson::of(LessonId::HighWaterMark).game.hint(ending, false, true));
     assert_eq!(in_extra.collect::<Vec<_>>(), [Right, Left, Between, Switch]);
     assert_eq!(hints(LessonId::MajorityQuorum, false), [Earlier, Between, Later, Wait]);
     assert_eq!(
         hints(LessonId::Heartbeat, false),
-        [press("crash"), Chance, Chance, press("together"), Wait, Switch]
+        [press("crash"), Chance, Chance, Extra, Extra, Extra]
     );
 }
 

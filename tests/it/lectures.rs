@@ -1,7 +1,7 @@
 //! The questions of a lecture, whose answers the class must see to their ends.
 
-use model::time::Time;
 use lessons::Lesson;
+use model::time::Time;
 use player::host::incoming::Request;
 use player::{Action, Input, rule_note};
 use scene::heading::{Context, Replay, heading, is_replay_over};

@@ -57,6 +57,7 @@ mod sentences;
 mod share;
 mod shrink;
 mod spoken;
+mod stories;
 mod story_moments;
 mod styles;
 mod supplied_code;

@@ -22,6 +22,7 @@ pub mod time;
 // What the worker tells the page.
 pub mod chain;
 pub mod frame;
+pub mod story;
 pub mod timeline;
 pub mod wire;
 pub mod words;

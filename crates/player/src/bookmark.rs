@@ -77,6 +77,7 @@ impl Player {
         self.enter(mode);
         self.then_do(Action::ShowView(view));
         match hold {
+            _ if self.is_story() => self.then(Task::JumpToPress(self.press().unwrap_or(0))),
             Some(SavedHold::Line { event_number, resumes_at }) => {
                 self.then_move(ToWorker::Seek { at: resumes_at });
                 self.then(Task::ChooseLine(event_number));
@@ -129,7 +130,7 @@ impl Player {
             run: file,
             link: if let Source::Link(link) = &self.source { Some(link.clone()) } else { None },
             press: self.press().unwrap_or(0),
-            is_at_press: matches!(self.hold, Some(Hold::Press(_))),
+            is_at_press: self.is_story() || matches!(self.hold, Some(Hold::Press(_))),
         }
     }
 }

@@ -113,7 +113,7 @@ impl Player {
     /// Plays, unless a game waits for a move or has ended, or a slide waits for the clicker.
     pub(crate) fn play_unless_waiting(&mut self) {
         let game_waits = self.frame.game.as_ref().is_some_and(|game| game.waits || game.ending.is_some());
-        if !game_waits && !matches!(self.mode, Mode::Slide { .. }) {
+        if self.is_story_moving() || (!game_waits && !matches!(self.mode, Mode::Slide { .. })) {
             self.play();
         }
     }
@@ -129,7 +129,7 @@ impl Player {
     }
 
     pub(crate) fn tick(&mut self, now_ms: f64) {
-        if !self.is_animating() {
+        if !self.is_animating() || self.passes_screen(now_ms) {
             return;
         }
         let (viewer, clock) = (self.viewer(), &mut self.clock);
@@ -155,6 +155,7 @@ impl Player {
     }
 
     pub(crate) fn advance(&mut self, to: Time) {
+        let to = self.story_goal().map_or(to, |goal| to.min(goal));
         let request = match self.clock.glide {
             Some(_) => ToWorker::AdvanceToStep { to, stride: self.stride(), stops_at_heartbeats: false },
             None => self.clock.pacer.request(to, &self.frame, self.viewer()),
@@ -166,11 +167,14 @@ impl Player {
         let is_story = self.view_stride() == Stride::Story;
         // A lesson in a frame shows the newest line of its episode.
         let follows_episode = is_story
-            && (self.frame.game.is_some() || self.frame.comparison.is_some() || self.shows_episode());
+            && (self.frame.game.is_some()
+                || self.frame.comparison.is_some()
+                || self.shows_episode()
+                || self.is_story());
         Viewer {
             stride: if follows_episode { Stride::Episode } else { self.view_stride() },
             speed: self.clock.speed,
-            goal: self.counterexample().map(|found| found.at),
+            goal: self.story_goal().or(self.counterexample().map(|found| found.at)),
         }
     }
 

@@ -132,8 +132,8 @@ impl Player {
         let settings = &self.visit.settings;
         KeyContext {
             is_slide: self.press().is_some(),
-            has_presses: settings.presses.is_some(),
-            is_only_stepped: settings.presses.is_some() && settings.only_steps,
+            has_presses: settings.has_presses(),
+            is_only_stepped: settings.story.is_some() || (settings.presses.is_some() && settings.only_steps),
             is_in_deck,
             keeps_arrows: has_server_menu || self.must_keep_focus(),
         }

@@ -33,6 +33,7 @@ mod replacing;
 pub mod rule_note;
 mod situation;
 mod slide;
+pub mod story;
 mod task;
 mod worker;
 
@@ -139,6 +140,7 @@ pub struct Player {
     leaving: Option<Leaving>,
     /// The newest frame. It is empty until the first run is open.
     frame: Frame,
+    story: story::StoryState,
     clock: Clock,
     worker: WorkerState,
     host: HostState,
@@ -166,6 +168,7 @@ impl Player {
             has_acted_in_experiment: false,
             is_what_if: false,
             frame: Frame::default(),
+            story: story::StoryState::default(),
             clock: Clock::new(visit.settings.speed),
             worker: WorkerState::default(),
             host: HostState::default(),

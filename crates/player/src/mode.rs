@@ -132,6 +132,7 @@ impl Player {
     pub fn shows_episode(&self) -> bool {
         let is_stepped = matches!(self.mode, Mode::Slide { .. }) || matches!(self.hold, Some(Hold::Stop(..)));
         let has_room = match self.page() {
+            _ if self.is_story() => false,
             Page::Home => !self.shows_raft(),
             _ if self.visit.settings.is_embedded => false,
             Page::Lesson(_) => !self.shows_raft() && self.lists_lines(),

@@ -116,8 +116,11 @@ impl Player {
             && data.question.as_ref().is_some_and(|question| question.states_change)
     }
 
-    /// Whether a lecture's next press must show the end of the answer, which the class would otherwise never see.
+    /// Whether a lecture's next press must show the end of the answer or a story's screen, which the class would otherwise never see.
     pub fn has_answer_to_finish(&self) -> bool {
+        if self.is_story() {
+            return self.has_screen_to_finish();
+        }
         if !self.is_in_lecture() {
             return false;
         }
@@ -139,6 +142,9 @@ impl Player {
     }
 
     pub(crate) fn finish_answer(&mut self) {
+        if self.is_story() {
+            return self.finish_screen();
+        }
         self.pause();
         self.then_send(ToWorker::Seek { at: self.frame.end }, Purpose::FinishAnswer);
     }

@@ -47,6 +47,7 @@ impl Player {
     pub(crate) fn beside(&self, press: Option<u16>, is_forward: bool) -> Option<u16> {
         let last = match &self.visit.settings.presses {
             Some(presses) => presses.count,
+            None if self.is_story() => self.story_presses()?,
             None => self.visit.question()?.last_step() as u16,
         };
         press?.checked_add_signed(if is_forward { 1 } else { -1 }).filter(|press| *press <= last)
@@ -58,6 +59,9 @@ impl Player {
         if let Some(question) = self.visit.question() {
             return self.show_step(question.step(press));
         }
+        if self.is_story() {
+            return self.show_story_press(press);
+        }
         let is_next =
             matches!(self.hold, Some(Hold::Press(_))) && self.beside(self.press(), true) == Some(press);
         if let Some(presses) = self.visit.settings.presses.as_ref().filter(|_| is_next) {
@@ -68,6 +72,9 @@ impl Player {
 
     /// Does nothing unless the page is a slide.
     pub(crate) fn jump_to_press(&mut self, press: u16) {
+        if self.is_story() {
+            return self.jump_to_story_press(press);
+        }
         let Some(presses) = &self.visit.settings.presses else { return };
         let press = press.min(presses.count);
         self.mode = Mode::Slide { press };

@@ -25,10 +25,8 @@ pub struct Figure {
 
 /// `frames` are those of the failure and of the fix.
 pub fn summary(lesson: LessonId, frames: &[Frame], words: &Words) -> Summary {
-    let name =
-        words.get(&format!("pattern.{lesson}")).unwrap_or_else(|| words.text(&format!("{lesson}.where")));
     Summary {
-        name: name.to_string(),
+        name: name(lesson, words).to_string(),
         sentence: words.text(&format!("{lesson}.game.summary")).to_string(),
         figures: frames
             .iter()
@@ -36,6 +34,11 @@ pub fn summary(lesson: LessonId, frames: &[Frame], words: &Words) -> Summary {
             .map(|(nth, frame)| figure(lesson, frame, nth == 0, words))
             .collect(),
     }
+}
+
+/// The name of a pattern, or the place of an incident.
+pub fn name(lesson: LessonId, words: &Words) -> &str {
+    words.get(&format!("pattern.{lesson}")).unwrap_or_else(|| words.text(&format!("{lesson}.where")))
 }
 
 /// The caption says how the rules stand, unless the lesson has one of its own.

@@ -35,6 +35,7 @@
 //! | | [`lesson_summary`] | A lesson's last screen |
 //! | | [`chain`] | The stops of a counterexample, and what its customer was told |
 //! | | [`panels`] | The tabs of "Look inside", and the dialog "Make a slide" |
+//! | 8 | [`story_slide`] | A story as a slide: its words, its URL and its still picture |
 //!
 //! Two layouts put the servers on a ring. `cluster/layout/` serves the Story view of the home page and the lessons, and
 //! `ring_and_logs/layout.rs` the Raft view and the sandbox. Some lessons replace the ring with a picture of their own,
@@ -60,6 +61,7 @@ pub mod sandbox;
 pub mod selection;
 pub mod slide;
 mod state_machines;
+pub mod story_slide;
 pub mod story_view;
 pub mod text;
 pub mod timeline;

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 
 use anyhow::Result;
 use maud::{Markup, PreEscaped, html};
+use model::lesson::LessonId;
 use model::words::CODE;
 use model::words::toml_loader::Language;
 
@@ -44,14 +45,21 @@ pub(crate) fn json_script(id: &str, texts: &BTreeMap<&str, &str>) -> Result<Mark
 /// A language's common texts, and those of all lessons' games and prepared slides. A page that opens with its own run
 /// starts without the second file.
 pub(crate) fn language_files(language: &Language) -> Result<Files> {
-    let is_of_run =
-        |key: &str| key.contains(".game.") || key.ends_with(".aloud") || key.starts_with("topic.");
+    let is_of_run = |key: &str| {
+        key.contains(".game.")
+            || [".aloud", ".why", ".how"].iter().any(|end| is_of_lesson(key) && key.ends_with(end))
+            || key.starts_with("topic.")
+    };
     let (of_runs, common): (BTreeMap<_, _>, BTreeMap<_, _>) =
         language.live.iter().partition(|(key, _)| is_of_run(key));
     Ok(Files::from([
         (format!("{}.json", language.lang), serde_json::to_vec(&common)?),
         (format!("runs-{}.json", language.lang), serde_json::to_vec(&of_runs)?),
     ]))
+}
+
+fn is_of_lesson(key: &str) -> bool {
+    key.split('.').next().is_some_and(|table| table.parse::<LessonId>().is_ok())
 }
 
 /// The name and contents of the file with the texts that only the solver's worker needs.

@@ -12,12 +12,13 @@ use scene::lesson_summary::{self, Figure};
 use scene::text::announcement::Sentence;
 use scene::{paint, story_view};
 
-use super::progress_steps::ProgressSteps;
+use crate::controls::MakeSlide;
 use crate::store::Store;
 use crate::store::types::Speaker;
 use crate::widgets::announcer::speak;
 use crate::widgets::focus::{focus, keep_focus};
 use crate::widgets::guarded_link::GuardedLink;
+use crate::widgets::progress_steps::ProgressSteps;
 use crate::widgets::screen_state::state_on_screen;
 use crate::widgets::shapes::ShapeGroup;
 
@@ -39,7 +40,7 @@ pub fn Summary(store: Store, frames: Arc<[Frame]>) -> impl IntoView {
             <p>{summary.sentence}</p>
             <div class="figures">{figures.collect_view()}</div>
             {(!store.is_embedded()).then(|| next_page(store, lesson))}
-            <Links store lesson/>
+            {(!store.is_story()).then(|| view! { <Links store lesson/> })}
         </section>
     })
 }
@@ -91,6 +92,7 @@ fn Links(store: Store, lesson: LessonId) -> impl IntoView {
         <p class="links">
             {extra}
             {explanation}
+            {(!store.is_embedded()).then(|| view! { <MakeSlide store/> })}
             <button type="button" id="replay" on:click=load(Start::of_lesson(lesson))>{store.text("button.start-over")}</button>
         </p>
     }

@@ -12,11 +12,9 @@ use crate::share::form::{Form, Work};
 use crate::share::picture;
 use crate::share::slide_pictures::{draw, save_powerpoint};
 use model::words::Words;
-use player::host::embed_code::with_parameters;
 use player::host::offer::{Choices, Export, Kind, Offer};
 use player::host::url_params::Theme;
 use scene::panels::slide_draft::Draft;
-use scene::slide::Slide;
 
 pub fn offer(draft: &Draft, choices: Choices, words: &Words) -> Offer {
     let offer = Offer::of_slide(Kind::NewSlide, draft.name(words), &draft.slide(words));
@@ -30,16 +28,6 @@ fn encode_poster(draft: &Draft, theme: Theme, words: &Words) -> Option<String> {
     let mut encoder = ZlibEncoder::new(Vec::new(), Compression::best());
     encoder.write_all(first.svg.as_bytes()).ok()?;
     Some(BASE64_URL_SAFE_NO_PAD.encode(encoder.finish().ok()?))
-}
-
-/// The URL at which the lecturers' page stores the slide.
-pub fn lecture_url(offer: &Offer, slide: &Slide) -> String {
-    let [slide, title] = [&slide.to_string(), &offer.title].map(|it| js_sys::encode_uri_component(it));
-    let poster = offer.poster.as_deref().unwrap_or_default();
-    with_parameters(
-        &site::own_url(Some("lecturers/")),
-        &format!("slide={slide}&title={title}#poster={poster}"),
-    )
 }
 
 pub fn export(draft: &Draft, form: Form, export: Export) -> Work {

@@ -8,10 +8,10 @@ mod kept_draft;
 use leptos::html;
 use leptos::prelude::*;
 
+use super::add_to_lecture;
 use super::destinations::Destinations;
-use super::dialog::PresentLink;
+use super::dialog::{Pager, PresentLink};
 use super::form::Form;
-use crate::browser::page_config::attribute;
 use crate::store::Store;
 use crate::widgets::Icon;
 use model::frame::Stride;
@@ -78,9 +78,10 @@ fn NewSlide(store: Store, draft: RwSignal<Draft>, choices: RwSignal<Choices>) ->
     let form = Form::new(store.words, offer.into(), choices, move |form, what| {
         export::export(&draft.read(), form, what)
     });
-    let lecture = move || export::lecture_url(&offer.read(), &draft.read_untracked().slide(&store.words()));
-    // A saved lecture does not contain the lecturers' page.
-    let is_saved_lecture = attribute("data-start").is_some();
+    let lecture = move || {
+        let Offer { title, poster, .. } = offer.get();
+        add_to_lecture(&draft.read_untracked().slide(&store.words()).to_string(), &title, poster.as_deref())
+    };
     let edit = NodeRef::<html::Button>::new();
     let done = Callback::new(move |()| {
         is_editing.set(false);
@@ -97,7 +98,7 @@ fn NewSlide(store: Store, draft: RwSignal<Draft>, choices: RwSignal<Choices>) ->
                     {store.text("make-slide.edit")}
                 </button>
                 <Show when=move || !is_editing.get() fallback=move || view! { <editor::PictureControls store draft/> }>
-                    <a class="btn plain adds" href=lecture target="_blank" hidden=is_saved_lecture><Icon name="new"/>{store.text("make-slide.add")}</a>
+                    <a class="btn plain adds" href=lecture target="_blank" hidden=move || lecture().is_none()><Icon name="new"/>{store.text("make-slide.add")}</a>
                     <PresentLink form/>
                 </Show>
             </div>
@@ -111,29 +112,13 @@ fn NewSlide(store: Store, draft: RwSignal<Draft>, choices: RwSignal<Choices>) ->
 /// Turns the preview from press to press.
 #[component]
 fn Stepper(store: Store, draft: RwSignal<Draft>) -> impl IntoView {
-    let button = move |key: &str, icon: &'static str, is_forward: bool| {
-        let next = move || draft.read().adjacent(is_forward);
-        view! {
-            <button
-                type="button"
-                class="btn icon"
-                aria-label=store.text(key)
-                aria-disabled=move || next().is_none().to_string()
-                on:click=move |_| _ = next().map(|shown| draft.write().shown = shown)
-            >
-                <Icon name=icon/>
-            </button>
-        }
-    };
-    let position = move || {
+    let position = Signal::derive(move || {
         let (press, count) = draft.read().position();
         format!("{} / {count}", press.map_or("–".to_string(), |press| press.to_string()))
-    };
-    view! {
-        <div class="pager">
-            {button("share.previous", "previous", false)}
-            <span aria-live="polite" prop:textContent=position></span>
-            {button("share.next", "next", true)}
-        </div>
-    }
+    });
+    let adjacent = move |is_forward| draft.read().adjacent(is_forward);
+    let can_turn = Callback::new(move |is_forward| adjacent(is_forward).is_some());
+    let turn =
+        Callback::new(move |is_forward| _ = adjacent(is_forward).map(|shown| draft.write().shown = shown));
+    view! { <Pager store position can_turn turn/> }
 }

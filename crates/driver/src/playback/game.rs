@@ -98,7 +98,7 @@ impl Driver {
         let now = self.situation();
         let chapter = self.chapter().map(|(_, chapter)| chapter);
         // A chapter without endings only introduces the next one.
-        let has_moves = chapter.is_none_or(|chapter| !chapter.endings.is_empty());
+        let has_moves = !self.is_story && chapter.is_none_or(|chapter| !chapter.endings.is_empty());
         let moves: Vec<&Move> =
             self.offered_moves().filter(|one| has_moves && (one.has_its_servers)(&now)).collect();
         let names = self.names_of_ending().unwrap_or_default();
@@ -169,7 +169,7 @@ impl Driver {
     }
 
     /// Advances to `at`, but leaves a second line of that instant for playback, which shows the lines in turn.
-    fn run_to_first_line(&mut self, at: Time) {
+    pub(super) fn run_to_first_line(&mut self, at: Time) {
         self.run_to(at - Span::from_us(1));
         let before = self.run.sentence(Stride::Episode);
         while self.run.sentence(Stride::Episode) == before || self.instant_goes_on_without_line() {

@@ -20,7 +20,7 @@ impl Driver {
     }
 
     /// Presses the main button, and plays until the page rests. Returns false if that button does not lead on.
-    pub(super) fn next_screen(&mut self) -> bool {
+    fn next_screen(&mut self) -> bool {
         match self.main_button() {
             Some(MainButton::Resume(_)) | None => self.next_stop(),
             Some(MainButton::Move(name)) => {
@@ -44,37 +44,35 @@ impl Driver {
         }
     }
 
+    /// The run at each screen before the last.
+    pub(super) fn main_path(start: Start) -> Vec<Driver> {
+        let mut driver = Driver::at_first_screen(start);
+        let mut stops = vec![driver.copy()];
+        while stops.len() < SCREENS_MAX && driver.next_screen() {
+            stops.push(driver.copy());
+        }
+        stops
+    }
+
     /// Returns each run of the main path at its end. The last one is complete unless the button has failed to lead on.
     pub fn play_chapters(lesson: LessonId) -> Vec<Driver> {
-        let mut runs = Vec::new();
-        let mut driver = Driver::at_first_screen(Start::of_lesson(lesson));
-        for _ in 0..SCREENS_MAX {
-            if let Some(next) = driver.main_button().as_ref().and_then(MainButton::start) {
-                let ended = std::mem::replace(&mut driver, Driver::at_first_screen(next.clone()));
-                runs.extend(ended.ending().is_some().then_some(ended));
-                driver.play_unless_waiting();
-            } else if !driver.next_screen() {
-                break;
-            }
-        }
-        runs.push(driver);
-        runs
+        let is_over = |stop: &Driver| {
+            stop.ending().is_some() && stop.main_button().is_none_or(|it| it.name().is_none())
+        };
+        let ends = Driver::main_path(Start::of_lesson(lesson)).into_iter().filter(is_over);
+        ends.map(|end| Driver { is_story: false, ..end }).collect()
     }
 
     /// The frames of the lesson's last screen. They come from its main path, whichever way the user has taken.
     pub(super) fn summary(&self) -> Vec<Frame> {
-        let Some(lesson) = self.start.lesson.map(Lesson::of) else { return Vec::new() };
-        let mut driver = Driver::at_first_screen(Start::of_lesson(lesson.id));
-        let mut frames = Vec::new();
-        for name in [lesson.summary.failure].into_iter().chain(lesson.summary.fix) {
-            for _ in 0..SCREENS_MAX {
-                if driver.is_at(name) || !driver.next_screen() {
-                    break;
-                }
-            }
-            frames.push(driver.frame());
-        }
-        frames
+        let Some(lesson) = self.start.lesson else { return Vec::new() };
+        self.summary_among(&Driver::main_path(Start::of_lesson(lesson)))
+    }
+
+    pub(super) fn summary_among(&self, stops: &[Driver]) -> Vec<Frame> {
+        let Some(Lesson { summary, .. }) = self.start.lesson.map(Lesson::of) else { return Vec::new() };
+        let names = [summary.failure].into_iter().chain(summary.fix);
+        names.filter_map(|name| Some(stops.iter().find(|stop| stop.is_at(name))?.copy().frame())).collect()
     }
 
     fn is_at(&self, name: &str) -> bool {

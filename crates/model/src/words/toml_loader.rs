@@ -56,8 +56,12 @@ fn is_needed_at_runtime(file: &str, key: &str) -> bool {
         "invariants.toml" | "selection.toml" => true,
         "glossary.toml" => key.starts_with("concept."),
         "site.toml" => SHARED.iter().any(|start| key.starts_with(start)),
-        // From a lesson's file, the browser needs only the title, an incident's source, the question and the game texts.
-        _ => key.contains(".game.") || [".link", ".where", ".aloud"].iter().any(|end| key.ends_with(end)),
+        // From a lesson's file, the browser needs only the title, an incident's source, the question, the game texts
+        // and the two paragraphs for a speaker's notes.
+        _ => {
+            key.contains(".game.")
+                || [".link", ".where", ".aloud", ".why", ".how"].iter().any(|end| key.ends_with(end))
+        }
     }
 }
 

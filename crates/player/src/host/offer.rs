@@ -1,6 +1,7 @@
 //! What the share dialog hands out, where that can go, and the code that the user's choices make of it.
 
 use scene::slide::Slide;
+use scene::story_slide::StoryItem;
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
@@ -21,6 +22,8 @@ pub enum Kind {
     Page,
     /// A card with a prepared or stored slide.
     Slide,
+    /// A story, in "Make a slide" or on a card.
+    Story,
     Question,
     Lecture,
 }
@@ -69,7 +72,7 @@ impl Kind {
     pub fn first_destination(self) -> Destination {
         match self {
             Kind::Run | Kind::Exercise => Destination::Link,
-            Kind::Slide | Kind::Question => Destination::PowerPoint,
+            Kind::Slide | Kind::Story | Kind::Question => Destination::PowerPoint,
             Kind::NewSlide | Kind::Page => Destination::Code,
             Kind::Lecture => Destination::Present,
         }
@@ -164,6 +167,11 @@ impl Offer {
         let url = EmbedCode::of_slide(String::new(), String::new(), slide).url(EmbedTarget::Address);
         let (page, query) = (Some("sandbox/".to_string()), url.trim_start_matches('?').to_string());
         Offer { kind, title, page, query, presses: slide.presses.count, ..Offer::default() }
+    }
+
+    pub fn of_story(title: String, item: &StoryItem, presses: u16) -> Offer {
+        let page = Some(item.page.folder());
+        Offer { kind: Kind::Story, title, page, query: item.query(presses), presses, ..Offer::default() }
     }
 
     fn parameters(&self) -> impl Iterator<Item = (&str, &str)> {

@@ -1,0 +1,161 @@
+//! Plays a story (`model::story`). All its screens are simulated once and kept, so that each press only copies one.
+
+use std::sync::Arc;
+
+use model::command::{Command, Timed};
+use model::frame::{Frame, MainButton, Stride};
+use model::ids::ClientId;
+use model::story::{Path, Place, Screen, Stop, Story};
+use model::time::Span;
+use model::wire::{FromWorker, Start, ToWorker};
+
+use super::Driver;
+
+pub(super) struct PlayedStory {
+    story: Story,
+    /// The run at each screen, apart from a lesson's last one.
+    stops: Vec<Driver>,
+    /// The frames of that last screen. It is empty if the story has none.
+    summary: Vec<Frame>,
+}
+
+impl Driver {
+    /// All screens of a story. It is empty if the story does not fit its run.
+    pub fn screens(&mut self, story: Story) -> Vec<Screen> {
+        let Some(played) = self.played(story) else { return Vec::new() };
+        (0..=played.last()).map(|nth| played.screen(nth, &mut played.stop(nth).copy())).collect()
+    }
+
+    pub(super) fn load_screen(&mut self, story: Story, nth: u16) -> FromWorker {
+        let Some(played) = self.played(story) else { return FromWorker::Screens(Vec::new()) };
+        let nth = nth.min(played.last());
+        *self = Driver { story: Some(Arc::clone(&played)), ..played.stop(nth).copy() };
+        FromWorker::Screen { screen: Box::new(played.screen(nth, self)), until: None }
+    }
+
+    pub(super) fn load_way_to_screen(&mut self, story: Story, nth: u16) -> FromWorker {
+        let Some(played) = self.played(story.clone()) else { return FromWorker::Screens(Vec::new()) };
+        let Some(way) = played.way_to(nth) else { return self.load_screen(story, nth) };
+        *self = Driver { story: Some(Arc::clone(&played)), ..way };
+        FromWorker::Screen {
+            screen: Box::new(played.screen(nth, self)),
+            until: Some(played.stop(nth).run.sim.now()),
+        }
+    }
+
+    fn played(&mut self, story: Story) -> Option<Arc<PlayedStory>> {
+        if self.story.as_ref().is_none_or(|played| played.story != story) {
+            self.story = story.fits_its_run().then(|| Arc::new(PlayedStory::new(story)));
+        }
+        self.story.clone()
+    }
+
+    /// The same run at the same moment, without its history of undo.
+    pub(super) fn copy(&self) -> Driver {
+        Driver {
+            start: self.start.clone(),
+            story_clock: self.story_clock,
+            commands: self.commands.clone(),
+            run: self.run.clone(),
+            lines: self.lines.clone(),
+            marks: self.marks.clone(),
+            actions: self.actions.clone(),
+            opens_at: self.opens_at,
+            end: self.end,
+            is_story: true,
+            ..Driver::new()
+        }
+    }
+
+    /// Goes to the next command, unless the run has something to tell before it.
+    fn skip_idle_time(&mut self) {
+        let Some(first) = self.commands.get(self.run.commands_done).map(|timed| timed.at) else { return };
+        let mut ahead = self.copy();
+        ahead.run_to(first - Span::from_us(1));
+        if ahead.run.sentence(Stride::Episode) == self.run.sentence(Stride::Episode) {
+            *self = ahead;
+            self.run_to_first_line(first);
+        }
+    }
+}
+
+impl PlayedStory {
+    fn new(story: Story) -> PlayedStory {
+        let stops = match (&story.path, story.start.lesson) {
+            (Path::Own(stops), _) => own_stops(&story.start, stops),
+            (Path::Main, Some(_)) => Driver::main_path(story.start.clone()),
+            (Path::Main, None) => home_stops(),
+        };
+        let is_complete =
+            |last: &&Driver| story.path == Path::Main && last.main_button() == Some(MainButton::Summary);
+        let summary =
+            stops.last().filter(is_complete).map(|last| last.summary_among(&stops)).unwrap_or_default();
+        PlayedStory { story, stops, summary }
+    }
+
+    fn last(&self) -> u16 {
+        self.stops.len() as u16 - u16::from(self.summary.is_empty())
+    }
+
+    /// Behind a lesson's last screen, the run stays at its last stop.
+    fn stop(&self, nth: u16) -> &Driver {
+        &self.stops[usize::from(nth).min(self.stops.len() - 1)]
+    }
+
+    fn screen(&self, nth: u16, shown: &mut Driver) -> Screen {
+        let is_summary = usize::from(nth) == self.stops.len();
+        Screen {
+            place: Place { nth, last: self.last(), next: self.commands_after(nth) },
+            frame: shown.frame(),
+            summary: if is_summary { self.summary.clone() } else { Vec::new() },
+        }
+    }
+
+    /// The first commands that the next screen of the same run has executed.
+    fn commands_after(&self, nth: u16) -> Vec<Timed> {
+        let (here, next) = (self.stop(nth), self.stop(nth + 1));
+        let new = next.commands.get(here.run.commands_done..next.run.commands_done).unwrap_or_default();
+        Vec::from_iter(new.iter().take_while(|timed| timed.at == new[0].at).cloned())
+    }
+
+    /// The run from which this screen is reached by playing. `None` if nothing is left to play.
+    fn way_to(&self, nth: u16) -> Option<Driver> {
+        let target = self.stops.get(usize::from(nth))?;
+        let before = self.stop(nth.checked_sub(1)?);
+        let is_same_run = before.start == target.start;
+        let mut way =
+            if is_same_run { before.copy() } else { Driver::at_first_screen(target.start.clone()).copy() };
+        if way.commands != target.commands {
+            way.commands = target.commands.clone();
+            way.skip_idle_time();
+        }
+        (way.run.sim.now() < target.run.sim.now()).then_some(way)
+    }
+}
+
+/// Each stop has only the commands so far, because the next one may have the same time.
+fn own_stops(start: &Start, stops: &[Stop]) -> Vec<Driver> {
+    let mut driver = Driver::of(start);
+    let commands = std::mem::take(&mut driver.commands);
+    let go_to = |stop: &Stop| {
+        driver.commands = commands[..stop.actions].to_vec();
+        driver.run_to(stop.at);
+        driver.copy()
+    };
+    stops.iter().map(go_to).collect()
+}
+
+/// The order, the lost reply, the crash and the retry.
+fn home_stops() -> Vec<Driver> {
+    let mut driver = Driver::at_first_screen(Start::lost_receipt());
+    let mut stops = vec![driver.copy()];
+    for press in [None, Some(Command::CrashLeader), Some(Command::Retry { client: ClientId::of_customer(1) })]
+    {
+        if let Some(command) = press {
+            driver.receive(ToWorker::Press(vec![command]));
+        }
+        driver.finish_episode();
+        stops.push(driver.copy());
+    }
+    stops
+}

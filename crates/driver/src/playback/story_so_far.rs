@@ -1,0 +1,105 @@
+//! Makes a story of the run on the screen, for "Make a slide".
+
+use std::mem::discriminant;
+
+use model::command::{Command, Timed};
+use model::frame::{MainButton, Stride};
+use model::story::{Path, Stop, Story};
+use model::time::Time;
+use model::wire::{FromWorker, PRESSES_MAX, Start};
+use narration::episode::Episodes;
+use simulation::share::{self, SharedRun};
+use simulation::sim::ENGINE;
+
+use super::Driver;
+
+impl Driver {
+    pub(super) fn story_so_far(&self, opened_at: Time) -> FromWorker {
+        if let Some(start) = self.start_of_main_path() {
+            return FromWorker::Story { story: Story { start, path: Path::Main }, share: None };
+        }
+        let commands = self.commands[..self.run.commands_done].to_vec();
+        let start = Start { commands, at: self.run.sim.now(), ..self.start.clone() };
+        let stops = self.stops_so_far(opened_at);
+        let fits = stops.len() <= usize::from(PRESSES_MAX) + 1;
+        let share = share::encode(&SharedRun { engine: ENGINE, start: start.clone() }).filter(|_| fits);
+        FromWorker::Story { story: Story { start, path: Path::Own(stops) }, share }
+    }
+
+    /// `None` if the user has acted on home, or has left a lesson's main path.
+    fn start_of_main_path(&self) -> Option<Start> {
+        let Some(lesson) = self.start.lesson else {
+            let home = Start::lost_receipt();
+            return (self.start == home.without_commands() && self.commands == home.commands).then_some(home);
+        };
+        let start = Start::of_lesson(lesson);
+        let is_like = |stop: &Driver| {
+            stop.start.part == self.start.part
+                && stop.run.sim.rules() == self.run.sim.rules()
+                && stop.is_in_extra() == self.is_in_extra()
+                && are_same_actions(&stop.commands, &self.commands)
+                && self.ending().is_none_or(|ending| stop.ending() == Some(ending))
+        };
+        let is_on_path = self.game().is_some() && Driver::main_path(start.clone()).iter().any(is_like);
+        is_on_path.then_some(start)
+    }
+
+    /// The opening, each place at which the run has rested, and the present if it has told more since.
+    fn stops_so_far(&self, opened_at: Time) -> Vec<Stop> {
+        let now = Stop { at: self.run.sim.now(), actions: self.run.commands_done };
+        let mut replay = Driver::of(&self.start);
+        // A link opens at its own moment, but its story begins where its game does.
+        let opening = if self.game().is_some() { replay.opens_at } else { opened_at };
+        let opening_actions = if self.game().is_some() { replay.commands.len() } else { usize::MAX };
+        replay.commands = self.commands[..now.actions.min(opening_actions)].to_vec();
+        replay.run_to(opening.min(now.at));
+        replay.commands = self.commands[..now.actions].to_vec();
+
+        let mut stops = vec![replay.here()];
+        let mut told = replay.run.sentence(Stride::Episode);
+        while replay.play_to_rest(now.at) {
+            stops.push(replay.here());
+            told = replay.run.sentence(Stride::Episode);
+        }
+        stops.extend(
+            (replay.run.sentence(Stride::Episode) != told
+                || stops.last().is_some_and(|it| it.actions < now.actions))
+            .then_some(now),
+        );
+        stops
+    }
+
+    fn here(&self) -> Stop {
+        Stop { at: self.run.sim.now(), actions: self.run.commands_done }
+    }
+
+    /// Plays until a game pauses or an episode has a new answer. Returns false if it comes to `limit` first.
+    fn play_to_rest(&mut self, limit: Time) -> bool {
+        let since =
+            |driver: &Driver| driver.run.episodes.as_ref().filter(|it| it.is_settled()).map(Episodes::since);
+        let (answer, actions) = (since(self), self.run.commands_done);
+        let rests = |driver: &Driver| {
+            let has_acted = driver.run.commands_done > actions && !driver.has_command_due();
+            match driver.game() {
+                Some(_) => has_acted && driver.waits() && driver.main_button() != Some(MainButton::Again),
+                None => has_acted && since(driver).is_some() && since(driver) != answer,
+            }
+        };
+        let is_arriving = self.game().is_none() && answer.is_none();
+        let stops = |driver: &Driver| rests(driver) || (is_arriving && since(driver).is_some());
+        self.play_to(limit, stops) || stops(self)
+    }
+
+    fn has_command_due(&self) -> bool {
+        self.commands.get(self.run.commands_done).is_some_and(|next| next.at <= self.run.sim.now())
+    }
+}
+
+/// The times may differ, and so may the number of a dropped message under another seed.
+fn are_same_actions(one: &[Timed], other: &[Timed]) -> bool {
+    let is_same = |(one, other): (&Timed, &Timed)| match one.command {
+        Command::Drop { .. } => discriminant(&one.command) == discriminant(&other.command),
+        _ => one.command == other.command,
+    };
+    one.len() == other.len() && one.iter().zip(other).all(is_same)
+}

@@ -1,0 +1,130 @@
+//! A story (`model::story`) as a slide: its words, its form in a URL and in the parameter `deck`, and its still picture.
+
+mod still;
+
+use std::fmt;
+
+use model::frame::{Frame, LessonPart};
+use model::lesson::LessonId;
+use model::story::Path;
+
+pub use still::{HEADING_BOTTOM, Still, still};
+
+use crate::cluster::layout::{Form, Layout, seated_customers};
+use crate::rulebook::note::RuleNote;
+
+/// The words around the picture. `player::story` chooses them.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Caption {
+    pub headline: String,
+    pub sentence: String,
+    /// Whether the sentence answers the headline's question.
+    pub is_answer: bool,
+    pub note: Option<RuleNote>,
+    /// Such as "Pattern 6 of 10". It is empty outside the ten patterns.
+    pub number: String,
+    pub name: String,
+    pub progress: Progress,
+    /// Such as "Next: Retry request". It is empty on the last screen, and while the run plays.
+    pub next: String,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Progress {
+    /// The parts of a lesson, and the current one.
+    Parts(Vec<LessonPart>, LessonPart),
+    /// The current screen and the last one, counted from 0.
+    Screens(u16, u16),
+}
+
+impl Default for Progress {
+    fn default() -> Progress {
+        Progress::Screens(0, 0)
+    }
+}
+
+/// A story in the parameter `deck`: `story.<page>`, or `story.<page>.<stops>.<share string>[.<chapter>]`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct StoryItem {
+    pub page: StoryPage,
+    pub path: Path,
+    /// The run. A main path has none.
+    pub share: Option<String>,
+    pub chapter: u8,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StoryPage {
+    Home,
+    Sandbox,
+    Lesson(LessonId),
+}
+
+impl StoryPage {
+    fn parse(name: &str) -> Option<StoryPage> {
+        match name {
+            "home" => Some(StoryPage::Home),
+            "sandbox" => Some(StoryPage::Sandbox),
+            _ => name.parse().ok().map(StoryPage::Lesson),
+        }
+    }
+
+    pub const fn name(self) -> &'static str {
+        match self {
+            StoryPage::Home => "home",
+            StoryPage::Sandbox => "sandbox",
+            StoryPage::Lesson(lesson) => lesson.name(),
+        }
+    }
+
+    /// The places of the picture, as the page itself has them on a laptop.
+    pub fn layout(self, frame: &Frame) -> Layout {
+        let arrange = if self == StoryPage::Sandbox { Layout::without_books } else { Layout::seating };
+        arrange(frame, &seated_customers(frame), Form::Wide)
+    }
+
+    /// Its path in a language's folder.
+    pub fn folder(self) -> String {
+        if self == StoryPage::Home { String::new() } else { format!("{}/", self.name()) }
+    }
+}
+
+impl StoryItem {
+    pub const fn main(page: StoryPage) -> StoryItem {
+        StoryItem { page, path: Path::Main, share: None, chapter: 0 }
+    }
+
+    pub fn parse(item: &str) -> Option<StoryItem> {
+        let mut parts = item.strip_prefix("story.")?.split('.');
+        let page = StoryPage::parse(parts.next()?)?;
+        let Some(stops) = parts.next() else { return Some(StoryItem::main(page)) };
+        let share = Some(parts.next()?.to_string());
+        Some(StoryItem {
+            page,
+            path: Path::parse(stops),
+            share,
+            chapter: parts.next().map_or(Some(0), |it| it.parse().ok())?,
+        })
+    }
+
+    /// The query of its page. With its number of `presses`, a deck counts right even after the lesson has changed.
+    pub fn query(&self, presses: u16) -> String {
+        let mut pairs = vec![format!("story={}", self.path), format!("presses={presses}")];
+        pairs.extend((self.chapter > 0).then(|| format!("chapter={}", self.chapter)));
+        pairs.extend(self.share.as_ref().map(|share| format!("s={share}")));
+        pairs.join("&")
+    }
+}
+
+impl fmt::Display for StoryItem {
+    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        write!(f, "story.{}", self.page.name())?;
+        if let Some(share) = &self.share {
+            write!(f, ".{}.{share}", self.path)?;
+        }
+        if self.chapter > 0 {
+            write!(f, ".{}", self.chapter)?;
+        }
+        Ok(())
+    }
+}

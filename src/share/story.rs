@@ -1,0 +1,155 @@
+//! The tab "Make a slide" in the Story view. It hands out the story that the user has just watched.
+
+use std::sync::Arc;
+
+use leptos::prelude::*;
+use model::story::{Path, Screen, Story};
+use model::wire::{FromWorker, Start, ToWorker};
+use player::host::offer::{Choices, Export, Offer};
+use player::host::url_params::Page;
+use player::story::{name, still};
+use scene::story_slide::{StoryItem, StoryPage};
+
+use super::destinations::Destinations;
+use super::dialog::{Pager, PresentLink};
+use super::form::{Form, Work};
+use super::slide_pictures::{draw_story, save_powerpoint};
+use super::{add_to_lecture, picture};
+use crate::browser::site;
+use crate::store::Store;
+use crate::widgets::Icon;
+
+/// A story with everything that the dialog shows and hands out.
+struct Made {
+    story: Story,
+    item: StoryItem,
+    screens: Vec<Screen>,
+}
+
+/// The page of the story that the user is watching. `None` in the other views, and beside a counterexample.
+pub fn page_of(store: Store) -> Option<StoryPage> {
+    let situation = store.situation.get_untracked();
+    let is_other_view = situation.shows_raft || situation.shows_timeline;
+    if (is_other_view && !situation.shows_summary) || store.is_compared.get_untracked() {
+        return None;
+    }
+    match situation.page {
+        Page::Home => Some(StoryPage::Home),
+        Page::Sandbox => Some(StoryPage::Sandbox),
+        Page::Lesson(lesson) => Some(StoryPage::Lesson(lesson)),
+        Page::Rulebook | Page::Write | Page::Recording => None,
+    }
+}
+
+/// `to_steps` opens the editor of Raft steps instead.
+#[component]
+pub fn StoryTab(
+    store: Store,
+    page: StoryPage,
+    choices: RwSignal<Choices>,
+    to_steps: Callback<()>,
+) -> impl IntoView {
+    let made = RwSignal::new(None);
+    let is_too_long = RwSignal::new(false);
+    let make = move |story: Story, share: Option<String>| {
+        let item = StoryItem { page, path: story.path.clone(), share, chapter: story.start.chapter };
+        if item.path != Path::Main && item.share.is_none() {
+            is_too_long.try_set(true);
+            return;
+        }
+        store.ask(ToWorker::Screens(story.clone()), move |reply| {
+            let FromWorker::Screens(screens) = reply else { panic!("Screens is answered by Screens") };
+            made.try_set(Some(Arc::new(Made { story, item, screens })));
+        });
+    };
+    let whole_lesson = match page {
+        StoryPage::Lesson(lesson) => Some(Callback::new(move |()| {
+            make(Story { start: Start::of_lesson(lesson), path: Path::Main }, None)
+        })),
+        _ => None,
+    };
+
+    if let Some(make_whole) = whole_lesson.filter(|_| store.situation.get_untracked().shows_summary) {
+        make_whole.run(());
+    } else {
+        let opened_at = store.player.read_value().beginning();
+        store.ask(ToWorker::StorySoFar { opened_at }, move |reply| {
+            let FromWorker::Story { story, share } = reply else { panic!("StorySoFar is answered by Story") };
+            make(story, share);
+        });
+    }
+    move || {
+        if is_too_long.get() {
+            return Some(view! { <p>{store.text("share.too-much")}</p> }.into_any());
+        }
+        let made = made.get()?;
+        if made.screens.len() < 2 {
+            return Some(view! { <p>{store.text("make-slide.no-steps")}</p> }.into_any());
+        }
+        Some(view! { <NewStory store made choices whole_lesson to_steps/> }.into_any())
+    }
+}
+
+#[component]
+fn NewStory(
+    store: Store,
+    made: Arc<Made>,
+    choices: RwSignal<Choices>,
+    whole_lesson: Option<Callback<()>>,
+    to_steps: Callback<()>,
+) -> impl IntoView {
+    let count = made.screens.len();
+    let title = name(&made.story, &store.words());
+    let offer = Offer::of_story(title.clone(), &made.item, count as u16 - 1);
+    let lecture = add_to_lecture(&made.item.to_string(), &title, None);
+    let whole_lesson = whole_lesson.filter(|_| made.item.path != Path::Main).map(|make| {
+        view! { <button type="button" class="btn" on:click=move |_| make.run(())>{store.text("story.whole-lesson")}</button> }
+    });
+    // A user's own run ends on the picture that they have just seen.
+    let shown = RwSignal::new(if made.item.path == Path::Main { 0 } else { count - 1 });
+
+    let made = StoredValue::new(made);
+    let form = Form::new(store.words, offer.into(), choices, move |form, what| {
+        export(&made.read_value(), form, what)
+    });
+    let preview = move || {
+        let made = made.read_value();
+        still(&made.story, made.item.page, &made.screens[shown.get()], &store.words()).svg
+    };
+    let adjacent = move |is_forward| {
+        shown.get().checked_add_signed(if is_forward { 1 } else { -1 }).filter(|nth| *nth < count)
+    };
+    let can_turn = Callback::new(move |is_forward| adjacent(is_forward).is_some());
+    let turn = Callback::new(move |is_forward| _ = adjacent(is_forward).map(|nth| shown.set(nth)));
+    let position = Signal::derive(move || format!("{} / {count}", shown.get() + 1));
+    let has_cluster = store.frame.read_untracked().has_cluster();
+    view! {
+        <div class="what">
+            <div class="preview" style:color-scheme=move || form.theme() inner_html=preview></div>
+            <div class="preview-bar">
+                <Pager store position can_turn turn/>
+                {whole_lesson}
+                <button type="button" class="btn edit" hidden=!has_cluster on:click=move |_| to_steps.run(())>
+                    {store.text("story.steps-instead")}
+                </button>
+                <a class="btn plain adds" hidden=lecture.is_none() href=lecture.clone() target="_blank"><Icon name="new"/>{store.text("make-slide.add")}</a>
+                <PresentLink form/>
+            </div>
+        </div>
+        <div class="destinations"><Destinations form files=vec![Export::Png, Export::Svg]/></div>
+    }
+}
+
+fn export(made: &Made, form: Form, export: Export) -> Work {
+    let title = form.offer.get().title;
+    if export != Export::Pptx {
+        return picture::export(export, picture::poster(form, picture::PREVIEW, vec![title]), "slide");
+    }
+    let pictures =
+        draw_story(&made.story, made.item.page, &made.screens, Some(form.theme()), &form.words.read_value());
+    let link = form.link().filter(|_| site::has_public_address());
+    Box::pin(async move {
+        let pictures = pictures?.into_iter().map(|it| it.with_link(link.clone())).collect();
+        save_powerpoint(pictures, &title, |done| _ = form.progress.try_set(Some(done))).await
+    })
+}

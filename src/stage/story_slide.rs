@@ -1,0 +1,98 @@
+//! The stage of a story slide: the Story view's picture, its words, and no buttons. `player::story` chooses the words.
+
+use leptos::prelude::*;
+use model::frame::Frame;
+use player::story;
+use scene::graphics::label::bold_width;
+use scene::heading::heading;
+use scene::story_slide::{Caption, Progress};
+use scene::text::announcement::Sentence;
+
+use super::{Picture, customers, layout, ratio, scene_of};
+use crate::lazy::{SharedView, shared_view};
+use crate::selection::SelectionPanel;
+use crate::share::PrintFooter;
+use crate::slides::stepping::Stepper;
+use crate::store::Store;
+use crate::store::types::Speaker;
+use crate::widgets::announcer::speak;
+use crate::widgets::frame_memo;
+use crate::widgets::notice::Notice;
+use crate::widgets::progress_steps::progress_steps;
+use crate::widgets::screen_state::state_on_screen;
+
+#[component]
+pub fn StorySlide(store: Store) -> impl IntoView {
+    state_on_screen("data-words", || Some("story"));
+    let layout = layout(store, Signal::stored(None), customers(store));
+    let scene = scene_of(store, layout);
+    let caption = frame_memo(store, move |frame| caption(store, frame));
+    speak(store, Speaker::Headline, move || {
+        let Caption { headline, sentence, .. } = caption.get();
+        if store.situation.get().shows_summary {
+            Vec::new()
+        } else {
+            [headline, sentence].map(Sentence::plain).into()
+        }
+    });
+    let text = move |of: fn(&Caption) -> &String| move || of(&caption.read()).clone();
+    // The style sheet shrinks a line that would be too long.
+    let ems = move |of: fn(&Caption) -> &String| {
+        move || format!("{:.1}", bold_width(of(&caption.read()), 1.0).max(1.0))
+    };
+    let note = move || {
+        let note = caption.read().note.clone()?;
+        Some(view! { <p class=note.class() role="note" prop:textContent=note.text></p> })
+    };
+    let progress = Memo::new(move |_| caption.read().progress.clone());
+    let has_clicker = store.player.read_value().has_clicker();
+    view! {
+        <div class="stage story-slide" role="group" aria-label=store.text("stage.whole") class:plays=move || store.playing.get() tabindex="-1">
+            <div class="story-heading" role="status" aria-live="off">
+                <h1 style=("--ems", ems(|it| &it.headline)) prop:textContent=text(|it| &it.headline)></h1>
+                <p class:answer=move || caption.read().is_answer style=("--ems", ems(|it| &it.sentence)) prop:textContent=text(|it| &it.sentence)></p>
+            </div>
+            <div class="banners">{note}</div>
+            <div class="signpost">
+                <p class="number" prop:textContent=text(|it| &it.number)></p>
+                <p class="name" prop:textContent=text(|it| &it.name)></p>
+                {move || progress_marks(store, progress.get())}
+                <p class="next" prop:textContent=text(|it| &it.next)></p>
+            </div>
+            <div class="pictures">
+                <div class="picture" style=("--ratio", move || layout.with(ratio))><Picture store scene layout/></div>
+            </div>
+            <SelectionPanel store/>
+            {move || store.summary().map(|frames| shared_view(store, SharedView::Summary(frames)))}
+            {has_clicker.then(|| view! { <Stepper store/> })}
+            <Notice store/>
+            <PrintFooter store/>
+        </div>
+    }
+}
+
+fn caption(store: Store, frame: &Frame) -> Caption {
+    // Reading the player tracks nothing.
+    let situation = store.situation.get();
+    let (player, words) = (store.player.read_value(), store.words());
+    let Some((story, place)) = player.story().zip(player.story_place()) else { return Caption::default() };
+    if situation.is_what_if {
+        let said = heading(frame, &player.heading_context(None, ""), &words);
+        let around = story::caption_on_the_way(&story, place, frame, &words);
+        Caption { headline: said.sentence, sentence: said.explanation, is_answer: false, ..around }
+    } else if player.story_goal().is_some() {
+        story::caption_on_the_way(&story, place, frame, &words)
+    } else {
+        story::caption(&story, place, frame, &store.summary().unwrap_or_default(), &words)
+    }
+}
+
+fn progress_marks(store: Store, progress: Progress) -> AnyView {
+    match progress {
+        Progress::Parts(parts, current) => progress_steps(store, parts, current),
+        Progress::Screens(nth, last) => {
+            let dots = (0..=last).map(|it| view! { <i class:reached={it <= nth}></i> });
+            view! { <p class="dots-of-story" aria-hidden="true">{dots.collect_view()}</p> }.into_any()
+        }
+    }
+}
