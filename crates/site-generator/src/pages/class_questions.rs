@@ -409,7 +409,7 @@ mod tests {
                 class_question: asked.iter().find(|asked| asked.lesson.id == lesson).unwrap(),
                 words,
             };
-            for text in [slide.picture(false, None), slide.card(None).unwrap().0] {
+            for text in [slide.picture(false, None), slide.card(None).unwrap().more.0] {
                 assert_eq!(text.contains("on purpose"), is_wrong, "{lesson}");
             }
         }
