@@ -34,7 +34,7 @@ var lectureExport = (() => {
   }
 
   /** @param {HTMLElement} card */
-  const isSlide = card => lecture.offerOf(card).kind === 'slide';
+  const isSlide = card => !card.querySelector('.slide-image');
 
   /**
    * @param {HTMLElement} card
@@ -42,7 +42,7 @@ var lectureExport = (() => {
    * @returns {Promise<SlidePicture[]>}
    */
   async function pictures(card, theme) {
-    if (!isSlide(card)) return ownPictures(card);
+    if (!isSlide(card)) return ownPictures(card, card.querySelector('.handout') ? 'light' : theme);
     const isPrepared = !card.matches('.own');
     const drawing = lastDrawing.then(async () => (await loader.slideTools()).drawSlide(lecture.itemOf(card), isPrepared, theme));
     lastDrawing = drawing.catch(() => {});
@@ -50,16 +50,18 @@ var lectureExport = (() => {
   }
 
   /**
-   * A question and its answer, or the result of the two buttons. An image cannot use the page's style sheet, so each gets a copy.
+   * A question and its answer, or an end of "The ten patterns". An image cannot use the page's style sheet, so each gets a copy.
    * @param {HTMLElement} card
+   * @param {string} theme
    * @returns {SlidePicture[]}
    */
-  function ownPictures(card) {
+  function ownPictures(card, theme) {
     const rules = [...document.styleSheets].flatMap(sheet => [...sheet.cssRules]).map(rule => rule.cssText);
     return [...card.querySelectorAll('.slide-image > svg')].map(image => {
-      const copy = image.cloneNode(true);
+      const copy = /** @type {SVGElement} */ (image.cloneNode(true));
+      copy.dataset.theme = theme;
       copy.appendChild(document.createElementNS(image.namespaceURI, 'style')).textContent = rules.join('\n');
-      const heading = JSON.parse(image.getAttribute('data-heading') ?? '');
+      const heading = { ...JSON.parse(image.getAttribute('data-heading') ?? ''), is_dark: theme === 'dark' };
       return { svg: new XMLSerializer().serializeToString(copy), text: image.getAttribute('aria-label') ?? '', heading };
     });
   }
@@ -99,7 +101,8 @@ var lectureExport = (() => {
       // The app has escaped the words in its pictures.
       if (isSlide(card)) return isOnePerSlide ? wholeSlide(card, pictures) : pictures.map(({ svg }) => page(svg));
       const handout = card.querySelector('.handout');
-      return handout ? `<li>${handout.outerHTML}</li>` : page((card.querySelector('.slide-image') ?? card.querySelector('.thumb'))?.innerHTML);
+      if (handout) return `<li>${handout.outerHTML}</li>`;
+      return [...card.querySelectorAll('.slide-image > svg')].slice(isOnePerSlide ? -1 : 0).map(image => page(image.outerHTML));
     });
     const [opening, summary] = lecture.endsOf(slides).map(screens => screens.map(screen => page(lectureOutline.draw(screen).outerHTML)));
     const list = Object.assign(document.createElement('ul'), { className: 'shelf handouts', innerHTML: [...opening, ...pages, ...summary].join('') });

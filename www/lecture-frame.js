@@ -8,7 +8,6 @@
 //   film                             it can show each press without the app
 //   drawn                            the app has drawn its picture
 //   rests                            this press has nothing left to play
-//   reached                          the user has made this press with the slide's own buttons
 //   theme                            the user or the host has chosen this theme
 //   failed                           it shows the error card of this kind
 /* global early, lectureKeys, playground */
@@ -18,7 +17,7 @@ const lectureFrame = (() => {
   const isActive = 'inLecture' in html.dataset;
 
   /** A slide whose run is damaged never gets its picture, and shows a notice instead. */
-  const ANIMATION_FRAMES_MAX = 30;
+  const ANIMATION_FRAMES_MAX = 120;
 
   /**
    * @param {string} name
@@ -62,14 +61,14 @@ const lectureFrame = (() => {
     new MutationObserver(() => tell('theme', html.dataset.theme ?? 'auto')).observe(html, { attributeFilter: ['data-theme'] });
     new MutationObserver(reportDrawn).observe(html, { attributeFilter: ['data-ready'] });
     new MutationObserver(focusStage).observe(html, { attributeFilter: ['data-step'] });
-    if (!early.hasPresses()) playground.parsed.then(() => tell('still'));
-    if (html.dataset.page === 'home') leadButtons();
+    if (!early.hasPresses() && !early.query.has('story')) playground.parsed.then(() => tell('still'));
     tell('listens');
   }
 
   async function reportDrawn() {
     const painted = () => new Promise(requestAnimationFrame);
-    const lacksPicture = () => early.hasPresses() && !document.querySelector('.stage > .presses');
+    const picture = early.query.has('story') ? '.story-heading h1:not(:empty)' : early.hasPresses() ? '.stage > .presses' : 'body';
+    const lacksPicture = () => !document.querySelector(picture);
     for (let count = 0; count < ANIMATION_FRAMES_MAX && lacksPicture(); count++) await painted();
     await painted();
     focusStage();
@@ -89,29 +88,6 @@ const lectureFrame = (() => {
   function keepSlide({ target }) {
     const link = target instanceof Element ? target.closest('a[href]:not([download])') : null;
     link?.setAttribute('target', '_blank');
-  }
-
-  /** The item `two-buttons`. Each of its presses is the first button that nobody has pressed yet. */
-  function leadButtons() {
-    const unpressed = new Map([['c', 'button-crash-leader'], ['r', 'button-retry']]);
-    const count = unpressed.size;
-    const notePress = (/** @type {string} */ shortcut) => unpressed.delete(shortcut) && tell('reached', count - unpressed.size);
-
-    addEventListener('message', async ({ source, data }) => {
-      if (source !== window.parent || data?.lecture !== 'buttons') return;
-      await playground.parsed;
-      for (const [shortcut, id] of unpressed) {
-        if (count - unpressed.size >= data.press) return;
-        unpressed.delete(shortcut);
-        document.getElementById(id)?.click();
-      }
-    });
-    addEventListener('click', ({ target }) => {
-      const pressed = target instanceof Element ? target.closest('button')?.id : undefined;
-      for (const [shortcut, id] of unpressed) if (id === pressed) notePress(shortcut);
-    }, true);
-    // The app cancels the key of a shortcut that it has run.
-    addEventListener('keydown', ({ key, defaultPrevented }) => defaultPrevented && notePress(key.toLowerCase()));
   }
 
   return { isActive, start, tell, ask, compile };

@@ -13,7 +13,6 @@
  * @property {string} [poster] The picture that it shows while it loads.
  * @property {(press: number) => boolean} [plays] Whether a forward press first shows the end of this one.
  * @property {string[]} [steps] The value of `data-step` for each press, which the styles for paper read.
- * @property {boolean} [hasButtons] Its presses are clicks on its buttons. They cannot be undone, so it always opens at press 0.
  *
  * @typedef {{ matches: (item: string) => boolean, slide: (item: string, items: string[]) => LectureSlide }} ItemKind
  */
@@ -27,7 +26,8 @@ const lectureItems = (() => {
   /** @type {ItemKind[]} The first kind that matches an item decides. */
   const KINDS = [
     { matches: item => item === 'opening' || item === 'summary', slide: outline },
-    { matches: item => item === 'two-buttons', slide: twoButtons },
+    { matches: item => item === 'problems' || item === 'principles', slide: images },
+    { matches: item => storyOf(item) !== undefined, slide: story },
     { matches: item => /^\d+\./.test(item) && parseInt(item) >= 1 && parseInt(item) <= PRESSES_MAX, slide: run },
     { matches: item => offerOf(item)?.kind === 'question', slide: question },
   ];
@@ -49,8 +49,30 @@ const lectureItems = (() => {
   }
 
   /** @type {ItemKind['slide']} */
-  function twoButtons(item) {
-    return { title: lectureOutline.titleOf(item), last: 2, page: '', query: 'embed=1&autoplay=1', hasButtons: true };
+  function images(item) {
+    const all = document.querySelectorAll(`#${item} .slide-image > svg`);
+    const draw = (/** @type {number} */ press) => {
+      const slide = Object.assign(document.createElement('div'), { className: 'whole-image' });
+      slide.append(all[press].cloneNode(true));
+      return slide;
+    };
+    return { title: lectureOutline.titleOf(item), last: all.length - 1, draw };
+  }
+
+  /**
+   * A main path has a card, and an own run is played on the page of one.
+   * @param {string} item
+   */
+  function storyOf(item) {
+    const [offer, own] = [offerOf(item), site.ownStory(item)];
+    if (offer?.kind === 'story') return offer;
+    return own && (own.page === 'sandbox/' || offerOf(item.split('.', 2).join('.'))) ? own : undefined;
+  }
+
+  /** @type {ItemKind['slide']} */
+  function story(item) {
+    const { page, query, presses = 0 } = storyOf(item) ?? {};
+    return { title: lectureOutline.titleOf(item), last: presses, page, query, plays: press => press > 0 };
   }
 
   /** @type {ItemKind['slide']} */

@@ -43,12 +43,23 @@ var lectureOutline = (() => {
    * @param {string} item
    */
   function rowOf(kind, item) {
+    if (site.ownStory(item)) return rowOfOwnStory(item);
     const own = /^\d+\./.test(item) ? site.slideParameters(item) : new URLSearchParams();
     const card = /** @type {HTMLElement | undefined} */ (document.getElementById(own.get('topic') ?? item)?.closest('li[data-point]') ?? undefined);
     const title = own.get('title') ?? (card ? JSON.parse(card.dataset.offer ?? '').title : words().untitled);
     // Only the lecturers' page has cards for own slides. Paper cannot wait for a poster, so it takes their pictures.
     const pictured = document.getElementById(item)?.closest('li.own') ?? card;
     return { card: pictured, poster: posterOf(item), text: kind === 'summary' ? own.get('point') ?? card?.dataset.point ?? title : title };
+  }
+
+  /**
+   * It takes the name of its lesson, but neither that lesson's picture nor its sentence.
+   * @param {string} item
+   */
+  function rowOfOwnStory(item) {
+    const page = item.split('.')[1];
+    const offer = page === 'home' ? undefined : document.getElementById(`story.${page}`)?.dataset.offer;
+    return { text: offer ? JSON.parse(offer).title : words().story };
   }
 
   const titleOf = (/** @type {string} */ item) => rowOf('opening', item).text;

@@ -69,7 +69,7 @@
     const given = readParameters();
     const found = slides.findIndex(({ inDeck }) => inDeck >= (Number(given.get('position')) || 0));
     const there = found < 0 ? slides.length - 1 : found;
-    const press = given.get('press') === 'last' ? endOf(there) : Math.trunc(Number(given.get('press'))) || 0;
+    const press = given.get('press') === 'last' ? slides[there].last : Math.trunc(Number(given.get('press'))) || 0;
     go(there, press);
   }
 
@@ -106,7 +106,7 @@
     } else if (hasPress(direction)) {
       go(position, current().press + direction);
     } else if (slides[position + direction]) {
-      go(position + direction, direction > 0 ? 0 : endOf(position - 1));
+      go(position + direction, direction > 0 ? 0 : slides[position - 1].last);
     } else {
       loader.turnDeck(direction);
     }
@@ -118,16 +118,8 @@
    */
   function hasPress(direction) {
     const { press, failure, slide } = current();
-    if (failure || stuck !== 'no' || (slide.hasButtons && direction < 0)) return false;
+    if (failure || stuck !== 'no') return false;
     return press + direction >= 0 && press + direction <= slide.last;
-  }
-
-  /**
-   * The press at which a slide opens on the way back.
-   * @param {number} there
-   */
-  function endOf(there) {
-    return slides[there].hasButtons ? 0 : slides[there].last;
   }
 
   /** @param {number} there */
@@ -145,7 +137,7 @@
     stuck = 'no';
     clearTimeout(retryTimer);
     clearTimeout(neighborsTimer);
-    if (isTurn) dropIfSpent(there);
+    if (isTurn && views.get(there)?.failure) drop(there);
     load(there).show(Math.max(Math.min(press, slides[there].last), 0));
     for (const other of views.keys()) if (Math.abs(other - position) > 1) drop(other);
     update();
@@ -189,15 +181,6 @@
     if (view !== shown?.view) view?.element.remove();
   }
 
-  /**
-   * Drops a slide that cannot return to a press, so that it loads again.
-   * @param {number} there
-   */
-  function dropIfSpent(there) {
-    const view = views.get(there);
-    if (view?.failure || (view?.slide.hasButtons && (view.isUsed || view.press > 0))) drop(there);
-  }
-
   function retry() {
     const { press, failure } = current();
     if (failure !== 'missing') return;
@@ -211,8 +194,7 @@
     clearTimeout(neighborsTimer);
     neighborsTimer = window.setTimeout(() => {
       for (const there of [position + 1, position - 1].filter(it => slides[it])) {
-        if (!views.get(there)?.failure) dropIfSpent(there);
-        load(there).show(there > position ? 0 : endOf(there));
+        load(there).show(there > position ? 0 : slides[there].last);
       }
     }, NEIGHBORS_DELAY_MS);
   }

@@ -100,15 +100,13 @@ class FrameView {
   }
 
   #sendPress() {
-    if (this.slide.hasButtons) return this.send({ lecture: 'buttons', press: this.press });
     this.#isAnswered = false;
     this.send({ playground: 1, cmd: 'press', press: this.press, ref: `lecture-${++this.#sentPresses}` });
   }
 
   /** Once all files are there, the app's picture is only a moment away, and a still would flash. */
   #showsStill() {
-    const fitsPress = this.press === 0 || this.slide.hasButtons === true;
-    return this.#hasFilm || (this.#hasStill && fitsPress && !this.isRetry && !lectureFiles.isComplete());
+    return this.#hasFilm || (this.#hasStill && this.press === 0 && !this.isRetry && !lectureFiles.isComplete());
   }
 
   isLoaded() {
@@ -137,7 +135,6 @@ class FrameView {
     if (name === 'film') this.#hasFilm = true;
     if (name === 'drawn') this.#isDrawn = true;
     if (name === 'rests' && value === this.press) this.isPlaying = false;
-    if (name === 'reached') this.press = Math.max(this.press, value);
     if (name === 'failed') this.failure = value;
     this.onChange();
   }

@@ -76,7 +76,7 @@ var lecture = (() => {
 
   /** @param {unknown} item */
   function isOwnSlide(item) {
-    return typeof item === 'string' && /^\d+\.[\w-]+(\.[^,]*)?$/.test(item);
+    return typeof item === 'string' && (/^\d+\.[\w-]+(\.[^,]*)?$/.test(item) || site.ownStory(item) !== undefined);
   }
 
   /** @returns {OwnSlide[]} */
@@ -103,11 +103,11 @@ var lecture = (() => {
   function addSlideFromUrl() {
     const query = new URLSearchParams(location.search);
     const item = query.get('slide');
-    if (!item || !isOwnSlide(item)) return;
+    if (!item || !(isOwnSlide(item) || document.getElementById(item)?.matches('li[data-minutes]'))) return;
     const stored = storedLecture();
     const poster = /^#poster=([\w-]+)$/.exec(location.hash)?.[1];
     if (poster) location.replace('#own-slides');
-    if (ownSlides().every(slide => slide.item !== item)) addOwnSlide({ item, title: query.get('title') ?? '', poster });
+    if (isOwnSlide(item) && ownSlides().every(slide => slide.item !== item)) addOwnSlide({ item, title: query.get('title') ?? '', poster });
     storeLecture({ ...stored, ids: [...new Set([...stored.ids, item])] });
   }
 
@@ -121,14 +121,15 @@ var lecture = (() => {
   /**
    * A ready lecture keeps the lecturer's own slides. It asks before it replaces anything that somebody has chosen or ordered.
    * @param {string[]} ids
+   * @param {boolean} hasOwnEnds Whether it does without the general opening and summary.
    * @returns {boolean} Whether it is now the lecture.
    */
-  function choose(ids) {
+  function choose(ids, hasOwnEnds) {
     const own = order.filter(isOwnSlide);
     const ready = [...document.querySelectorAll('[data-lecture]')].map(button => button.getAttribute('data-lecture')?.split(' ') ?? []);
     const isHandmade = [[], ...ready].every(cards => [...cards, ...own].join() !== order.join());
     if (isHandmade && !confirm(find('.lecture').dataset.replace)) return false;
-    hasEnds = true;
+    hasEnds = !hasOwnEnds;
     change([...ids, ...own]);
     return true;
   }
@@ -172,17 +173,19 @@ var lecture = (() => {
   }
 
   /**
-   * `item` has the form that `crates/scene/src/slide/mod.rs` describes.
+   * `item` has a form that `crates/scene/src/slide/mod.rs` or `story_slide/mod.rs` describes.
    * @param {OwnSlide} slide
    */
   function ownCard({ item, title: name, poster }) {
     const template = /** @type {HTMLTemplateElement} */ (find('#own-slide'));
     const card = /** @type {HTMLElement} */ (template.content.children[0].cloneNode(true));
-    const [title, presses, query] = [String(name || template.dataset.untitled), parseInt(item), String(site.slideParameters(item))];
+    const title = String(name || template.dataset.untitled);
+    const story = site.ownStory(item);
+    const { page, query, presses } = story ?? { page: 'sandbox/', query: String(site.slideParameters(item)), presses: parseInt(item) };
     Object.assign(card, { id: item, className: 'own' });
-    card.dataset.offer = JSON.stringify({ kind: 'slide', title, page: 'sandbox/', query, presses, poster });
+    card.dataset.offer = JSON.stringify({ kind: story ? 'story' : 'slide', story: story && item, title, page, query, presses, poster });
     card.dataset.minutes = String(Math.ceil((presses + 1) / 2));
-    find('a', card).setAttribute('href', `../sandbox/?${query}`);
+    find('a', card).setAttribute('href', `../${page}?${query}`);
     find('b', card).textContent = title;
     find('small', card).textContent = fill(template.dataset.steps, presses);
     Object.assign(find('input', card), { value: item, ariaDescription: title });

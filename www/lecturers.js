@@ -19,7 +19,7 @@
   const PRESSES = {
     '[data-offer] > :is(a, button)': openCard,
     '[data-offer] input': input => lecture.toggle(cardOf(input).id),
-    '[data-lecture]': button => lecture.choose(button.dataset.lecture?.split(' ') ?? []) && openLecture(0, true),
+    '[data-lecture]': openReadyLecture,
     '#my-lecture': () => openLecture(0),
     '.ends input': toggleEnds,
     '[data-turn]': button => showPress(press + Number(button.dataset.turn)),
@@ -81,7 +81,7 @@
       pictures = drawn;
       showPress(press);
     };
-    if (offer.kind !== 'slide') onTheme('light');
+    if (offer.kind === 'page' || offer.kind === 'question') onTheme('light');
     shareDialog.open({ offer, about: own.dataset.about, onTheme, save: lectureExport.save.bind(null, { cards: [own], hasEnds: false }) });
   }
 
@@ -91,7 +91,7 @@
     press = nth;
     shareDialog.showPicture(pictures[press].svg, pictures[press].text);
     // A slide counts its steps, which follow its first picture.
-    const first = lecture.offerOf(card).kind === 'slide' ? 0 : 1;
+    const first = lecture.offerOf(card).kind === 'question' ? 1 : 0;
     part('.pager').hidden = false;
     part('.pager span').textContent = `${press + first} / ${pictures.length - 1 + first}`;
     for (const turn of [-1, 1]) part(`[data-turn="${turn}"]`).ariaDisabled = String(!pictures[press + turn]);
@@ -108,11 +108,17 @@
     lectureExport.save(lecture.whole(), 'html', lectureTheme, () => {}).catch(() => openLecture(0));
   }
 
+  /** @param {HTMLElement} button */
+  function openReadyLecture(button) {
+    const { lecture: ids = '', destination = 'present' } = button.dataset;
+    if (lecture.choose(ids.split(' '), button.closest('[data-has-own-ends]') !== null)) openLecture(0, destination);
+  }
+
   /**
    * @param {number} chosen The position of the card that the buttons below the list move.
-   * @param {boolean} focusesMain
+   * @param {string} [destination] The dialog opens with it, and its main button gets the focus.
    */
-  function openLecture(chosen, focusesMain = false) {
+  function openLecture(chosen, destination) {
     const whole = lecture.whole();
     const { cards } = whole;
     if (!cards.length) return shareDialog.close();
@@ -123,7 +129,7 @@
     const onTheme = (/** @type {string} */ theme) => { lectureTheme = theme; };
     // The dialog covers the page's own notice.
     const about = lecture.isUnsaved() ? document.querySelector('#not-stored span')?.textContent ?? '' : lecture.summary();
-    shareDialog.open({ offer, about, focusesMain, onTheme, save: lectureExport.save.bind(null, whole) });
+    shareDialog.open({ offer, about, destination, focusesMain: destination !== undefined, onTheme, save: lectureExport.save.bind(null, whole) });
     choose(Math.min(chosen, cards.length - 1));
   }
 

@@ -5,7 +5,7 @@
 
 /**
  * As in `crates/player/src/host/offer.rs`.
- * @typedef {{ kind: string, title: string, page?: string, query: string, presses?: number, poster?: string, fragment?: string, resumes?: boolean, parts?: object[] }} Offer
+ * @typedef {{ kind: string, title: string, page?: string, query: string, presses?: number, story?: string, poster?: string, fragment?: string, resumes?: boolean, parts?: object[] }} Offer
  */
 
 /**
@@ -13,6 +13,7 @@
  * @typedef {object} Subject
  * @property {Offer} offer
  * @property {string} [about] A line beside the title.
+ * @property {string} [destination] The one with which the dialog opens, such as `powerpoint`.
  * @property {boolean} [focusesMain] Whether the main button gets the focus.
  * @property {[svg: string, size: number[]]} [picture] The picture of an exercise.
  * @property {(theme: string) => void} [onTheme] Called when the app has loaded, and for each new theme.

@@ -66,6 +66,19 @@ var site = (() => {
   }
 
   /**
+   * The page and the query that play an own run as a story.
+   * @param {string} item as `crates/scene/src/story_slide/mod.rs` writes it
+   * @returns {{ page: string, query: string, presses: number } | undefined} Nothing for any other item.
+   */
+  function ownStory(item) {
+    const [, name, stops, s, chapter] = /^story\.([a-z0-9-]+)\.([\w-]+)\.([\w-]+)(?:\.(\d+))?$/.exec(item) ?? [];
+    if (!name) return undefined;
+    const presses = stops.split('-').length - 1;
+    const query = new URLSearchParams({ story: stops, presses: String(presses), ...chapter && { chapter }, s });
+    return { page: name === 'home' ? '' : `${name}/`, query: String(query), presses };
+  }
+
+  /**
    * The URL of a page in the copy of the site that is open.
    * @param {string} [page]
    */
@@ -162,5 +175,5 @@ var site = (() => {
     return URL.createObjectURL(new Blob([await readFile(name)], { type: 'text/plain; charset=utf-8' }));
   }
 
-  return Object.freeze({ pathOf, language, slideParameters, ownUrl, link, hasPublicAddress, isLocalCopy, embedding, deckFiles, readFile, unpack, packedPage, embeddedUrl });
+  return Object.freeze({ pathOf, language, slideParameters, ownStory, ownUrl, link, hasPublicAddress, isLocalCopy, embedding, deckFiles, readFile, unpack, packedPage, embeddedUrl });
 })();

@@ -13,7 +13,6 @@ async function open(page, ids) {
   await slideReady(page);
 }
 
-const simulatedTime = page => slideOf(page).locator('.time input').inputValue();
 
 test('every key of a remote turns, and the list opens on every kind of slide', { tag: '@core' }, async ({ page }) => {
   await page.goto('en/lecture/?deck=opening,two-buttons,of-a-later-release,heartbeat,summary');
@@ -57,10 +56,6 @@ test('a turn brings the keyboard into the slide, and only that slide is in the a
   await expect(slideOf(page).locator('.stage')).toBeFocused();
   await expect(page.locator('#slides > [data-place]')).toHaveCount(3);
   await expect(page.locator('#slides > [data-place]:not([inert])')).toHaveAttribute('title', 'Five servers and two buttons');
-  await press(page, 'c');
-  await expect(slideOf(page).getByRole('heading', { name: 'Who takes over?' })).toBeVisible();
-  await press(page, 'PageDown');
-  await expect(slideOf(page).getByRole('heading', { name: 'Will Cheolsu pay twice?' }), 'the shortcut was the first press').toBeVisible();
 });
 
 test('a question\'s own buttons keep the count, and a reload keeps the step and the press', async ({ page }) => {
@@ -80,17 +75,18 @@ test('a question\'s own buttons keep the count, and a reload keeps the step and 
 
 test('"." and B blank the screen, also in a server\'s menu, and time waits', async ({ page }) => {
   const cover = page.locator('dialog.blank');
+  const picture = () => slideOf(page).locator('.picture').innerHTML();
   await open(page, ['two-buttons', 'majority-commit']);
-  await expect.poll(() => simulatedTime(page)).not.toBe(await simulatedTime(page));
+  await expect(slideOf(page).locator('.stage.plays')).toBeVisible();
   await press(page, '.');
   await expect(cover).toBeVisible();
   const afterFrames = () => page.evaluate(async () => {
     for (let count = 0; count < 30; count++) await new Promise(requestAnimationFrame);
-  }).then(() => simulatedTime(page));
+  }).then(picture);
   const blankedAt = await afterFrames();
   expect(await afterFrames()).toBe(blankedAt);
   await cover.click();
-  await expect.poll(() => simulatedTime(page)).not.toBe(blankedAt);
+  await expect.poll(picture).not.toBe(blankedAt);
 
   await jumpTo(page, 'Log replication');
   await slideOf(page).locator('#server-B').click();

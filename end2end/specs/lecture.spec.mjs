@@ -134,18 +134,17 @@ test('the boss slide says that its rule is wrong, and ends with the fix', async 
   await page.goto('en/boss/?ask=1&speed=10');
   const note = page.getByRole('note');
   await page.locator('html[data-ready]').waitFor();
-  await expect(note).toHaveText('A rule has been changed on purpose.');
+  await expect(note).toHaveText('With a changed commit rule');
   await page.keyboard.press('PageDown');
   await expectShown(page, 'boss', 'game');
-  await expect(note).toHaveText('A rule has been changed on purpose.');
+  await expect(note).toHaveText('With a changed commit rule');
   await page.keyboard.press('PageDown');
-  await expect(note).toHaveText(/^Changed on purpose: .*any term/);
   await expect(page.locator('.client.harmed')).toHaveCount(1);
   await page.getByRole('button', { name: 'Show the fix' }).click();
   await expect(page.locator('.dock')).toHaveText(/^The fix: \w/);
   await expect(page.locator('.say')).toContainText('No confirmed purchase was lost');
   await expect(page.locator('.client.harmed')).toHaveCount(0);
-  await expect(note).toHaveCount(0);
+  await expect(note).toHaveText('With Raft’s commit rule');
 });
 
 test('in a reveal.js deck, a question has the clicker from its first step to its last', async ({ page }) => {

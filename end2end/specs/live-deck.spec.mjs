@@ -4,7 +4,7 @@ import { OPENING, Playground } from '../support/page.mjs';
 import { copyCode, deckWith, pressInDialog } from '../support/slides.mjs';
 import { test, expect } from '../support/test.mjs';
 
-const CARDS = ['two-buttons', 'free-play', 'plain', 'election'];
+const CARDS = ['live-run', 'free-play', 'plain', 'election'];
 
 test.use({ viewport: { width: 1024, height: 768 } });
 
@@ -53,7 +53,7 @@ test('each card preloads, plays when shown, stays clear of the deck, and prints'
   for (const [nth, card] of CARDS.entries()) {
     const frame = await loaded(page, nth + 1);
     const opening = await timeOf(frame);
-    if (card === 'two-buttons') {
+    if (card === 'live-run') {
       // Longer than a frame waits for the deck's signal.
       await page.waitForTimeout(2_000);
       await expect(frame.locator('.stage.plays'), 'unseen, it does not play').toHaveCount(0);

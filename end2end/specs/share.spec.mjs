@@ -56,7 +56,7 @@ test('if the browser refuses to copy, a phone shows the selected text', async ({
   await page.setViewportSize({ width: 390, height: 664 });
   await page.goto('en/lecturers/');
   await page.evaluate(() => { navigator.clipboard.writeText = () => Promise.reject(new Error('refused')); });
-  await page.getByRole('button', { name: 'Use this slide' }).click();
+  await page.locator('#live-run > a').click();
   await pressInDialog(page, '2. Copy code');
   await expect(page.getByText('The browser blocked copying.')).toBeInViewport();
   const code = page.getByLabel('Code to copy');

@@ -1,6 +1,6 @@
 // A whole lecture: its opening and its summary, and where else it can go.
 import { readFile } from 'node:fs/promises';
-import { downloaded, position, slideOf } from '../support/lecture.mjs';
+import { downloaded, position, press, slideOf } from '../support/lecture.mjs';
 import { deckWith, downloadLecture, pressInDialog, slideUrl } from '../support/slides.mjs';
 import { test, expect } from '../support/test.mjs';
 
@@ -21,17 +21,17 @@ test('a ready lecture opens with its outline, and the clicker presses the two bu
   await expect(page.locator('.lecture-outline li')).toHaveCount(10);
   await downloaded(page);
   await page.keyboard.press('PageDown');
+  await expect(slideOf(page).locator('.signpost .next')).toHaveText('Next: Crash leader');
   for (const question of ['Who takes over?', 'Will Cheolsu pay twice?']) {
-    await page.keyboard.press('ArrowRight');
+    // The second press finishes the first.
+    await press(page, 'ArrowRight', 2);
     await expect(slideOf(page).getByRole('heading', { name: question })).toBeVisible();
   }
   await page.keyboard.press('ArrowRight');
   await expect(position(page)).toHaveText('3 / 12');
   await expect(slideOf(page).getByRole('note')).toHaveCount(0);
-  for (const before of ['2 / 12', '1 / 12']) {
-    await page.keyboard.press('PageUp');
-    await expect(position(page)).toHaveText(before);
-  }
+  await page.keyboard.press('PageUp');
+  await expect(slideOf(page).getByRole('heading', { name: 'Will Cheolsu pay twice?' })).toBeVisible();
 });
 
 test('the press after a "what if" leaves no outline around the server of a single slide', async ({ page }) => {
@@ -89,10 +89,9 @@ test('a lecture goes into a deck as code, onto one page per slide, and into Powe
   await page.getByLabel('Title and summary').check();
 
   await pressInDialog(page, 'Code');
-  await expect(page.getByRole('dialog')).toContainText('the mouse on the slide with two buttons');
   const deck = await context.newPage();
   await deck.goto(deckWith(await page.getByLabel('Code to copy').inputValue()));
-  await expect(deck.locator('.slides section[data-background-iframe], .slides consensus-slide')).toHaveCount(3);
+  await expect(deck.locator('.slides consensus-slide')).toHaveCount(3);
   await expect(deck.locator('.slides ul').last()).toContainText('The same log gives the same state.');
   await deck.close();
 
@@ -100,13 +99,13 @@ test('a lecture goes into a deck as code, onto one page per slide, and into Powe
   await pressInDialog(page, 'Print');
   await page.getByLabel('One page per slide').check();
   await page.locator('.go .main').click();
-  await expect(page.locator('.handouts .whole-slide li')).toHaveCount(5);
+  await expect(page.locator('.handouts .whole-slide li')).toHaveCount(2 + 5);
   expect(String(await page.pdf()).match(/\/Type \/Page\b/g)).toHaveLength(5);
 
   await pressInDialog(page, 'Close');
   const archive = await readFile(await downloadLecture(page, 'PowerPoint', 'lecture.pptx'), 'latin1');
   const slides = archive.split('<p:sld ').slice(1).map(slide => slide.split('</p:sld>')[0]);
-  expect(slides.map(slide => slide.includes('<p:pic>'))).toEqual([false, ...Array(1 + 6 + 2).fill(true), false]);
+  expect(slides.map(slide => slide.includes('<p:pic>'))).toEqual([false, ...Array(3 + 6 + 2).fill(true), false]);
   expect(slides.at(-1)).toContain('The same log gives the same state.');
 });
 

@@ -11,7 +11,7 @@ export async function copyCode(ids) {
   let code = '';
   navigator.clipboard.writeText = async text => { code += text; };
   for (const id of ids) {
-    for (const control of [`#${id} > a`, '.picks > :nth-child(2)', '.go textarea + button', '.share .close']) {
+    for (const control of [`[id="${id}"] > a`, '.picks > :nth-last-child(3)', '.go textarea + button', '.share .close']) {
       do await new Promise(resolve => setTimeout(resolve, 50)); while (!document.querySelector(control));
       /** @type {HTMLElement} */ (document.querySelector(control)).click();
     }

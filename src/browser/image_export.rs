@@ -5,7 +5,9 @@
 use leptos::prelude::*;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{Blob, CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlImageElement, XmlSerializer};
+use web_sys::{
+    Blob, CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlImageElement, ImageData, XmlSerializer,
+};
 
 use model::escape::Escaped;
 use scene::export::palette_png;
@@ -167,7 +169,7 @@ fn strip_page_attributes(element: &Element) {
 
 /// Renders an SVG document as a PNG.
 pub async fn png(svg: &str, size: (f64, f64)) -> Result<Blob, JsValue> {
-    let (canvas, _) = paint(svg, size).await?;
+    let (canvas, _) = paint(svg, size, PNG_SCALE).await?;
     let made = js_sys::Promise::new(&mut |resolve, reject| {
         let done = Closure::once_into_js(move |blob: JsValue| {
             let _ = if blob.is_null() { reject.call0(&blob) } else { resolve.call1(&JsValue::NULL, &blob) };
@@ -179,32 +181,43 @@ pub async fn png(svg: &str, size: (f64, f64)) -> Result<Blob, JsValue> {
 
 /// Renders an opaque SVG document as a PNG with a palette, for files with many pictures.
 pub async fn small_png(svg: &str, size: (f64, f64)) -> Result<Vec<u8>, JsValue> {
-    let (canvas, context) = paint(svg, size).await?;
-    let pixels = context.get_image_data(0.0, 0.0, canvas.width().into(), canvas.height().into())?;
+    let image = rasterize(svg, size, PNG_SCALE).await?;
+    let png = palette_png::encode(&image.data(), image.width(), image.height());
+    Ok(png.map_err(|_| "the picture cannot be encoded")?)
+}
+
+/// Renders an SVG document with one pixel for each unit, as rows of red, green, blue and alpha.
+pub async fn pixels(svg: &str, size: (f64, f64)) -> Result<Vec<u8>, JsValue> {
+    Ok(rasterize(svg, size, 1.0).await?.data().0)
+}
+
+async fn rasterize(svg: &str, size: (f64, f64), scale: f64) -> Result<ImageData, JsValue> {
+    let (canvas, context) = paint(svg, size, scale).await?;
+    let image = context.get_image_data(0.0, 0.0, canvas.width().into(), canvas.height().into());
     // Free the pixels now. A lecture would otherwise hold many canvases until the next garbage collection.
     canvas.set_width(0);
-    let png = palette_png::encode(&pixels.data(), pixels.width(), pixels.height());
-    Ok(png.map_err(|_| "the picture cannot be encoded")?)
+    image
 }
 
 async fn paint(
     svg: &str,
     (width, height): (f64, f64),
+    scale: f64,
 ) -> Result<(HtmlCanvasElement, CanvasRenderingContext2d), JsValue> {
     let image = HtmlImageElement::new()?;
     image.set_src(&format!("data:image/svg+xml;charset=utf-8,{}", js_sys::encode_uri_component(svg)));
     JsFuture::from(image.decode()).await?;
     let canvas: HtmlCanvasElement = document().create_element("canvas")?.unchecked_into();
-    canvas.set_width((width * PNG_SCALE) as u32);
-    canvas.set_height((height * PNG_SCALE) as u32);
+    canvas.set_width((width * scale) as u32);
+    canvas.set_height((height * scale) as u32);
     let context = canvas.get_context("2d")?.ok_or("there is no canvas")?;
     let context: CanvasRenderingContext2d = context.unchecked_into();
     context.draw_image_with_html_image_element_and_dw_and_dh(
         &image,
         0.0,
         0.0,
-        width * PNG_SCALE,
-        height * PNG_SCALE,
+        width * scale,
+        height * scale,
     )?;
     Ok((canvas, context))
 }

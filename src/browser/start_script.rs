@@ -41,6 +41,10 @@ extern "C" {
     #[wasm_bindgen(js_namespace = loader, js_name = isPartGone)]
     pub fn is_part_gone() -> bool;
 
+    /// Resolves to the port of a new worker.
+    #[wasm_bindgen(js_namespace = loader, js_name = startSimulation)]
+    pub fn start_simulation() -> js_sys::Promise;
+
     /// Passes the host's messages to `on_message`, beginning with those that have already arrived.
     #[wasm_bindgen(js_namespace = playground)]
     pub fn listen(on_message: &Closure<dyn FnMut(JsValue)>);

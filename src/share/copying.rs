@@ -213,11 +213,5 @@ fn copy_field(
 
 /// The text that says how the presenter operates the pasted slides.
 fn operation_key(form: Form) -> &'static str {
-    if form.offer.read().has_part_with_buttons() {
-        "share.by-mouse"
-    } else if form.kind.has_presses() {
-        "share.by-clicker"
-    } else {
-        "share.by-buttons"
-    }
+    if form.kind.has_presses() { "share.by-clicker" } else { "share.by-buttons" }
 }

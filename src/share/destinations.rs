@@ -2,8 +2,8 @@
 
 use leptos::prelude::*;
 
-use super::copying;
 use super::form::Form;
+use super::{animation, copying};
 use crate::browser::site;
 use crate::widgets::Icon;
 use model::words::plain;
@@ -33,6 +33,7 @@ pub fn Destinations(
         let Parts { details, buttons } = untrack(|| match chosen {
             Destination::Present => present(form),
             Destination::PowerPoint => powerpoint(form),
+            Destination::Animation => animation::parts(form),
             Destination::Code => copying::code(form),
             Destination::Link => copying::link(form),
             Destination::Print => print(form),

@@ -122,7 +122,8 @@ pub async fn run(task: Task) -> Result<JsValue, JsValue> {
             match StoryItem::parse(&slide) {
                 Some(item) => {
                     let story = open_story(&send, &item).await?;
-                    draw_story(&story, item.page, &screens(&send, &story).await?, Some(&theme), &words)?
+                    let shown = screens(&send, &story).await?.split_off(item.first.into());
+                    draw_story(&story, item.page, &shown, Some(&theme), &words)?
                 }
                 None => {
                     let Slide { share, presses, panels } =
@@ -188,23 +189,22 @@ async fn open(send: &dyn Fn(ToWorker, OnReply), share: String) -> Result<Start, 
     }
 }
 
-async fn open_story(send: &dyn Fn(ToWorker, OnReply), item: &StoryItem) -> Result<Story, JsValue> {
-    let start = match (&item.share, item.page) {
-        (Some(share), _) => Start { chapter: item.chapter, ..open(send, share.clone()).await? },
-        (None, StoryPage::Lesson(lesson)) => Start::of_lesson(lesson),
-        (None, _) => Start::lost_receipt(),
+pub(super) async fn open_story(send: &dyn Fn(ToWorker, OnReply), item: &StoryItem) -> Result<Story, JsValue> {
+    let start = match &item.share {
+        Some(share) => Start { chapter: item.chapter, ..open(send, share.clone()).await? },
+        None => item.page.main_start(),
     };
     Ok(Story { start, path: item.path.clone() })
 }
 
-async fn screens(send: &dyn Fn(ToWorker, OnReply), story: &Story) -> Result<Vec<Screen>, JsValue> {
+pub(super) async fn screens(send: &dyn Fn(ToWorker, OnReply), story: &Story) -> Result<Vec<Screen>, JsValue> {
     match reply(send, ToWorker::Screens(story.clone())).await {
         Ok(FromWorker::Screens(screens)) if !screens.is_empty() => Ok(screens),
         _ => Err("the story does not fit its run".into()),
     }
 }
 
-fn reply(send: &dyn Fn(ToWorker, OnReply), request: ToWorker) -> oneshot::Receiver<FromWorker> {
+pub(super) fn reply(send: &dyn Fn(ToWorker, OnReply), request: ToWorker) -> oneshot::Receiver<FromWorker> {
     let (sender, receiver) = oneshot::channel();
     send(request, Box::new(|reply| drop(sender.send(reply))));
     receiver
@@ -276,7 +276,7 @@ pub fn draw_story(
 }
 
 /// The colours come from the page's styles. Its own theme is back before the browser paints.
-fn in_theme<T>(theme: Option<&str>, draw: impl FnOnce() -> Option<T>) -> Result<T, JsValue> {
+pub(super) fn in_theme<T>(theme: Option<&str>, draw: impl FnOnce() -> Option<T>) -> Result<T, JsValue> {
     let own_theme = attribute("data-theme");
     set_attribute("data-theme", theme);
     let drawn = draw();
@@ -298,13 +298,17 @@ pub async fn save_powerpoint(
         });
         on_progress(slides.len() as f64 / count as f64);
     }
-    download(&format!("{}.pptx", name.trim_end_matches(['.', '?'])), &pptx::presentation(slides))
+    download(&file_name(name, "pptx"), &pptx::presentation(slides))
+}
+
+pub(super) fn file_name(title: &str, extension: &str) -> String {
+    format!("{}.{extension}", title.trim_end_matches(['.', '?']))
 }
 
 async fn png(picture: &Picture) -> Result<Vec<u8>, JsValue> {
     image_export::small_png(&picture.svg, (1_280.0, 720.0)).await
 }
 
-fn download(name: &str, content: &[u8]) -> Result<(), JsValue> {
+pub(super) fn download(name: &str, content: &[u8]) -> Result<(), JsValue> {
     files::download(name, &Blob::new_with_u8_array_sequence(&Array::of1(&Uint8Array::from(content)))?)
 }

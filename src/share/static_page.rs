@@ -29,6 +29,9 @@ extern "C" {
     #[wasm_bindgen(method, getter)]
     fn picture(this: &Subject) -> JsValue;
 
+    #[wasm_bindgen(method, getter)]
+    fn destination(this: &Subject) -> Option<String>;
+
     #[wasm_bindgen(method, js_name = onTheme)]
     fn on_theme(this: &Subject, theme: &str);
 
@@ -48,6 +51,10 @@ pub fn show(words: Words, parent: HtmlElement, subject: Subject) -> Result<(), J
     let offer: Offer = serde_wasm_bindgen::from_value(subject.offer())?;
     let kept = if offer.kind == Kind::Lecture { &LECTURE_CHOICES } else { &CARD_CHOICES };
     let files = if offer.kind.has_presses() { vec![Export::Html] } else { vec![Export::Png, Export::Svg] };
+    if let Some(name) = subject.destination() {
+        let destination = offer.kind.destinations().iter().copied().find(|it| it.into_str() == name);
+        kept.set(Choices { destination, ..kept.get() });
+    }
     MOUNTED.take();
     let mounted = leptos::mount::mount_to(parent, move || {
         let (choices, exported) = (RwSignal::new(kept.get()), subject.clone());

@@ -52,7 +52,8 @@ pub fn StoryTab(
     let made = RwSignal::new(None);
     let is_too_long = RwSignal::new(false);
     let make = move |story: Story, share: Option<String>| {
-        let item = StoryItem { page, path: story.path.clone(), share, chapter: story.start.chapter };
+        let item =
+            StoryItem { page, path: story.path.clone(), share, chapter: story.start.chapter, first: 0 };
         if item.path != Path::Main && item.share.is_none() {
             is_too_long.try_set(true);
             return;
@@ -78,13 +79,16 @@ pub fn StoryTab(
             make(story, share);
         });
     }
+    let refusal = move |key| {
+        view! { <div class="what"><p>{store.text(key)}</p><div class="preview-bar">{steps_button(store, to_steps)}</div></div> }
+    };
     move || {
         if is_too_long.get() {
-            return Some(view! { <p>{store.text("share.too-much")}</p> }.into_any());
+            return Some(refusal("share.too-much").into_any());
         }
         let made = made.get()?;
         if made.screens.len() < 2 {
-            return Some(view! { <p>{store.text("make-slide.no-steps")}</p> }.into_any());
+            return Some(refusal("make-slide.no-steps").into_any());
         }
         Some(view! { <NewStory store made choices whole_lesson to_steps/> }.into_any())
     }
@@ -122,21 +126,27 @@ fn NewStory(
     let can_turn = Callback::new(move |is_forward| adjacent(is_forward).is_some());
     let turn = Callback::new(move |is_forward| _ = adjacent(is_forward).map(|nth| shown.set(nth)));
     let position = Signal::derive(move || format!("{} / {count}", shown.get() + 1));
-    let has_cluster = store.frame.read_untracked().has_cluster();
     view! {
         <div class="what">
             <div class="preview" style:color-scheme=move || form.theme() inner_html=preview></div>
             <div class="preview-bar">
                 <Pager store position can_turn turn/>
                 {whole_lesson}
-                <button type="button" class="btn edit" hidden=!has_cluster on:click=move |_| to_steps.run(())>
-                    {store.text("story.steps-instead")}
-                </button>
+                {steps_button(store, to_steps)}
                 <a class="btn plain adds" hidden=lecture.is_none() href=lecture.clone() target="_blank"><Icon name="new"/>{store.text("make-slide.add")}</a>
                 <PresentLink form/>
             </div>
         </div>
         <div class="destinations"><Destinations form files=vec![Export::Png, Export::Svg]/></div>
+    }
+}
+
+fn steps_button(store: Store, to_steps: Callback<()>) -> impl IntoView {
+    let has_cluster = store.frame.read_untracked().has_cluster();
+    view! {
+        <button type="button" class="btn edit" hidden=!has_cluster on:click=move |_| to_steps.run(())>
+            {store.text("story.steps-instead")}
+        </button>
     }
 }
 

@@ -188,10 +188,7 @@ fn a_missing_ending_has_a_hint_that_fits_the_rule_in_force() {
     let in_extra = in_extra.map(|ending| Lesson::of(LessonId::HighWaterMark).game.hint(ending, false, true));
     assert_eq!(in_extra.collect::<Vec<_>>(), [Right, Left, Between, Switch]);
     assert_eq!(hints(LessonId::MajorityQuorum, false), [Earlier, Between, Later, Wait]);
-    assert_eq!(
-        hints(LessonId::Heartbeat, false),
-        [press("crash"), Chance, Chance, Extra, Extra, Extra]
-    );
+    assert_eq!(hints(LessonId::Heartbeat, false), [press("crash"), Chance, Chance, Extra, Extra, Extra]);
 }
 
 #[test]

@@ -137,7 +137,7 @@ fn a_what_if_lasts_until_the_next_press() {
 fn made(screen: &mut Screen, page: StoryPage) -> (Story, String) {
     let request = ToWorker::StorySoFar { opened_at: screen.player.beginning() };
     let FromWorker::Story { story, share } = screen.driver.receive(request) else { panic!("no story") };
-    let item = StoryItem { page, path: story.path.clone(), share, chapter: story.start.chapter };
+    let item = StoryItem { page, path: story.path.clone(), share, chapter: story.start.chapter, first: 0 };
     assert_eq!(StoryItem::parse(&item.to_string()).as_ref(), Some(&item));
     let last = screen.driver.screens(story.clone()).len() as u16 - 1;
     (story, format!("{}?{}", page.name(), item.query(last)))

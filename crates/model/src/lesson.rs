@@ -82,6 +82,11 @@ impl LessonId {
         self as u8 + 1
     }
 
+    /// Whether it teaches one of the ten patterns.
+    pub const fn is_pattern(self) -> bool {
+        self.number() <= LessonId::IdempotentReceiver.number()
+    }
+
     /// `None` for the last lesson and for an incident.
     pub fn next(self) -> Option<LessonId> {
         LessonId::ALL.get(usize::from(self.number())).copied()

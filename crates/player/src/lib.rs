@@ -33,6 +33,7 @@ mod replacing;
 pub mod rule_note;
 mod situation;
 mod slide;
+pub mod steady_playback;
 pub mod story;
 mod task;
 mod worker;

@@ -5,12 +5,12 @@ use std::sync::LazyLock;
 
 use anyhow::{Result, anyhow, bail};
 use driver::Driver;
-use model::frame::{Frame, Stride};
+use model::frame::Frame;
 use model::time::Time;
-use model::wire::{FromWorker, Start, ToWorker};
+use model::wire::{Start, ToWorker};
 use model::words::Words;
 use player::host::url_params::Page;
-use player::pacer::{Pacer, Viewer};
+use player::steady_playback::SteadyPlayback;
 use player::{EarlyButton, Situation, episode};
 use scene::cluster::layout::{Form, Layout};
 use scene::story_view::draw;
@@ -92,31 +92,14 @@ fn play(button: Option<EarlyButton>) -> Result<Vec<Shown>> {
     };
     let end = frame(&mut open()?.0, ToWorker::FinishEpisode)?;
     let (mut run, first) = open()?;
-    let mut pacer = Pacer::default();
-    let viewer = Viewer { stride: Stride::Episode, speed: None, goal: None };
-    let mut wanted = first.at;
-    let mut reached = first.at;
+    let mut playback = SteadyPlayback::new(first.at, end.at, None, TICK_MS);
     let mut shown = vec![Shown { times: vec![first.at], frame: first }];
-    for tick in 0..TICKS_MAX {
+    for _ in 0..TICKS_MAX {
         let current = shown.last_mut().expect("there is a first frame");
-        wanted = pacer
-            .tick(f64::from(TICK_MS) * tick as f64, &current.frame, [wanted, reached], viewer)
-            .min(end.at);
-        let next = match run.receive(pacer.request(wanted, &current.frame, viewer)) {
-            FromWorker::Frame(frame) => Some(frame),
-            FromWorker::Unchanged { at } => {
-                reached = at;
-                None
-            }
-            _ => bail!("the simulation did not advance"),
-        };
-        // The run stops at each line, even if more time was asked for.
-        if let Some(frame) = &next {
-            wanted = frame.at;
-            reached = frame.at;
-        }
-        current.times.push(reached);
-        if reached >= end.at {
+        let reply = run.receive(playback.tick(&current.frame));
+        let next = playback.receive(reply);
+        current.times.push(playback.now());
+        if playback.is_over() {
             shown.push(Shown { times: vec![end.at; 2], frame: end });
             return Ok(shown);
         }

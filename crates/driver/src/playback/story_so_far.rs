@@ -50,7 +50,9 @@ impl Driver {
         let mut replay = Driver::of(&self.start);
         // A link opens at its own moment, but its story begins where its game does.
         let opening = if self.game().is_some() { replay.opens_at } else { opened_at };
-        let opening_actions = if self.game().is_some() { replay.commands.len() } else { usize::MAX };
+        // An action in a run that has opened paused has the time of the opening.
+        let earlier_actions = self.commands.partition_point(|timed| timed.at < opened_at);
+        let opening_actions = if self.game().is_some() { replay.commands.len() } else { earlier_actions };
         replay.commands = self.commands[..now.actions.min(opening_actions)].to_vec();
         replay.run_to(opening.min(now.at));
         replay.commands = self.commands[..now.actions].to_vec();

@@ -33,6 +33,7 @@ pub enum Kind {
 pub enum Destination {
     Present,
     PowerPoint,
+    Animation,
     Code,
     Link,
     Print,
@@ -61,10 +62,10 @@ pub enum Export {
 impl Kind {
     pub fn destinations(self) -> &'static [Destination] {
         use Destination::*;
-        if self == Kind::Lecture {
-            &[Present, PowerPoint, Code, Print, File]
-        } else {
-            &[PowerPoint, Code, Link, File]
+        match self {
+            Kind::Lecture => &[Present, PowerPoint, Code, Print, File],
+            Kind::Story => &[PowerPoint, Animation, Code, Link, File],
+            _ => &[PowerPoint, Code, Link, File],
         }
     }
 
@@ -99,6 +100,9 @@ pub struct Offer {
     /// The encoded parameters of its link, without the `?`.
     pub query: String,
     pub presses: u16,
+    /// A story's item in the parameter `deck`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub story: Option<String>,
     /// The encoded picture that a slide shows while it loads.
     pub poster: Option<String>,
     /// The part of a lecture's link after the `#`, if its slides do not fit into the query.
@@ -112,12 +116,12 @@ pub struct Offer {
     /// The slides of a lecture.
     #[serde(skip_serializing)]
     pub parts: Vec<Offer>,
-    /// Present if the offer is a screen of a lecture's opening or summary.
-    #[serde(skip_serializing)]
+    /// Present if the offer opens or ends a lecture. A deck gets it as a list.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub outline: Option<Outline>,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Outline {
     pub lead: Vec<String>,
     pub rows: Vec<String>,
@@ -158,11 +162,6 @@ impl Default for Choices {
 }
 
 impl Offer {
-    /// Whether a lecture has a slide that a deck's clicker would pass over.
-    pub fn has_part_with_buttons(&self) -> bool {
-        self.parts.iter().any(|part| part.kind == Kind::Page)
-    }
-
     pub fn of_slide(kind: Kind, title: String, slide: &Slide) -> Offer {
         let url = EmbedCode::of_slide(String::new(), String::new(), slide).url(EmbedTarget::Address);
         let (page, query) = (Some("sandbox/".to_string()), url.trim_start_matches('?').to_string());
@@ -170,8 +169,16 @@ impl Offer {
     }
 
     pub fn of_story(title: String, item: &StoryItem, presses: u16) -> Offer {
-        let page = Some(item.page.folder());
-        Offer { kind: Kind::Story, title, page, query: item.query(presses), presses, ..Offer::default() }
+        let (page, story) = (Some(item.page.folder()), Some(item.to_string()));
+        Offer {
+            kind: Kind::Story,
+            title,
+            page,
+            story,
+            query: item.query(presses),
+            presses,
+            ..Offer::default()
+        }
     }
 
     fn parameters(&self) -> impl Iterator<Item = (&str, &str)> {

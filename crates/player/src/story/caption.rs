@@ -17,9 +17,6 @@ use scene::text::labels::args;
 use crate::host::url_params::Page;
 use crate::{Situation, lesson_buttons};
 
-/// The lessons that teach the ten patterns.
-const PATTERNS: u8 = LessonId::IdempotentReceiver.number();
-
 /// The words at rest. `summary_frames` are those of a lesson's last screen, and otherwise empty.
 pub fn caption(
     story: &Story,
@@ -82,9 +79,9 @@ pub fn caption_on_the_way(story: &Story, place: &Place, frame: &Frame, words: &W
 }
 
 fn number(frame: &Frame, words: &Words) -> Option<String> {
-    let number = frame.lesson?.number();
-    (number <= PATTERNS)
-        .then(|| words.fill("story.number", &args([("number", plain(number)), ("of", plain(PATTERNS))])))
+    let number = frame.lesson.filter(|lesson| lesson.is_pattern())?.number();
+    let count = LessonId::ALL.iter().filter(|lesson| lesson.is_pattern()).count();
+    Some(words.fill("story.number", &args([("number", plain(number)), ("of", plain(count))])))
 }
 
 /// The name of the lesson, or of home's story, or else of any run.

@@ -1,39 +1,19 @@
-//! Encodes a picture as a PNG with 256 colors. A slide has a few flat colors, and about 3,000 more in the edges of its
-//! letters and shapes. With a palette, it takes less than a third of the bytes of a browser's own PNG.
+//! Encodes a picture as a PNG with 256 colors, which takes less than a third of the bytes of a browser's own PNG.
 
-use std::collections::BTreeMap;
-
-const PALETTE_SIZE: usize = 256;
-
-/// Red, green, blue and alpha.
-type Pixel = [u8; 4];
-
-/// One color of the picture.
-struct Color {
-    pixel: Pixel,
-    count: u64,
-    /// The index of the nearest color in the palette, and the squared distance to it.
-    nearest: u8,
-    distance: u32,
-}
+use super::palette::ColorCounts;
 
 /// `rgba` has the rows of an opaque picture, as a canvas returns them.
 pub fn encode(rgba: &[u8], width: u32, height: u32) -> Result<Vec<u8>, png::EncodingError> {
-    let (pixels, _) = rgba.as_chunks::<4>();
-    let runs: Vec<&[Pixel]> = pixels.chunk_by(|left, right| left == right).collect();
-    let mut colors = count_colors(&runs);
-    let palette = choose_palette(&mut colors);
-
-    let index_of: BTreeMap<Pixel, u8> = colors.iter().map(|color| (color.pixel, color.nearest)).collect();
-    let mut indices = Vec::with_capacity(pixels.len());
-    for run in runs {
-        indices.resize(indices.len() + run.len(), index_of[&run[0]]);
-    }
+    let mut counts = ColorCounts::default();
+    counts.add(rgba);
+    let mut palette = counts.palette();
+    let mut indices = Vec::with_capacity(rgba.len() / 4);
+    palette.append_indices(rgba.as_chunks().0, &mut indices);
 
     let mut file = Vec::new();
     let mut encoder = png::Encoder::new(&mut file, width, height);
     encoder.set_color(png::ColorType::Indexed);
-    encoder.set_palette(palette.as_flattened());
+    encoder.set_palette(palette.colors.as_flattened());
     // A filter subtracts neighboring values, which means nothing for the indices of a palette.
     encoder.set_filter(png::Filter::NoFilter);
     let mut writer = encoder.write_header()?;
@@ -42,43 +22,11 @@ pub fn encode(rgba: &[u8], width: u32, height: u32) -> Result<Vec<u8>, png::Enco
     Ok(file)
 }
 
-fn count_colors(runs: &[&[Pixel]]) -> Vec<Color> {
-    let mut counts = BTreeMap::new();
-    for run in runs {
-        *counts.entry(run[0]).or_default() += run.len() as u64;
-    }
-    counts.into_iter().map(|(pixel, count)| Color { pixel, count, nearest: 0, distance: u32::MAX }).collect()
-}
-
-/// Adds the color whose pixels are furthest off in total, until the palette is full. So flat areas keep their exact
-/// color, which the averages of a quantizer for photographs would shift.
-fn choose_palette(colors: &mut [Color]) -> Vec<[u8; 3]> {
-    let mut palette = Vec::new();
-    for index in 0..PALETTE_SIZE.min(colors.len()) {
-        let Some(worst) = colors.iter().max_by_key(|color| color.count * u64::from(color.distance)) else {
-            break;
-        };
-        let [red, green, blue, _] = worst.pixel;
-        palette.push([red, green, blue]);
-        for color in colors.iter_mut() {
-            let distance = squared_distance(color.pixel, palette[index]);
-            if distance < color.distance {
-                color.nearest = index as u8;
-                color.distance = distance;
-            }
-        }
-    }
-    palette
-}
-
-fn squared_distance(pixel: Pixel, entry: [u8; 3]) -> u32 {
-    (0..3).map(|channel| u32::from(pixel[channel].abs_diff(entry[channel])).pow(2)).sum()
-}
-
 #[cfg(test)]
 mod tests {
     use std::io::Cursor;
 
+    use super::super::palette::{Pixel, squared_distance};
     use super::*;
 
     fn decode(file: &[u8]) -> Vec<u8> {

@@ -7,11 +7,14 @@ use std::fmt;
 use model::frame::{Frame, LessonPart};
 use model::lesson::LessonId;
 use model::story::Path;
+use model::wire::Start;
 
 pub use still::{HEADING_BOTTOM, Still, still};
 
 use crate::cluster::layout::{Form, Layout, seated_customers};
 use crate::rulebook::note::RuleNote;
+
+const TWO_BUTTONS: &str = "two-buttons";
 
 /// The words around the picture. `player::story` chooses them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -51,6 +54,8 @@ pub struct StoryItem {
     /// The run. A main path has none.
     pub share: Option<String>,
     pub chapter: u8,
+    /// The screen from which its presses count.
+    pub first: u16,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -83,6 +88,11 @@ impl StoryPage {
         arrange(frame, &seated_customers(frame), Form::Wide)
     }
 
+    /// The run of its main path. The sandbox has none, and gets home's.
+    pub fn main_start(self) -> Start {
+        if let StoryPage::Lesson(lesson) = self { Start::of_lesson(lesson) } else { Start::lost_receipt() }
+    }
+
     /// Its path in a language's folder.
     pub fn folder(self) -> String {
         if self == StoryPage::Home { String::new() } else { format!("{}/", self.name()) }
@@ -90,11 +100,18 @@ impl StoryPage {
 }
 
 impl StoryItem {
+    /// The item `two-buttons`, whose presses are "Crash leader" and "Retry request".
+    pub const TWO_BUTTONS: StoryItem =
+        StoryItem { page: StoryPage::Home, path: Path::Main, share: None, chapter: 0, first: 1 };
+
     pub const fn main(page: StoryPage) -> StoryItem {
-        StoryItem { page, path: Path::Main, share: None, chapter: 0 }
+        StoryItem { page, path: Path::Main, share: None, chapter: 0, first: 0 }
     }
 
     pub fn parse(item: &str) -> Option<StoryItem> {
+        if item == TWO_BUTTONS {
+            return Some(StoryItem::TWO_BUTTONS);
+        }
         let mut parts = item.strip_prefix("story.")?.split('.');
         let page = StoryPage::parse(parts.next()?)?;
         let Some(stops) = parts.next() else { return Some(StoryItem::main(page)) };
@@ -104,12 +121,14 @@ impl StoryItem {
             path: Path::parse(stops),
             share,
             chapter: parts.next().map_or(Some(0), |it| it.parse().ok())?,
+            first: 0,
         })
     }
 
     /// The query of its page. With its number of `presses`, a deck counts right even after the lesson has changed.
     pub fn query(&self, presses: u16) -> String {
         let mut pairs = vec![format!("story={}", self.path), format!("presses={presses}")];
+        pairs.extend((self.first > 0).then(|| format!("first={}", self.first)));
         pairs.extend((self.chapter > 0).then(|| format!("chapter={}", self.chapter)));
         pairs.extend(self.share.as_ref().map(|share| format!("s={share}")));
         pairs.join("&")
@@ -118,6 +137,9 @@ impl StoryItem {
 
 impl fmt::Display for StoryItem {
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        if *self == StoryItem::TWO_BUTTONS {
+            return f.write_str(TWO_BUTTONS);
+        }
         write!(f, "story.{}", self.page.name())?;
         if let Some(share) = &self.share {
             write!(f, ".{}.{share}", self.path)?;

@@ -8,7 +8,7 @@ use player::host::offer::Offer;
 #[derive(Default)]
 pub(super) struct Card<'a> {
     /// Stored lectures and links name the card by this.
-    pub id: &'a str,
+    pub id: String,
     /// The ids of retired cards, whose links and places in stored lectures lead to this one.
     pub former_ids: Vec<&'a str>,
     pub offer: Offer,
@@ -21,7 +21,9 @@ pub(super) struct Card<'a> {
     /// If a lecture can hold it: its item in the parameter `deck`, and the minutes that it takes.
     pub in_lecture: Option<(String, u16)>,
     /// Its sentence in a lecture's summary.
-    pub point: Option<&'a str>,
+    pub point: Option<String>,
+    /// Whether the page shows it only while it is in the lecture.
+    pub is_listed_if_chosen: bool,
     /// Further children of the card.
     pub more: Markup,
 }
@@ -41,7 +43,7 @@ impl Card<'_> {
         let url = self.offer.link(&format!("../{}", self.offer.page.as_deref().unwrap_or_default()));
         let (item, minutes) = self.in_lecture.unzip();
         html! {
-            li id=(self.id) data-offer=(serde_json::json!(self.offer)) data-about=(self.about) data-key-press=(self.key_press) data-minutes=[minutes] data-point=[self.point] {
+            li.if-chosen[self.is_listed_if_chosen] id=(self.id) data-offer=(serde_json::json!(self.offer)) data-about=(self.about) data-key-press=(self.key_press) data-minutes=[minutes] data-point=[self.point] {
                 a href=(url) {
                     span.thumb aria-hidden="true" { (self.picture) }
                     b { (self.offer.title) } " " small { (self.line) }

@@ -239,7 +239,7 @@ impl<'a> Slide<'a> {
             ..Offer::default()
         };
         Ok(Card {
-            id: id.name(),
+            id: id.name().to_string(),
             offer,
             picture: if is_incident {
                 super::incidents::picture(id, words)?
@@ -249,7 +249,7 @@ impl<'a> Slide<'a> {
             line: self.topic(),
             about: Vec::from_iter([estimate].into_iter().chain(myth)).join(" · "),
             in_lecture: Some((id.name().to_string(), minutes)),
-            point: Some(words.text(&format!("lecturers.point.{id}"))),
+            point: Some(words.text(&format!("lecturers.point.{id}")).to_string()),
             more: handout,
             ..Card::default()
         })
@@ -410,7 +410,7 @@ mod tests {
                 words,
             };
             for text in [slide.picture(false, None), slide.card(None).unwrap().more.0] {
-                assert_eq!(text.contains("on purpose"), is_wrong, "{lesson}");
+                assert_eq!(text.contains("changed commit rule"), is_wrong, "{lesson}");
             }
         }
     }

@@ -6,14 +6,16 @@ use model::words::toml_loader::Language;
 
 use super::lecturers::outline_words;
 use super::share_dialog::icon;
-use super::{Site, class_questions, gallery, noscript_note, prepared_slides};
+use super::{Site, class_questions, deck_ends, noscript_note, prepared_slides, story_cards};
 use crate::routes::PageKind;
 use crate::{Files, words};
 
 pub(super) fn body(site: &Site, language: &Language) -> Result<Markup> {
     let words = &language.words;
     let text = |key: &str| words.text(&format!("lecture.{key}"));
-    let mut cards = vec![gallery::two_buttons(words)?];
+    let mut cards = story_cards::cards(words);
+    cards.push(story_cards::two_buttons(words));
+    cards.extend(deck_ends::cards(words));
     cards.extend(prepared_slides::cards(words)?);
     cards.extend(class_questions::cards(site.class_questions, words)?);
     Ok(html! {

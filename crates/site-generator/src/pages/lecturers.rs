@@ -12,7 +12,9 @@ use scene::text::labels::args;
 use super::card::Card;
 use super::share_dialog::{self, icon};
 use super::text_pages::TextPage;
-use super::{class_questions, gallery, heading, lectures, list_items, prepared_slides};
+use super::{
+    class_questions, deck_ends, gallery, heading, lectures, list_items, prepared_slides, story_cards,
+};
 use crate::routes::PageKind;
 
 impl TextPage<'_> {
@@ -21,6 +23,9 @@ impl TextPage<'_> {
         let text = |key: &str| words.text(&format!("lecturers.{key}"));
         let counted = |key: &str, count: usize| words.fill(key, &args([("count", plain(count))]));
         let slides = prepared_slides::cards(words)?;
+        let mut stories = story_cards::cards(words);
+        stories.extend(deck_ends::cards(words));
+        let story_count = stories.iter().filter(|card| !card.is_listed_if_chosen).count();
         Ok(html! {
             // It comes first, so that a card can open it while the rest of the page is still on its way.
             (share_dialog::dialog(words, previews(words)))
@@ -28,18 +33,26 @@ impl TextPage<'_> {
                 header {
                     div { (heading(words, PageKind::Lecturers)) }
                     nav aria-label=(text("errands")) {
+                        a href="#stories" { (counted("lecturers.stories-count", story_count)) }
                         a href="#animation" { (counted("lecturers.animations-count", slides.len())) }
                         a href="#questions" { (counted("lecturers.questions-count", self.class_questions.len())) }
                         a href="../homework/" { (words.text("homework.link")) }
                     }
                 }
+                div.decks { (ten_patterns(&stories, words)) (raft_paper(&slides, words)) }
                 div.lecture-parts {
                     // It is drawn below the cards, but the keyboard reaches it first.
                     (lecture_bar(words))
+                    section #stories {
+                        h2 { (text("errand.stories")) }
+                        p.build.live { (text("build")) }
+                        ul.cards { @for story in stories { (story.markup(words)) } }
+                    }
                     section #animation {
-                        h2.unseen { (text("errand.animation")) }
+                        h2 { (text("errand.animation")) }
                         ul.cards {
-                            (gallery::two_buttons(words)?.markup(words))
+                            (story_cards::two_buttons(words).markup(words))
+                            (gallery::live_run(words)?)
                             (gallery::free_play(words)?)
                             @for slide in slides { (slide.markup(words)) }
                             (own_slides(words))
@@ -61,6 +74,54 @@ impl TextPage<'_> {
             }
         })
     }
+}
+
+fn ten_patterns(cards: &[Card], words: &Words) -> Markup {
+    let text = |key: &str| words.text(&format!("lecturers.patterns.{key}"));
+    let ids = lectures::ten_patterns();
+    let parts = cards.iter().filter(|card| ids.contains(&card.id));
+    let minutes: u16 = parts.filter_map(|card| Some(card.in_lecture.as_ref()?.1)).sum();
+    html! {
+        section #ten-patterns {
+            h2 { (text("name")) }
+            p { (text("about")) }
+            small { (words.fill("lecturers.patterns.length", &args([("minutes", plain(minutes))]))) }
+            (picture_of(cards, "story.generation-clock"))
+            div.ways data-has-own-ends {
+                a.btn.main href={ "../lecture/?embed=1&deck=" (ids.join(",")) "&theme=light" } {
+                    (icon("play")) (words.text("share.present"))
+                }
+                @for (destination, name) in [("powerpoint", words.text("share.to.powerpoint")), ("file", text("more"))] {
+                    button.btn.live type="button" aria-haspopup="dialog" data-lecture=(ids.join(" ")) data-destination=(destination) { (name) }
+                }
+            }
+        }
+    }
+}
+
+fn raft_paper(slides: &[Card], words: &Words) -> Markup {
+    let text = |key: &str| words.text(&format!("lecturers.{key}"));
+    let button = |lecture: &str, name: &str| {
+        html! { button.btn type="button" aria-haspopup="dialog" data-lecture=(lecture) { (name) } }
+    };
+    html! {
+        section #raft-paper {
+            h2 { (text("paper")) }
+            p { (text("paper-about")) }
+            (picture_of(slides, "majority-commit"))
+            div.ways.live {
+                @for lecture in lectures::READY {
+                    (button(lecture.cards, &words.fill("lecturers.minutes", &args([("minutes", plain(lecture.minutes))]))))
+                }
+                (button(&prepared_slides::topics().join(" "), text("all-slides")))
+            }
+        }
+    }
+}
+
+fn picture_of(cards: &[Card], id: &str) -> Markup {
+    let card = cards.iter().find(|card| card.id == id).expect("a deck shows one of its cards");
+    html! { span.thumb aria-hidden="true" { (card.picture) } }
 }
 
 /// The way to "Make a slide", and a template for the cards of the slides that were made there.
@@ -88,6 +149,7 @@ pub(super) fn outline_words(words: &Words) -> Markup {
     let all = serde_json::json!({
         "opening": { "title": text("opening"), "lead": [text("lead"), text("lead-more")], "footer": text("keys") },
         "summary": { "title": text("summary"), "lead": [], "footer": text("end") },
+        "story": words.text("story.own"),
         "untitled": words.text("slide.untitled"),
         "heading": Heading::new(words),
     });
@@ -121,15 +183,15 @@ fn notes(words: &Words) -> Markup {
 fn previews(words: &Words) -> Markup {
     let text = |key: &str| words.text(&format!("lecturers.{key}"));
     html! {
-        div.preview data-for="page slide question" {}
-        div.preview-bar data-for="page slide question" {
+        div.preview data-for="page slide story question" {}
+        div.preview-bar data-for="page slide story question" {
             div.pager {
                 button.btn.icon type="button" data-turn="-1" aria-label=(words.text("share.previous")) { (icon("previous")) }
                 span aria-live="polite" {}
                 button.btn.icon type="button" data-turn="1" aria-label=(words.text("share.next")) { (icon("next")) }
             }
             button.btn.plain.remove type="button" { (text("remove")) }
-            label.tick.adds data-for="slide question" { input type="checkbox"; (words.text("make-slide.add")) }
+            label.tick.adds data-for="slide story question" { input type="checkbox"; (words.text("make-slide.add")) }
             (share_dialog::present(words))
         }
         ol.cards.order data-for="lecture" {}
@@ -142,14 +204,9 @@ fn previews(words: &Words) -> Markup {
     }
 }
 
-/// The buttons that open a ready lecture, or the lecturer's own. A phone shows the texts in `data-short`.
+/// The bar of the lecturer's own lecture. It shows once there is one.
 fn lecture_bar(words: &Words) -> Markup {
     let text = |key: &str| words.text(&format!("lecturers.{key}"));
-    let button = |lecture: &str, name: &str, short_name: &str| {
-        html! {
-            button.btn type="button" aria-haspopup="dialog" aria-label=(name) data-lecture=(lecture) data-short=(short_name) { span { (name) } }
-        }
-    };
     html! {
         section.lecture.live data-replace=(text("replace")) data-count=(text("count")) data-minutes=(text("short-minutes")) data-estimate=(text("estimate")) {
             p #not-stored role="alert" hidden {
@@ -160,13 +217,6 @@ fn lecture_bar(words: &Words) -> Markup {
                 span { (text("removed")) " " q {} }
                 button.btn type="button" { (words.text("button.undo")) }
             }
-            b data-short=(text("short-lecture")) { span { (text("lecture")) } }
-            @for lecture in lectures::READY {
-                @let args = args([("minutes", plain(lecture.minutes))]);
-                (button(lecture.cards, &words.fill("lecturers.minutes", &args), &words.fill("lecturers.short-minutes", &args)))
-            }
-            (button(&prepared_slides::topics().join(" "), text("all-slides"), text("all")))
-            small { (text("build")) }
             button #my-lecture .btn.main type="button" aria-haspopup="dialog" hidden { b { (text("mine")) } " " span {} }
         }
     }

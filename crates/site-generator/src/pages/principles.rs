@@ -16,16 +16,23 @@ const PRINCIPLES: [(&str, LessonId); 8] = [
     ("idempotence", LessonId::IdempotentReceiver),
 ];
 
+/// The name of the principle that a lesson's pattern applies, and its reason.
+pub(super) fn of_lesson(lesson: LessonId, words: &Words) -> Option<(&str, &str)> {
+    let (key, _) = PRINCIPLES.iter().find(|(_, of)| *of == lesson)?;
+    Some((words.text(&format!("path.principle.{key}")), words.text(&format!("path.principle.{key}-why"))))
+}
+
 /// `home` is the relative URL of the home page in this language.
 pub(super) fn section(words: &Words, home: &str) -> Markup {
     html! {
         section.below {
-            h2 #principles { (words.text("game.principles")) }
+            h2 #principles { (words.text("path.principles")) }
             ul.principles {
-                @for (key, lesson) in PRINCIPLES {
+                @for (_, lesson) in PRINCIPLES {
+                    @let (name, why) = of_lesson(lesson, words).unwrap_or_default();
                     li {
-                        strong { (words.text(&format!("path.principle.{key}"))) }
-                        span.line { (words.text(&format!("path.principle.{key}-why"))) }
+                        strong { (name) }
+                        span.line { (why) }
                         a href={ (home) (lesson) "/" } { (words.text(&format!("pattern.{lesson}"))) }
                     }
                 }

@@ -9,7 +9,7 @@ use scene::graphics::icons;
 pub(super) fn dialog(words: &Words, left: Markup) -> Markup {
     // The main button with which each kind of offer opens.
     let buttons = [
-        ("slide question", "download", "powerpoint"),
+        ("slide story question", "download", "powerpoint"),
         ("page", "copy", "copy-code"),
         ("exercise", "copy", "copy-link"),
     ];

@@ -15,6 +15,7 @@ pub(super) fn image(mut shapes: Vec<Shape>, heading: &Heading, notes: &str) -> S
     shapes.insert(0, Shape::new("rect").with("width", WIDTH).with("height", HEIGHT).with("fill", "#ffffff"));
     let image = Shape::new("svg")
         .with("data-heading", serde_json::json!(heading))
+        .with("role", "img")
         .with("aria-label", notes)
         .with("data-theme", "light")
         .with("data-motion", "reduce")

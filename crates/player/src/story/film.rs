@@ -1,0 +1,82 @@
+//! Records a story as the pictures of an animation: each screen at rest, and the way from one to the next.
+
+use std::rc::Rc;
+
+use model::frame::Frame;
+use model::story::{Screen, Story};
+use model::time::Time;
+use model::wire::{FromWorker, ToWorker};
+use model::words::Words;
+use scene::story_slide::{self, Still, StoryPage};
+use scene::story_view::draw;
+
+use super::{caption_on_the_way, still};
+use crate::steady_playback::SteadyPlayback;
+
+/// Google Slides is reported to refuse a GIF with more frames.
+pub const SHOTS_MAX: usize = 1_000;
+
+const REST_MS: u32 = 3_000;
+const TICK_MS: u32 = 20;
+const TICKS_PER_SHOT: u32 = 4;
+
+/// A program that shows no animation shows the first frame, so the film begins with a glimpse of its last screen.
+const GLIMPSE_MS: u32 = 20;
+
+pub struct Shot {
+    /// The screen that it shows, or to which the run is playing.
+    screen: Rc<Screen>,
+    /// The run's frame and time, unless it rests.
+    on_the_way: Option<(Rc<Frame>, Time)>,
+    pub ms: u32,
+}
+
+impl Shot {
+    pub fn is_at_rest(&self) -> bool {
+        self.on_the_way.is_none()
+    }
+
+    /// An inline `<svg>` element, which needs the page's style sheet.
+    pub fn svg(&self, story: &Story, page: StoryPage, words: &Words) -> String {
+        let Some((frame, now)) = &self.on_the_way else { return still(story, page, &self.screen, words).svg };
+        let mut scene = draw(frame, &page.layout(frame));
+        // A message's name stands clear of the others only until they move on.
+        if *now > scene.at {
+            scene.names.clear();
+        }
+        scene.at = *now;
+        let caption = caption_on_the_way(story, &self.screen.place, frame, words);
+        story_slide::still(&Still::Run(frame, &scene), &caption, words)
+    }
+}
+
+/// `ask` reaches a simulation that nothing else uses meanwhile. `None` if the film would have over [`SHOTS_MAX`] shots.
+pub async fn record(
+    story: &Story,
+    screens: Vec<Screen>,
+    ask: impl AsyncFn(ToWorker) -> FromWorker,
+) -> Option<Vec<Shot>> {
+    let screens = Vec::from_iter(screens.into_iter().map(Rc::new));
+    let at_rest = |screen: &Rc<Screen>, ms| Shot { screen: Rc::clone(screen), on_the_way: None, ms };
+    let mut shots = vec![at_rest(screens.last()?, GLIMPSE_MS), at_rest(&screens[0], REST_MS)];
+    for screen in &screens[1..] {
+        let way = ask(ToWorker::LoadWayToScreen { story: story.clone(), nth: screen.place.nth }).await;
+        if let FromWorker::Screen { screen: first, until: Some(until) } = way {
+            let mut playback = SteadyPlayback::new(first.frame.at, until, Some(until), TICK_MS);
+            let mut frame = Rc::new(first.frame);
+            while !playback.is_over() && shots.len() < SHOTS_MAX {
+                let on_the_way = Some((Rc::clone(&frame), playback.now()));
+                shots.push(Shot { screen: Rc::clone(screen), on_the_way, ms: TICKS_PER_SHOT * TICK_MS });
+                for _ in 0..TICKS_PER_SHOT {
+                    let reply = ask(playback.tick(&frame)).await;
+                    frame = playback.receive(reply).map_or(frame, Rc::new);
+                }
+            }
+        }
+        shots.push(at_rest(screen, REST_MS));
+        if shots.len() > SHOTS_MAX {
+            return None;
+        }
+    }
+    Some(shots)
+}

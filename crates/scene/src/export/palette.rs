@@ -1,0 +1,83 @@
+//! Chooses 256 colors for a picture. A slide has a few flat colors, and about 3,000 more in the edges of its letters
+//! and shapes.
+
+use std::collections::BTreeMap;
+
+const PALETTE_SIZE: usize = 256;
+
+/// Red, green, blue and alpha.
+pub(super) type Pixel = [u8; 4];
+
+/// How often each color occurs in some pictures.
+#[derive(Default)]
+pub struct ColorCounts(BTreeMap<Pixel, u64>);
+
+pub(super) struct Palette {
+    pub colors: Vec<[u8; 3]>,
+    nearest: BTreeMap<Pixel, u8>,
+}
+
+/// One color of the pictures.
+struct Color {
+    pixel: Pixel,
+    count: u64,
+    /// The index of the nearest color in the palette, and the squared distance to it.
+    nearest: u8,
+    distance: u32,
+}
+
+fn runs(pixels: &[Pixel]) -> impl Iterator<Item = &[Pixel]> {
+    pixels.chunk_by(|left, right| left == right)
+}
+
+impl ColorCounts {
+    /// `rgba` has the rows of an opaque picture, as a canvas returns them.
+    pub fn add(&mut self, rgba: &[u8]) {
+        for run in runs(rgba.as_chunks().0) {
+            *self.0.entry(run[0]).or_default() += run.len() as u64;
+        }
+    }
+
+    /// Adds the color whose pixels are furthest off in total, until the palette is full. So flat areas keep their exact
+    /// color, which the averages of a quantizer for photographs would shift.
+    pub(super) fn palette(self) -> Palette {
+        let color = |(pixel, count)| Color { pixel, count, nearest: 0, distance: u32::MAX };
+        let mut all = Vec::from_iter(self.0.into_iter().map(color));
+        let mut colors = Vec::new();
+        for index in 0..PALETTE_SIZE.min(all.len()) {
+            let Some(worst) = all.iter().max_by_key(|color| color.count * u64::from(color.distance)) else {
+                break;
+            };
+            let [red, green, blue, _] = worst.pixel;
+            colors.push([red, green, blue]);
+            for color in &mut all {
+                let distance = squared_distance(color.pixel, colors[index]);
+                if distance < color.distance {
+                    color.nearest = index as u8;
+                    color.distance = distance;
+                }
+            }
+        }
+        Palette { colors, nearest: all.iter().map(|color| (color.pixel, color.nearest)).collect() }
+    }
+}
+
+impl Palette {
+    /// Appends the index of the nearest color for each pixel, also for colors that were not counted.
+    pub(super) fn append_indices(&mut self, pixels: &[Pixel], indices: &mut Vec<u8>) {
+        for run in runs(pixels) {
+            let search = || {
+                let distances = (0..=u8::MAX).zip(&self.colors);
+                distances
+                    .min_by_key(|(_, color)| squared_distance(run[0], **color))
+                    .map_or(0, |(index, _)| index)
+            };
+            let index = *self.nearest.entry(run[0]).or_insert_with(search);
+            indices.resize(indices.len() + run.len(), index);
+        }
+    }
+}
+
+pub(super) fn squared_distance(pixel: Pixel, entry: [u8; 3]) -> u32 {
+    (0..3).map(|channel| u32::from(pixel[channel].abs_diff(entry[channel])).pow(2)).sum()
+}

@@ -1,0 +1,81 @@
+//! Generates a card for the main path of home and of each lesson. Its presses are counted by playing it.
+
+use std::sync::LazyLock;
+
+use driver::Driver;
+use model::lesson::LessonId;
+use model::story::{Path, Screen, Story};
+use model::words::{Words, plain};
+use player::host::offer::Offer;
+use player::story::name;
+use scene::cluster::layout::Form;
+use scene::lesson_summary::summary;
+use scene::story_slide::{StoryItem, StoryPage};
+use scene::text::labels::args;
+
+use super::card::Card;
+use super::lectures::minutes_of_slide;
+use crate::stills;
+
+/// Home's story, and then those of the lessons.
+pub(super) fn cards(words: &Words) -> Vec<Card<'static>> {
+    let pages = [StoryPage::Home].into_iter().chain(LessonId::ALL.iter().copied().map(StoryPage::Lesson));
+    pages.map(|page| card(&StoryItem::main(page), words)).collect()
+}
+
+/// Home's story from the lost reply on, with which a lecture on Raft opens.
+pub(super) fn two_buttons(words: &Words) -> Card<'static> {
+    let mut card = card(&StoryItem::TWO_BUTTONS, words);
+    card.offer.title = words.text("lecturers.two-buttons").to_string();
+    card
+}
+
+pub(super) fn presses(item: &StoryItem) -> u16 {
+    screens(item.page).len() as u16 - 1 - item.first
+}
+
+fn card(item: &StoryItem, words: &Words) -> Card<'static> {
+    let (all, presses) = (screens(item.page), presses(item));
+    let last = all.last().expect("a main path has screens");
+    let title = name(&main_story(item.page), words);
+    let (title, point, shown) = match item.page {
+        StoryPage::Lesson(lesson) => {
+            let title = if lesson.is_pattern() { format!("{} {title}", lesson.number()) } else { title };
+            (
+                title,
+                summary(lesson, &last.summary, words).sentence,
+                last.summary.last().unwrap_or(&last.frame),
+            )
+        }
+        _ => (title, words.text("lecturers.point.two-buttons").to_string(), &last.frame),
+    };
+    Card {
+        id: item.to_string(),
+        offer: Offer::of_story(title, item, presses),
+        picture: stills::picture(shown, Form::Wide, words),
+        line: words.fill("step-by-step.steps", &args([("count", plain(presses))])),
+        about: point.clone(),
+        in_lecture: Some((item.to_string(), minutes_of_slide(presses))),
+        point: Some(point),
+        is_listed_if_chosen: matches!(item.page, StoryPage::Lesson(it) if LessonId::INCIDENTS.contains(&it)),
+        ..Card::default()
+    }
+}
+
+fn main_story(page: StoryPage) -> Story {
+    Story { start: page.main_start(), path: Path::Main }
+}
+
+/// Several pages in each language have the cards, so each story is played only once.
+fn screens(page: StoryPage) -> &'static [Screen] {
+    fn play(page: StoryPage) -> Vec<Screen> {
+        Driver::new().screens(main_story(page))
+    }
+    static HOME: LazyLock<Vec<Screen>> = LazyLock::new(|| play(StoryPage::Home));
+    static LESSONS: LazyLock<Vec<Vec<Screen>>> =
+        LazyLock::new(|| LessonId::ALL.iter().map(|lesson| play(StoryPage::Lesson(*lesson))).collect());
+    match page {
+        StoryPage::Lesson(lesson) => &LESSONS[usize::from(lesson.number()) - 1],
+        _ => &HOME,
+    }
+}
