@@ -36,7 +36,7 @@ async function visit(url) {
   await devtools.send('Emulation.setCPUThrottlingRate', { rate: 4 });
   const rate = await page.evaluate(async half => {
     setTimeout(() => document.getElementById('button-crash-leader')?.click(), half);
-    setInterval(() => document.querySelector('.moves .main:not(#skip, #explain)')?.dispatchEvent(new MouseEvent('click', { bubbles: true })), 200);
+    setInterval(() => document.querySelector('.moves .main:not(#skip, #sum-up)')?.dispatchEvent(new MouseEvent('click', { bubbles: true })), 200);
     const end = performance.now() + 2 * half;
     let frames = 0;
     while (await new Promise(requestAnimationFrame) < end) frames++;

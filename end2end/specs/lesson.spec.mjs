@@ -40,8 +40,8 @@ for (const [hand, lang] of [['mouse', 'en'], ['touch', 'ko'], ['keyboard', 'en']
 // The endings that the main button must pass, in order. tests/it/games.rs checks the same for every lesson.
 const MAIN_PATHS = {
   'write-ahead-log': ['half', 'all-or-nothing'],
-  'high-water-mark': ['shown', 'told'],
-  heartbeat: ['elected', 'two-winners', 'split', 'second-round'],
+  'high-water-mark': ['shown', 'told', 'caught-up'],
+  heartbeat: ['elected'],
   'single-server': ['fine', 'slow', 'fire'],
   'stateless-web-servers': ['still-a-line', 'web-server', 'database'],
   'leader-and-followers': ['two-sold', 'ask-a'],
@@ -54,33 +54,53 @@ const MAIN_PATHS = {
 };
 
 for (const [lesson, expected] of sampleFirst(Object.entries(MAIN_PATHS))) {
-  test(`${lesson}: the main button leads through failure, fix, name and explanation`, { tag: '@core' }, async ({ page }) => {
+  test(`${lesson}: the main button leads through failure and fix to the last screen`, { tag: '@core' }, async ({ page }) => {
     await Playground.open(page, `en/${lesson}/`, { speed: 10 });
-    const [main, name] = [page.locator('.moves .main:not([aria-disabled], #skip)'), page.locator('#lesson .named')];
+    const main = page.locator('.moves .main:not([aria-disabled], #skip)');
     const endings = new Set();
     for (;;) {
       const button = await main.elementHandle();
       const stored = await page.evaluate(key => localStorage.getItem(key), `playground.${lesson}`);
       for (const ending of stored?.split(' ') ?? []) endings.add(ending);
-      if (await button.getAttribute('id') === 'explain') break;
-      const endsPart = (await button.innerText()).startsWith('Part 2');
-      await expect(name, 'the name comes last in its part').toHaveCount(endsPart ? 1 : 0);
+      if (await button.getAttribute('id') === 'sum-up') break;
       const before = await page.locator('.screen').innerText();
       await button.press('Enter');
       await expect(page.locator('.screen')).not.toHaveText(before, { useInnerText: true });
     }
     expect([...endings]).toEqual(expected);
-    await expect(name).not.toBeEmpty();
+    await main.press('Enter');
+    const summary = page.locator('.summary');
+    await expect(summary.getByRole('heading')).not.toBeEmpty();
+    await expect(summary.locator('[aria-current=step]')).toHaveText('Pattern');
+    await expect(summary.locator('.main')).toBeFocused();
     if (lesson === 'write-ahead-log') {
-      await page.getByRole('button', { name: 'Compare with the failure' }).click();
-      await expect(page.getByRole('dialog').getByRole('img')).toHaveText([/no sword/, /90,000/]);
-      await page.keyboard.press('Escape');
+      await expect(summary.getByRole('img')).toHaveText([/no sword/, /90,000/]);
+      await expect(summary.locator('figcaption')).toHaveText(['Without a log', 'With a log']);
     }
-    await main.click();
+    await page.locator('#explain').click();
     await expect(page.locator('#why h2')).toBeInViewport();
     await expect(page.locator('#next-lesson .main')).toHaveCount(1);
   });
 }
+
+test('a reload keeps the place, and a link opens the beginning', async ({ page }) => {
+  const playground = await Playground.open(page, 'en/leader-and-followers/', { speed: 10 });
+  const [headline, part] = [page.locator('#heading'), page.locator('#lesson [aria-current=step]')];
+  await play(page, ['at-once', 'switch', 'at-once'], HANDS.mouse);
+  await page.locator('#sum-up').waitFor();
+  const ending = await headline.textContent();
+  await page.reload();
+  await playground.ready();
+  await expect(headline).toHaveText(ending);
+  await expect(part).toHaveText('Fix');
+  await page.locator('#sum-up').click();
+  await page.locator('.summary').waitFor();
+  await page.reload();
+  await expect(page.locator('.summary')).toBeVisible();
+  await page.goto('en/glossary/');
+  await Playground.open(page, 'en/leader-and-followers/', { speed: 10 });
+  await expect(part).toHaveText('Problem');
+});
 
 test('an explanation links to its moments in the Raft view', async ({ page }) => {
   await page.goto('en/generation-clock/');
@@ -95,11 +115,20 @@ test('a missing ending gives a hint, and a challenge leads back to its lesson', 
   await Playground.open(page, 'en/write-ahead-log/', {});
   const hints = page.getByRole('button', { name: 'Hint for a missing ending' });
   await hints.last().click();
-  await expect(page.locator('.notice')).toContainText('“Turn the rule on”');
+  await expect(page.locator('.notice')).toContainText('“Write to a log first”');
   await expect(page.locator('.notice')).toBeInViewport();
   await page.locator('#take-challenge').click();
   await page.getByRole('button', { name: '← 3 · Write-ahead log (WAL)' }).click();
   await expect(hints).toHaveCount(4);
+});
+
+test('a lesson’s name leads to the list of lessons', async ({ page }) => {
+  for (const [width, height] of [[1280, 680], [390, 664], [844, 390]]) {
+    await page.setViewportSize({ width, height });
+    await Playground.open(page, 'en/write-ahead-log/', {});
+    await page.locator('.kicker a').click();
+    await expect(page).toHaveURL(/\/en\/#patterns$/);
+  }
 });
 
 test('the last lesson\'s card shows the notice that answers its button', async ({ page }) => {
@@ -123,11 +152,11 @@ test('a server opens its menu, unless the lesson has a move for it', { tag: '@co
   await expect(page.getByRole('menu')).toHaveCount(0);
 });
 
-test('a lesson says that a rule is wrong until the rule is fixed', async ({ page }) => {
+test('a lesson says what is missing, and then that it is there', async ({ page }) => {
   await Playground.open(page, 'en/leader-and-followers/', { motion: 'reduce', speed: 10 });
-  await expect(page.getByRole('note')).toHaveText('A rule has been changed on purpose.');
+  await expect(page.getByRole('note')).toHaveText('Without a leader');
   await play(page, ['at-once', 'switch'], HANDS.mouse);
-  await expect(page.getByRole('note')).toHaveCount(0);
+  await expect(page.getByRole('note')).toHaveText('With a leader');
 });
 
 test('a bet on the line is answered, and the next try has its own', async ({ page }) => {
@@ -171,18 +200,18 @@ test('the orders in a lane move for a few seconds at rest, and not at all with r
 const COURSE = [...Object.keys(LESSONS), 'stale-reads'];
 
 for (const [nth, lesson] of sampleFirst([...COURSE.entries()])) {
-  test(`${lesson}: a tap every half second reaches the last ending, which leads on`, async ({ page }) => {
+  test(`${lesson}: a tap every half second reaches the last screen, which leads on`, async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 664 });
     await Playground.open(page, `ko/${lesson}/`, {});
     // Only taps from inside the page keep their rhythm on a busy machine.
     await page.locator('.moves .main').evaluate(async main => {
-      for (let taps = 0; taps < 120 && main.id !== 'explain'; taps++) {
+      for (let taps = 0; taps < 120 && !document.querySelector('.summary'); taps++) {
         for (const type of ['pointerdown', 'pointerup', 'click']) main.dispatchEvent(new PointerEvent(type, { bubbles: true, detail: 1 }));
         await new Promise(resolve => setTimeout(resolve, 500));
       }
     });
     await expect(page.locator('#explain')).toBeInViewport();
-    await page.locator('.moves').getByRole('link').click();
+    await page.locator('.summary .moves').getByRole('link').click();
     await expect(page).toHaveURL(new RegExp(`/ko/${COURSE[nth + 1] ?? 'sandbox'}/`));
   });
 }
@@ -200,17 +229,17 @@ test('a double click on the main button makes one move', async ({ page }) => {
 
 test('a loading lesson says so, shows a waiting press, and skips nothing unseen', async ({ page }) => {
   const release = await holdWasm(page, /worker_bg\.wasm/);
-  await page.goto('en/heartbeat/?speed=0.01');
+  await page.goto('en/majority-quorum/?speed=0.01');
   await new Playground(page).ready();
   const note = () => page.locator('.stage > .pictures').evaluate(it => getComputedStyle(it, '::after').content);
   await expect.poll(note).toBe('"Loading…"');
-  await page.locator('#move-watch').click();
+  await page.locator('#move-start').click();
   await expect(page.locator('#skip')).toHaveCSS('opacity', '0.6');
   await page.locator('#skip').click();
   release();
   await expect.poll(note).toBe('none');
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  await expect(page.locator('#move-watch')).toBeEnabled();
+  await expect(page.locator('#move-start')).toBeEnabled();
 });
 
 test('an incident disables the commands of its panel, and the main button closes the panel and the notice', async ({ page }) => {
@@ -227,7 +256,7 @@ test('an incident disables the commands of its panel, and the main button closes
 test('the Raft view of lesson 8 counts by log index, names no quorum, and has room for its slider', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await Playground.open(page, 'en/high-water-mark/', { view: 'raft', speed: 10 });
-  await play(page, [...LESSONS['high-water-mark'].slice(0, 2).flat(), 'extra'], HANDS.mouse);
+  await play(page, [...LESSONS['high-water-mark'].slice(0, 3).flat(), 'extra'], HANDS.mouse);
   await expect(page.locator('.moves output')).toHaveText('3 of 5 servers have entry 7');
   await expect(page.locator('.stage .tally')).toHaveText('2 copies');
   expect((await page.locator('#slider').boundingBox()).width).toBeGreaterThan(100);
@@ -265,16 +294,15 @@ test('while a chapter plays, the main button keeps its place and the focus, and 
   expect(await skip.boundingBox()).toMatchObject({ x, y });
   await page.keyboard.press('Enter');
   await expect(page.locator('#switch.main')).toBeFocused();
-  await expect(page.locator('.episode li')).toHaveCount(4);
+  await expect(page.locator('.dots .found')).toHaveCount(1);
 });
 
-test('on a small phone, the lines of a playing chapter stand between the heading and the picture', async ({ page }) => {
+test('on a small phone, the lines of a playing incident stand between the heading and the picture', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
-  await Playground.open(page, 'en/boss/', { speed: 0.1 });
-  await play(page, ['crash-a', 'crash-b', 'wake-e'], HANDS.mouse);
+  await Playground.open(page, 'en/mongodb-w1/', { speed: 0.1 });
   const line = page.locator('.story-lines li').first();
   await expect(line).toBeHidden();
-  await page.locator('#move-go.main').click();
+  await page.locator('#begin').click();
   await expect(line).toBeVisible();
   const [heading, lines, picture] = await Promise.all(['#heading', '.episode', '.stage .picture'].map(it => page.locator(it).boundingBox()));
   expect(lines.y).toBeGreaterThanOrEqual(heading.y + heading.height);

@@ -53,11 +53,3 @@ test('Back leaves a comparison for the page that has linked to it', async ({ pag
   await page.goBack();
   await expect(link).toBeInViewport();
 });
-
-test('a lesson opens with the problem that the previous one has left', async ({ page }) => {
-  await Playground.open(page, 'en/leader-and-followers/', {});
-  const sentence = page.getByText('Disks can break, so there are five servers.');
-  await expect(sentence).toBeInViewport();
-  await page.locator('.moves .main').click();
-  await expect(sentence).toBeHidden();
-});

@@ -1,4 +1,5 @@
 // Lesson progress in browser storage.
+import { HANDS, play } from '../support/lessons.mjs';
 import { Playground } from '../support/page.mjs';
 import { test, expect } from '../support/test.mjs';
 
@@ -12,6 +13,31 @@ test('endings that were found in two tabs are all kept', async ({ page, context 
   }
   await page.goto('en/');
   await expect(page.locator('[data-found="leader-and-followers"]')).toHaveText(/^2 \//);
+});
+
+const tick = (page, lesson) => page.locator(`.done > [data-found="${lesson}"]`);
+
+test('a lesson is done at its fix, and not at its failure', async ({ page, context }) => {
+  const home = await context.newPage();
+  await Playground.open(page, 'en/leader-and-followers/', { speed: 10 });
+  for (const [steps, found, ticks] of [[['at-once'], 1, 0], [['switch', 'at-once'], 2, 1]]) {
+    await page.bringToFront();
+    await play(page, steps, HANDS.mouse);
+    await expect(page.locator('.dots .found')).toHaveCount(found);
+    await home.goto('en/');
+    await expect(home.locator('[data-found="leader-and-followers"]')).toContainText(`${found} /`);
+    await expect(tick(home, 'leader-and-followers')).toHaveCount(ticks);
+  }
+});
+
+test('a tick that 1.9.0 gave for a failure stays', async ({ page }) => {
+  await page.addInitScript(() => localStorage.setItem('playground.write-ahead-log', 'half'));
+  await Playground.open(page, 'en/leader-and-followers/', { speed: 10 });
+  await play(page, ['at-once'], HANDS.mouse);
+  await expect(page.locator('.dots .found')).toHaveCount(1);
+  await page.goto('en/');
+  await expect(tick(page, 'write-ahead-log')).toHaveCount(1);
+  await expect(tick(page, 'leader-and-followers')).toHaveCount(0);
 });
 
 test('a question that nobody has played counts for nothing', async ({ page }) => {

@@ -14,7 +14,7 @@ const touch = servers => [...servers].map(server => ({ server }));
 /**
  * How to get to several endings, one try after the other. A step is the end of a button's id, or a server that
  * is touched, or sets a slider, or waits until something is in the picture. `main` waits until that move is the
- * main button. `again`, `switch`, `onward` and `extra` start another run.
+ * main button. `again`, `switch`, `onward` and `extra` start another run. `extra` goes by the last screen.
  */
 export const LESSONS = {
   'single-server': [
@@ -28,19 +28,19 @@ export const LESSONS = {
   ],
   'leader-and-followers': [['at-once'], ['again', 'in-turn'], ['switch', 'at-once']],
   // One bet is enough here.
-  heartbeat: [['crash', 'together'], ['again', 'crash', { server: 'B' }], ['switch', 'crash', 'together']],
+  heartbeat: [['crash', { server: 'B' }], ['extra', 'crash', 'together'], ['switch', 'crash', 'together']],
   'generation-clock': [[{ server: 'B' }], ['again', { server: 'A' }], ['switch', { server: 'A' }, { main: 'answer' }]],
   'majority-quorum': [
     ['start', { main: 'bought' }], ['onward', 'start', { main: 'bought' }], ['again', 'start', 'go'],
   ],
   'high-water-mark': [
-    ['switch', { main: 'show' }], ['switch', { main: 'tell' }, { main: 'send' }],
+    ['switch', { main: 'show' }], ['switch', { main: 'tell' }, { main: 'send' }], [{ main: 'catch-up' }],
     ['extra', { slide: 3 }, 'final'], ['again', { slide: 1 }, 'final'], ['again', { slide: 2 }, 'final'],
     ['switch', { slide: 2 }, 'final'],
   ],
   'update-queue': [['twice'], ['again', 'buy', { see: '.client.happy' }, 'buy'], ['switch', 'twice']],
   'idempotent-receiver': [
-    ['catch', 'ask-again'], ['again', 'catch', 'crash-first'], ['switch', 'catch', 'crash-first'],
+    ['catch', 'ask-again'], ['switch', { see: '#move-ask-again' }, 'ask-again'], ['extra', 'catch', 'ask-again'],
   ],
   boss: [
     [...touch('A'), 'go'], ['again', ...touch('ABE'), 'go'], ['switch', ...touch('ABE'), 'go'],
@@ -93,6 +93,7 @@ export async function play(page, steps, hand) {
     } else if (step.server) {
       await press(page.locator(`#server-${step.server}.asked`));
     } else if (['again', 'switch', 'onward', 'extra'].includes(step)) {
+      if (step === 'extra') await press(page.locator('#sum-up'));
       await press(page.locator(`#${step}`));
       await page.locator('#again').waitFor({ state: 'detached' });
     } else await press(page.locator(`#move-${step}`));
