@@ -75,6 +75,7 @@ test.describe('on a phone', () => {
       navigator.share = () => Promise.reject(new DOMException('', 'NotAllowedError'));
     });
     await Playground.open(page, 'en/', { seed: 7 });
+    await page.locator('#button-buy').tap();
     await page.getByRole('button', { name: '3 of 5', exact: true }).tap();
     await page.getByRole('button', { name: 'Tell a friend' }).tap();
     await expect(page.locator('.notice')).toHaveText(/./);

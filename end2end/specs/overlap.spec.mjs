@@ -43,8 +43,10 @@ function findOverlaps() {
     const button = element.closest('.dock button, .playback button')?.getBoundingClientRect();
     return button && (box.left < button.left - 1 || box.right > Math.min(button.right, innerWidth) + 1);
   });
+  // An opaque notice lies above an open panel on purpose.
+  const isLayered = (one, other) => [one, other].some(it => it.closest('.notice')) && [one, other].some(it => it.closest('.selection'));
   const overlaps = texts.flatMap((text, nth) => [...texts.slice(nth + 1), ...solids]
-    .filter(other => !other.element.contains(text.element) && hasArea(common(text.box, other.box)))
+    .filter(other => !other.element.contains(text.element) && !isLayered(text.element, other.element) && hasArea(common(text.box, other.box)))
     .map(other => `“${text.element.textContent}” / “${other.element.ariaLabel ?? other.element.textContent}”`));
   return [...overlaps, ...overflowing.map(({ element }) => `“${element.textContent}” overflows its button`)];
 }
@@ -61,7 +63,7 @@ for (const [seed, { path, params }] of sample([...RUNS.entries()], ([seed]) => s
     const playground = await Playground.open(page, path, { ...params, motion: 'reduce', speed: 0.1 });
     const [random, found] = [randomIntegers(seed), new Set()];
     for (let count = 0; count < PRESSES; count++) {
-      await page.locator('.dock .big:not([aria-haspopup], [aria-disabled], #explain), .server.asked').evaluateAll((controls, nth) => {
+      await page.locator('.dock .big:not([aria-haspopup], [aria-disabled], #sum-up), .server.asked').evaluateAll((controls, nth) => {
         controls[nth % controls.length]?.dispatchEvent(new PointerEvent('click', { bubbles: true }));
       }, random(60));
       for (let steps = 1 + random(4); steps > 0; steps--) {
@@ -117,6 +119,15 @@ for (const lang of sample(['en', 'ko'], it => it === 'en')) {
     });
   }
 }
+
+test('on half a slide, the controls keep clear of home’s picture', async ({ page }) => {
+  await page.setViewportSize({ width: 490, height: 552 });
+  const playground = await Playground.open(page, 'en/', { embed: 1, host: 'slides', autoplay: 1, speed: 4 });
+  await expect(page.locator('.takeaway')).not.toBeEmpty();
+  await playground.button('pause').click();
+  await expect(page.locator('.picture').getByText('reply cache').last()).toBeVisible();
+  expect(await page.evaluate(findOverlaps)).toEqual([]);
+});
 
 /** From `replay hunt --rule log:ack-before-sync`. */
 const LOST_PURCHASE = 'v4EQAABQEDAQNsb2cPYWNrLWJlZm9yZS1zeW5jAgdzeW5jLW1z9AMJY3VzdG9tZXJzAQcABQAAEHsAAAAACgICAQIBAAAABQKVJQoCAgABAQIAAAABAAEBmqvPCY45';

@@ -13,7 +13,7 @@ function look() {
   const groups = {
     headline: '#lesson :is(h1, .goal, .small, li, .kicker > *), .headline .outcome h1', rule: '.rule p', world: '.world :is(h2 > *, .takeaway)',
     subtitle: '.stage > .headline .say, .episode :is(li, p)', link: '.first-lesson', strip: '.picture:not([hidden]) :is(.strip, .majority, .props > text)',
-    person: '.picture:not([hidden]) .client :is(.face, .name, .money, .inventory)', server: '.mine .server .body, .machine .body',
+    person: '.picture:not([hidden]) .client :is(.face, .name, .money, .faint, .inventory)', server: '.mine .server .body, .machine .body',
     note: '.banners p', time: '.playback > *', code: '.code-panel', task: '.task-bar > :is(button, p)', piece: '.snippets button', button: '.dock :is(.big, .slide output, a)',
   };
   const places = Object.entries(groups).flatMap(([group, selector]) => {
@@ -105,6 +105,7 @@ for (const lang of sampleFirst(['ko', 'en'])) {
     await expect(playground.servers('leader')).toHaveCount(1);
     await lookOnEveryScreen(page, 'after a crash');
     await touchEverywhere(page);
+    await page.locator('#button-buy').click();
     await word.click();
     await page.locator('.why:not(.early)').waitFor();
     await lookOnEveryScreen(page, 'two worlds');
