@@ -36,7 +36,7 @@ const LESSONS = [
 const CHECKS = {
   'home: crash, retry, a changed word, tell a friend': async () => {
     await open('en/?seed=7');
-    for (const name of ['Crash leader', 'Retry request', 'Switch a rule off', 'Tell a friend']) await press(name);
+    for (const name of ['Crash leader', 'Retry request', '#button-buy', 'Switch a rule off', 'Tell a friend']) await press(name);
     await until('a copied text', () => document.querySelector('.notice')?.textContent);
   },
   ...Object.fromEntries(LESSONS.map(lesson => [`lesson: ${lesson}`, async () => {
@@ -49,11 +49,11 @@ const CHECKS = {
   }])),
   'lesson: high-water-mark': async () => {
     await open('en/high-water-mark/?speed=10');
-    for (const name of ['#switch', '#move-show', '#switch', '#move-tell', '#move-send', '#extra']) await press(name);
+    for (const name of ['#switch', '#move-show', '#switch', '#move-tell', '#move-send', '#move-catch-up', '#sum-up', '#extra']) await press(name);
     await until('the slider', () => document.getElementById('slider'));
     await pullSlider(3);
     await press('#move-final');
-    await until('three endings', () => document.querySelectorAll('.dots .found').length === 3);
+    await until('four endings', () => document.querySelectorAll('.dots .found').length === 4);
   },
   'sandbox: the menu of a server, the timeline': async () => {
     await open('en/sandbox/?seed=7&at=6000&autoplay=0');
@@ -85,7 +85,7 @@ const CHECKS = {
   },
   'slides: the range of an own slide, and its PowerPoint file': async () => {
     await open('en/sandbox/?seed=7&at=6000&autoplay=0');
-    for (const name of ['Crash leader', 'Make a slide', 'Edit steps', '.slide-steps li:has(:checked) + li button', 'End here']) await press(name);
+    for (const name of ['Crash leader', 'Make a slide', 'Raft steps instead', 'Edit steps', '.slide-steps li:has(:checked) + li button', 'End here']) await press(name);
     await until('two steps', () => document.querySelectorAll('.slide-steps :checked').length === 2);
     for (const name of ['Done', 'PowerPoint', 'Download for PowerPoint']) await press(name);
     await browser.wait(() => readdirSync(home).some(file => file.endsWith('.pptx')), PATIENCE_MS, 'the file');

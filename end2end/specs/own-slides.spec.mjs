@@ -1,6 +1,6 @@
 // A lecturer's own slide is not lost: neither its draft, nor by "Remove", nor in a storage that is full.
 import { Playground } from '../support/page.mjs';
-import { download, makeSlide, pressInDialog } from '../support/slides.mjs';
+import { download, pressInDialog } from '../support/slides.mjs';
 import { test, expect } from '../support/test.mjs';
 
 const RUN = 'v4EAAABwAAAAMABQDQDxB7AAAA0A8C_qPoA0kG';
@@ -10,16 +10,19 @@ const stored = page => page.evaluate(() => ({ ...localStorage }));
 test('a draft outlasts its dialog and the other language', async ({ page }) => {
   const playground = await Playground.open(page, 'en/sandbox/');
   await playground.button('crashLeader').click();
-  await makeSlide(page, 'My title');
+  await page.getByRole('button', { name: 'Make a slide' }).click();
+  await pressInDialog(page, 'Raft steps instead', 'Edit steps and title');
+  await page.getByLabel('Title').fill('My title');
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Make a slide' }).click();
   await expect(page.locator('dialog .preview')).toBeVisible();
-  await pressInDialog(page, 'Edit steps and title');
+  await pressInDialog(page, 'Raft steps instead', 'Edit steps and title');
   await expect(page.getByLabel('Title')).toHaveValue('My title');
 
   await page.keyboard.press('Escape');
   await page.getByRole('link', { name: '한국어' }).click();
   await page.getByRole('button', { name: '슬라이드 만들기' }).click();
+  await pressInDialog(page, 'Raft 단계로 만들기');
   await page.locator('dialog .edit').click();
   await expect(page.locator('dialog .labelled input')).toHaveValue('My title');
 });

@@ -5,7 +5,7 @@ import { Playground } from '../support/page.mjs';
 import { pressInDialog } from '../support/slides.mjs';
 import { test, expect } from '../support/test.mjs';
 
-test('after a press on home, the link has this moment, the code the beginning, and a slide the question', async ({ page }) => {
+test('after a press on home, the link has this moment, the code the beginning, and a slide of steps the question', async ({ page }) => {
   const playground = await Playground.open(page, 'en/', { motion: 'reduce' });
   await playground.button('crashLeader').click();
   await expect(page.locator('.takeaway')).toContainText('New leader');
@@ -17,6 +17,8 @@ test('after a press on home, the link has this moment, the code the beginning, a
   await page.getByLabel('Start at this moment').check();
   await expect(code).toHaveValue(/s=v4/);
   await pressInDialog(page, 'Make a slide');
+  await expect(code).toHaveValue(/story=.*label="A run of the shop"/);
+  await pressInDialog(page, 'Raft steps instead');
   await expect(code).toHaveValue(/label="Who takes over\?"/);
 });
 
