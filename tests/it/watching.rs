@@ -239,13 +239,13 @@ fn open(url: &str) -> Screen {
     screen
 }
 
-/// Presses only the main button. Returns the lines that stand at each ending.
+/// Presses only the main button, and then that of the extra. Returns the lines that stand at each ending.
 fn play_by_main_button(lesson: LessonId) -> Vec<String> {
     let (mut screen, mut viewing, mut endings) = (open(lesson.name()), Viewing::default(), Vec::new());
     for _ in 0..60 {
         let game = screen.frame.game.clone().expect("a game");
         endings.extend(game.ending.as_ref().map(|it| format!("{it}: {}", lines(&screen.frame).join(" "))));
-        let Some(press) = screen.main_press() else { break };
+        let Some(press) = screen.main_press().or(game.extra.map(Action::LoadChapter)) else { break };
         viewing.look_at_rest(&screen.frame);
         viewing.watch(&mut screen, press, |_| false);
     }

@@ -25,7 +25,7 @@ const HEADING_BOTTOM: f64 = 192.0;
 const FIRST_ROW_Y: f64 = 280.0;
 const ROW_HEIGHT: f64 = 80.0;
 const ROW_SIZE: f64 = 39.0;
-const COLUMN_NAMES_Y: f64 = 215.0;
+const COLUMN_NAMES_Y: f64 = 226.0;
 
 /// The left edges of the columns.
 const PROBLEMS_BESIDE_CHEOLSU_X: f64 = 940.0;
@@ -42,6 +42,12 @@ fn patterns() -> impl Iterator<Item = LessonId> {
 
 fn problem(lesson: LessonId, words: &Words) -> &str {
     words.text(&format!("path.{lesson}"))
+}
+
+/// The pattern's name, without Raft's word for it in parentheses.
+fn pattern(lesson: LessonId, words: &Words) -> &str {
+    let name = lesson_summary::name(lesson, words);
+    name.split_once('(').map_or(name, |(own, _)| own.trim_end())
 }
 
 fn row_y(lesson: LessonId) -> f64 {
@@ -64,18 +70,13 @@ fn chain(words: &Words) -> Card<'static> {
     let (title, lead) = (words.text("lecturers.patterns.chain"), words.text("lecturers.patterns.chain-lead"));
     let column_name =
         |key: &str, x: f64| text_shape(words.text(key), Point::new(x, COLUMN_NAMES_Y), 30.0).class("quiet");
-    let link = |lesson| format!("{} → {}", problem(lesson, words), lesson_summary::name(lesson, words));
+    let link = |lesson| format!("{} → {}", problem(lesson, words), pattern(lesson, words));
 
     let mut shapes = numbered_problems(MARGIN, words);
     for lesson in patterns() {
         let y = row_y(lesson);
         shapes.push(text_shape("→", Point::new(PATTERNS_X - 60.0, y + 14.0), ROW_SIZE).class("quiet"));
-        shapes.push(cell(
-            lesson_summary::name(lesson, words),
-            PATTERNS_X,
-            y,
-            PRINCIPLES_X - PATTERNS_X - 30.0,
-        ));
+        shapes.push(cell(pattern(lesson, words), PATTERNS_X, y, PRINCIPLES_X - PATTERNS_X - 30.0));
     }
     shapes.push(column_name("progress.problem", MARGIN + 78.0));
     shapes.push(column_name("progress.pattern", PATTERNS_X));

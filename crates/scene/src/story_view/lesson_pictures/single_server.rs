@@ -315,7 +315,10 @@ impl SingleServer {
         };
         let mut shapes = vec![
             lane.floor(),
-            lane::dots(lane.way_to_end_of(tiles), if self.takes_bets { 0 } else { self.users }),
+            group(
+                if self.takes_bets { "under-bets" } else { "" },
+                vec![lane::dots(lane.way_to_end_of(tiles), self.users)],
+            ),
             group(
                 "tiles",
                 if self.host.up { lane.advancing(look, tiles) } else { lane.standing(look, tiles) },

@@ -290,7 +290,7 @@ impl WebServers {
         vec![
             self.funnel(words),
             group("lanes", lanes.collect()),
-            group("", free.collect()),
+            group("free-rows", free.collect()),
             group("", self.titles(words).into_iter().chain(self.rates(words)).map(Label::shape).collect()),
             group("jammed", key.into_iter().collect()),
         ]
