@@ -5,7 +5,7 @@
 use std::cmp::Reverse;
 use std::fmt::Display;
 
-use model::frame::{ChangeKind, Fact, Frame, Role, Server};
+use model::frame::{ChangeKind, Entry, Fact, Frame, Role, Server};
 use model::ids::ServerId;
 use model::lesson::{LessonFocus, LessonId};
 use model::sort::SortFew;
@@ -150,7 +150,7 @@ impl Majority {
     }
 
     pub(crate) fn of_drawn_purchase(frame: &Frame) -> Option<Majority> {
-        let (leader, index, mut copies) = Majority::of_newest_purchase(frame)?;
+        let (leader, index, copies) = Majority::of_newest_purchase(frame)?;
         let entry = leader.entry(index)?;
         let is_subject = frame.game.as_ref().is_some_and(|game| game.lesson == LessonId::MajorityQuorum);
         let has_enough = copies.members.len() >= copies.needed;
@@ -167,10 +167,14 @@ impl Majority {
             return None;
         }
 
-        let holders = frame.servers.iter().filter(|it| it.has_vote && it.entry(index) == Some(entry));
-        let followers = holders.map(|it| it.id).filter(|id| *id != leader.id);
-        copies.uncounted = followers.filter(|id| !copies.members.contains(id)).collect();
-        Some(copies)
+        Some(copies.with_uncounted_copies(frame, entry))
+    }
+
+    /// Adds the followers that have the entry, although the leader has not heard so yet.
+    pub(crate) fn with_uncounted_copies(self, frame: &Frame, entry: &Entry) -> Majority {
+        let holders = frame.servers.iter().filter(|it| it.has_vote && it.entry(entry.index) == Some(entry));
+        let followers = holders.map(|it| it.id).filter(|id| *id != self.server);
+        Majority { uncounted: followers.filter(|id| !self.members.contains(id)).collect(), ..self }
     }
 
     /// The copies of the newest purchase, if the leader has appended it in its own term. Its caption only counts.
@@ -255,7 +259,7 @@ impl Majority {
 
 /// Whether another server has granted a vote that the candidate does not know of. It waits for the voter's disk, is
 /// in flight, or was lost. A recording does not reveal what a candidate knows.
-pub(crate) fn is_vote_uncounted(frame: &Frame, voter: &Server, candidate: &Server) -> bool {
+fn is_vote_uncounted(frame: &Frame, voter: &Server, candidate: &Server) -> bool {
     if candidate.role != Role::Candidate || voter.id == candidate.id || frame.recorded.is_some() {
         return false;
     }
