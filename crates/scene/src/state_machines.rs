@@ -1,10 +1,10 @@
 //! Figure 1 of the Raft paper: each server's log, and the state that it has computed from that. It is shown before terms
-//! and commits are taught, so it has only Cheolsu's orders and his account.
+//! are taught, so it has only Cheolsu's orders and his account.
 //!
 //! ```text
-//!            log                       state
-//! A  [sword sold] [shield refused]  →  [₩0  sword]
-//! B  [sword     ] [shield        ]  →  [₩10,000  ]
+//!                  log                               state
+//! A  [sword ₩10,000 ✓] [shield ₩5,000 ✓]  →  [₩0   sword sold   shield refused]
+//! B  [sword ₩10,000  ] [shield ₩5,000  ]     [₩10,000                         ]
 //! ```
 
 use model::frame::{Account, Entry, Frame, Role, Server};
@@ -39,18 +39,30 @@ struct Plan {
     /// The left and the right edge of each part.
     log: [f64; 2],
     state: [f64; 2],
+    /// The balance stands at this fraction of the state's height, and the results as far from its bottom.
+    balance_y: f64,
+    /// The results begin this far from the state's left edge.
+    results_inset: f64,
     top: f64,
     row_height: f64,
     font: f64,
 }
 
+impl Plan {
+    fn icon_size(&self) -> f64 {
+        1.3 * self.font
+    }
+}
+
 /// The plans have the proportions of the roles' figure, so the same orientation fits both.
 const WIDE: Plan = Plan {
     size: Point::new(818.0, 340.0),
-    servers: 60.0,
+    servers: 30.0,
     scale: 0.54,
-    log: [104.0, 504.0],
-    state: [570.0, 770.0],
+    log: [70.0, 400.0],
+    state: [456.0, 812.0],
+    balance_y: 0.5,
+    results_inset: 104.0,
     top: 36.0,
     row_height: 60.0,
     font: 20.0,
@@ -60,8 +72,10 @@ const UPRIGHT: Plan = Plan {
     size: Point::new(400.0, 422.0),
     servers: 22.0,
     scale: 0.46,
-    log: [48.0, 268.0],
-    state: [294.0, 398.0],
+    log: [46.0, 202.0],
+    state: [224.0, 398.0],
+    balance_y: 0.27,
+    results_inset: 0.0,
     top: 42.0,
     row_height: 70.0,
     font: 16.0,
@@ -92,6 +106,7 @@ struct Row {
 #[derive(Clone, Copy)]
 struct Order {
     item: Item,
+    is_committed: bool,
     progress: Progress,
 }
 
@@ -112,7 +127,7 @@ impl Row {
             } else {
                 Progress::Sold
             };
-            Some(Order { item: entry.item?, progress })
+            Some(Order { item: entry.item?, is_committed: entry.index <= server.commit_index, progress })
         };
         let is_cheolsus = |entry: &&Entry| entry.client == Some(ClientId::of_customer(1));
         let mut orders: Vec<Order> = server.log.iter().filter(is_cheolsus).filter_map(order).collect();
@@ -134,23 +149,43 @@ impl Order {
         }
     }
 
-    /// Its item, and its price until it has a result.
+    /// A log holds the order, and never its result. A narrow tile has the price above the item.
     fn paint(self, place: Rect, frame: &Frame, plan: &Plan, words: &Words) -> Shape {
-        let icon = 1.3 * plan.font;
-        let price = || money(frame.prices.of(self.item), words);
-        let text = self.result(words).map_or_else(price, str::to_string);
-        let label = Label::new(text, icon / 2.0, 0.0).size(plan.font).bold();
-        let content = if label.width() + icon + GAP > place.width {
-            vec![draw_item(self.item, Point::default(), icon)]
+        let price =
+            Label::at(money(frame.prices.of(self.item), words), Point::default()).size(plan.font).bold();
+        let content = if let Some(side_by_side) = self.beside_item(&price, place.width, plan) {
+            side_by_side
+        } else if price.width() <= place.width {
+            let offset = Point::new(0.0, place.height / 5.0);
+            vec![price.shape().at(offset.scaled(-1.0)), draw_item(self.item, offset, plan.icon_size())]
         } else {
-            let label = if self.progress == Progress::Refused { label.class("alarm") } else { label };
-            let icon_at = Point::new(-(label.width() + GAP) / 2.0, 0.0);
-            vec![draw_item(self.item, icon_at, icon), label.shape()]
+            vec![draw_item(self.item, Point::default(), plan.icon_size())]
         };
 
-        let tile = Tile { term: Some(1), is_committed: self.progress == Progress::Sold, ..Tile::default() };
-        let tile = tile.with_content(place.width, place.height, content).at(place.center());
-        group(if self.progress == Progress::Refused { "refused-order" } else { "" }, vec![tile])
+        let tile = Tile { term: Some(1), is_committed: self.is_committed, ..Tile::default() };
+        tile.with_content(place.width, place.height, content).at(place.center())
+    }
+
+    /// The item with its result. Without room for words, only a sold item appears.
+    fn paint_result(self, place: Rect, plan: &Plan, words: &Words) -> Option<Shape> {
+        let is_refused = self.progress == Progress::Refused;
+        let label = Label::at(self.result(words)?, Point::default()).size(plan.font);
+        let label = if is_refused { label.bold().class("alarm") } else { label };
+
+        if let Some(content) = self.beside_item(&label, place.width, plan) {
+            return Some(group("", content).at(place.center()));
+        }
+        if is_refused { None } else { Some(draw_item(self.item, place.center(), plan.icon_size())) }
+    }
+
+    /// The item and a label, around the origin. `None` if together they are wider than `room`.
+    fn beside_item(self, label: &Label, room: f64, plan: &Plan) -> Option<Vec<Shape>> {
+        let icon = plan.icon_size();
+        if icon + GAP / 2.0 + label.width() > room {
+            return None;
+        }
+        let icon_at = Point::new(-(label.width() + GAP) / 2.0, 0.0);
+        Some(vec![draw_item(self.item, icon_at, icon), label.clone().shape().at(Point::new(icon / 2.0, 0.0))])
     }
 }
 
@@ -173,7 +208,7 @@ pub(crate) fn draw(frame: &Frame, orientation: Orientation, words: &Words) -> Sc
             Rect::around(Point::new((left + right) / 2.0, y), right - left, 0.76 * plan.row_height)
         };
         let mut shapes = log(row, area(plan.log), columns, frame, plan, words);
-        shapes.extend(state(row, area(plan.state), plan, words));
+        shapes.extend(state(row, area(plan.state), columns, plan, words));
         overlay.push(group(if row.account.is_some() { "row" } else { "row down" }, shapes));
     }
     let overlay = vec![group("rows", overlay)];
@@ -192,45 +227,44 @@ fn log(row: &Row, area: Rect, columns: usize, frame: &Frame, plan: &Plan, words:
     (0..columns).map(cell).collect()
 }
 
-/// The account, and the arrow that leads to it from the log.
-fn state(row: &Row, area: Rect, plan: &Plan, words: &Words) -> Vec<Shape> {
+/// The balance and the result of each order. An arrow leads there from the log once an order has been applied.
+fn state(row: &Row, area: Rect, columns: usize, plan: &Plan, words: &Words) -> Vec<Shape> {
     let middle = area.center();
     let Some(account) = &row.account else {
         let down = Label::at(words.text("shop.down"), middle).size(plan.font).faint();
         return vec![rectangle("no-op", area, corner_radius(area)), down.shape()];
     };
 
-    let path = [plan.log[1] + GAP / 2.0, area.left - GAP / 2.0].map(|x| Point::new(x, middle.y));
-    let balance = Label::new(money(account.money, words), area.left + 0.6 * plan.font, middle.y);
-    let mut shapes = vec![
-        Arrow { kind: ArrowKind::Solid, path: path.into() }.shape(),
-        rectangle("cover", area, corner_radius(area)),
-        balance.size(plan.font).anchor(Anchor::Start).bold().shape(),
-    ];
-    let icon = 1.3 * plan.font;
-    for (nth, item) in owned(account).enumerate() {
-        shapes.push(draw_item(item, Point::new(area.right() - icon * (nth as f64 + 0.8), middle.y), icon));
+    let mut shapes = vec![rectangle("cover", area, corner_radius(area))];
+    if row.orders.iter().any(|order| order.progress != Progress::Stored) {
+        let path = [plan.log[1] + GAP / 2.0, area.left - GAP / 2.0].map(|x| Point::new(x, middle.y));
+        shapes.push(Arrow { kind: ArrowKind::Solid, path: path.into() }.shape());
+    }
+
+    let balance_at = area.at(0.0, plan.balance_y);
+    let balance = Label::new(money(account.money, words), balance_at.x + 0.6 * plan.font, balance_at.y);
+    shapes.push(balance.size(plan.font).anchor(Anchor::Start).bold().shape());
+
+    let width = (area.width - plan.results_inset) / columns as f64;
+    for (nth, order) in row.orders.iter().enumerate() {
+        let x = area.left + plan.results_inset + width * (nth as f64 + 0.5);
+        let place = Rect::around(Point::new(x, area.at(0.0, 1.0 - plan.balance_y).y), width, area.height);
+        shapes.extend(order.paint_result(place, plan, words));
     }
     shapes
-}
-
-fn owned(account: &Account) -> impl Iterator<Item = Item> {
-    account.items.iter().filter(|(_, count)| **count > 0).map(|(item, _)| *item)
 }
 
 pub(crate) fn describe(frame: &Frame, words: &Words) -> Vec<String> {
     let of_server = |server: &Server| {
         let row = Row::of(frame, server);
-        let order = |order: &Order| match order.result(words) {
-            Some(result) => format!("{} ({result})", order.name(words)),
-            None => order.name(words).to_string(),
-        };
-        let orders: Vec<String> = row.orders.iter().map(order).collect();
+        let orders: Vec<&str> = row.orders.iter().map(|order| order.name(words)).collect();
         let log = if orders.is_empty() { words.text("state.empty").to_string() } else { orders.join(", ") };
         let state = row.account.map_or(words.text("shop.down").to_string(), |account| {
-            let items =
-                owned(&account).map(|item| words.text(&format!("item-short.{}", item.name())).to_string());
-            Vec::from_iter([money(account.money, words)].into_iter().chain(items)).join(", ")
+            let results = row
+                .orders
+                .iter()
+                .filter_map(|it| Some(format!("{} ({})", it.name(words), it.result(words)?)));
+            Vec::from_iter([money(account.money, words)].into_iter().chain(results)).join(", ")
         });
         let values = [("server", plain(server.id)), ("log", plain(log)), ("state", plain(state))];
         words.fill("state.described", &args(values))
