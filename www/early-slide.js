@@ -12,7 +12,7 @@ const earlySlide = (() => {
   const counter = element('output', {});
   const bar = element('div', { className: 'early-presses', id: 'early-presses' });
 
-  /** @type {{svg: string, lines: string[]}[]} */
+  /** @type {{svg: string, lines: string[], said: string}[]} */
   let recorded = [];
   /** @type {Promise<void> | undefined} Absent again after a failure. */
   let loading;
@@ -146,8 +146,8 @@ const earlySlide = (() => {
     const words = element('div', { className: 'words', ariaHidden: 'true' });
     words.append(...shown.lines.map(textContent => element('p', { textContent })));
     picture.prepend(words);
-    if (press === undefined || said === shown.lines.join(' ')) return;
-    said = shown.lines.join(' ');
+    if (press === undefined || said === shown.said) return;
+    said = shown.said;
     early.announce(said);
   }
 

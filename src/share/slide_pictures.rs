@@ -27,6 +27,7 @@ use scene::ring_and_logs;
 use scene::slide::Slide;
 use scene::slide::panels::Panels;
 use scene::slide::presses::Presses;
+use scene::text::explanation::RuleLine;
 use scene::text::slide::Caption;
 
 /// An SVG document of 16:9, and the words in it. A slide of text for PowerPoint has no document.
@@ -240,9 +241,9 @@ pub fn draw(
     let picture = |(press, frame)| {
         let caption = Caption::of_press(presses, press, frame, words);
         let svg = image_export::export_markup(&ring_and_logs::still(frame, &caption, panels, words))?;
-        let (text, height) =
-            (caption.line.plain_lines().join("\n"), ring_and_logs::heading_height(&caption.line));
-        let (title, caption) = (caption.line.decision, caption.line.reasons);
+        let text = caption.notes(words).join("\n");
+        let height = ring_and_logs::PICTURE_TOP;
+        let RuleLine { decision: title, reasons: caption, .. } = caption.shown();
         let description = ring_and_logs::description(frame, panels, words).join(" ");
         let is_dark = theme == Some("dark");
         let heading =

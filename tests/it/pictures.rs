@@ -7,7 +7,7 @@ mod marks;
 use driver::Driver;
 use driver::script::Script;
 use model::command::{Command, Timed};
-use model::frame::{Frame, Pin, Stride};
+use model::frame::{Frame, Stride};
 use model::ids::{ClientId, ServerId};
 use model::lesson::LessonId;
 use model::shop::Item;
@@ -20,7 +20,6 @@ use scene::graphics::geometry::{Point, Rect, along};
 use scene::ring_and_logs::{self, Focus, RaftLayout, Viewport};
 use scene::slide::panels::Panels;
 use scene::story_view;
-use scene::text::explanation::pins;
 use search::{Rng, parallel_for_each};
 use tests::{World, sample_size};
 

@@ -26,7 +26,7 @@ fn after(url: &str, actions: impl IntoIterator<Item = Action>) -> Screen {
 }
 
 fn caption(screen: &Screen) -> &str {
-    if let Some(Hold::Press(caption)) = screen.player.hold() { &caption.line.decision } else { "" }
+    if let Some(Hold::Press(caption)) = screen.player.hold() { &caption.headline } else { "" }
 }
 
 fn in_other_language(url: &str, mut screen: Screen) -> Screen {

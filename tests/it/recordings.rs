@@ -132,7 +132,7 @@ fn an_unknown_term_is_not_drawn_as_a_number() {
     let mut recording = Recording::open(&[leader, follower]).expect("two logs");
     let frame = recording.receive(ToWorker::State).into_done().frame;
 
-    let viewport = Viewport::of_slide(1_200.0, 600.0, Panels::ALL);
+    let viewport = Viewport::of_still(1_200.0, 600.0, Panels::ALL);
     let picture = ring_and_logs::picture(&frame, viewport, Focus::default(), &words("en"));
     for label in [">term 3<", ">term ?<", "B, follower, term unknown."] {
         assert!(picture.contains(label), "{label}: {picture}");

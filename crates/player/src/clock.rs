@@ -5,7 +5,7 @@ use crate::pacer::{Pace, Pacer, Viewer, step_duration_ms};
 use model::frame::Stride;
 use model::time::Time;
 use model::wire::ToWorker;
-use scene::text::slide::Caption;
+use scene::text::slide::{Caption, Subject};
 
 use crate::host::incoming::SlideSignal;
 use crate::host::url_params::Page;
@@ -208,9 +208,10 @@ impl Player {
         // A slide keeps its words, because those of the steps that it skips would pass too quickly to be read.
         match &mut self.hold {
             Some(Hold::Press(caption)) if is_term => {
-                *caption = Caption::plain(self.words.text("raft.next-term").into(), String::new())
+                let headline = self.words.text("raft.next-term").into();
+                *caption = Caption { subject: Subject::Motion, ..Caption::plain(headline, None) }
             }
-            Some(Hold::Press(caption)) => caption.is_step = false,
+            Some(Hold::Press(caption)) => caption.subject = Subject::Motion,
             _ => self.hold = None,
         }
         let (from, to) = (self.now(), Time::from_us(step.us() - 1));

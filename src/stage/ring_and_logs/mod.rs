@@ -5,6 +5,7 @@ mod customers;
 mod queue;
 mod queue_input;
 pub(super) mod rule_line;
+mod slide_words;
 
 use leptos::html::Div;
 use leptos::prelude::*;
@@ -26,6 +27,8 @@ use scene::selection::Selection;
 use scene::selection::focus_target;
 use scene::selection::outline::{dropped, outlined, planned_split};
 use scene::slide::panels::Panels;
+use scene::text::slide::Subject;
+use slide_words::SlideWords;
 
 #[component]
 pub fn RingAndLogs(store: Store) -> impl IntoView {
@@ -35,6 +38,7 @@ pub fn RingAndLogs(store: Store) -> impl IntoView {
     });
     let is_explained =
         Memo::new(move |_| store.shows_episode() || !store.playing.get() && !is_prompted.get());
+    let is_slide = store.presses().is_some();
     let shows_result = super::result::is_shown(store);
     let (area, list) = (NodeRef::new(), NodeRef::new());
     let layout = layout(store, area, list);
@@ -43,14 +47,17 @@ pub fn RingAndLogs(store: Store) -> impl IntoView {
     let selected = Memo::new(move |_| store.outlined());
     let scene = Memo::new(move |previous: Option<&Scene>| {
         let is_story = !store.shows_raft();
+        let subject = store.slide_caption().map(|caption| caption.subject);
         let is_explained = !is_story
             && is_explained.get()
             && !shows_result.get()
-            && store.slide_caption().is_none_or(|it| it.is_step);
+            && subject.is_none_or(|subject| subject == Subject::Step);
+        let is_what_if = store.situation.get().is_what_if;
         let focus = Focus {
             is_explained,
             is_story,
             shows_result: shows_result.get(),
+            is_moving: subject == Some(Subject::Motion) || is_what_if || store.playing.get(),
             can_act: store.has_menus(),
             selected: selected.get(),
             reduced_motion,
@@ -58,7 +65,10 @@ pub fn RingAndLogs(store: Store) -> impl IntoView {
         let layout = layout.read();
         let frame = &store.frame.read();
         let mut scene = outlined(draw(frame, &layout, focus, &store.words()), focus.selected, &layout.stage);
-        if let Some(previous) = previous {
+        // A slide's press looks the same whichever picture came before it.
+        if let Some(previous) = previous
+            && (!is_slide || focus.is_moving)
+        {
             scene.dropped = dropped(frame, previous, reduced_motion);
         }
         if focus.selected == Some(Selection::Split) && layout.panels.ring && layout.panels.figure.is_none() {
@@ -68,15 +78,19 @@ pub fn RingAndLogs(store: Store) -> impl IntoView {
     });
     view! {
         <Show when=move || !store.shows_episode() fallback=move || view! { <Episode store/> }>
-            <div class="raft-heading">
+            <div class="raft-heading" class:calm=is_slide>
                 {store.abilities().act.then(|| view! { <h1 class="unseen">{name(store)}</h1> })}
                 <Headline store>
-                    <RuleLine store is_shown=is_explained/>
+                    {if is_slide {
+                        view! { <SlideWords store is_shown=is_explained/> }.into_any()
+                    } else {
+                        view! { <RuleLine store is_shown=is_explained/> }.into_any()
+                    }}
                 </Headline>
             </div>
         </Show>
         <div class="pictures" node_ref=area>
-            <div class="picture" style=("--ratio", move || stage.with(ratio))>
+            <div class="picture" class:calm=is_slide style=("--ratio", move || stage.with(ratio))>
                 <Picture store scene layout=stage has_logs=true/>
                 <Customers store layout/>
             </div>
@@ -100,7 +114,7 @@ fn layout(store: Store, area: NodeRef<Div>, list: NodeRef<Div>) -> Memo<RaftLayo
             width,
             height,
             has_large_type: store.is_embedded() || attribute("data-present").is_some(),
-            playback: if store.presses().is_some() { Playback::Stepped } else { Playback::Live },
+            playback: playback(store),
             panels: if store.shows_raft() { store.settings.read_value().panels } else { Panels::ALL },
             list: list_size.get().and_then(|_| covered_corner(area, list)).unwrap_or_default(),
         }
@@ -114,6 +128,17 @@ fn layout(store: Store, area: NodeRef<Div>, list: NodeRef<Div>) -> Memo<RaftLayo
         let frame = store.frame.read_untracked();
         RaftLayout::for_customer(&frame, viewport.get(), store.client.get())
     })
+}
+
+/// A slide's Story view has no words for single steps, so it keeps all its messages.
+fn playback(store: Store) -> Playback {
+    if store.presses().is_none() {
+        Playback::Live
+    } else if store.shows_raft() {
+        Playback::Slide
+    } else {
+        Playback::Still
+    }
 }
 
 /// The style sheets place the list. If that is in the picture's lower right corner, this is the size that it takes.
@@ -138,7 +163,7 @@ pub fn QuestionPicture(store: Store) -> impl IntoView {
         let chosen =
             Some(store.settings.with_value(|settings| settings.panels)).filter(|it| *it != Panels::ALL);
         let panels = chosen.unwrap_or(Panels { ring, ..Panels::LOGS });
-        let viewport = Viewport::of_slide(width, height, panels);
+        let viewport = Viewport::of_still(width, height, panels);
         Some(ring_and_logs::picture(&frame, viewport, Focus::default(), &store.words()))
     };
     view! { <div class="premise-picture" node_ref=area inner_html=move || picture().unwrap_or_default()></div> }

@@ -13,26 +13,17 @@ use scene::text::explanation::{Reason, RuleLine as Contents, rule_line};
 pub fn RuleLine(store: Store, is_shown: Memo<bool>) -> impl IntoView {
     let contents = Memo::new(move |_| {
         is_shown.get().then_some(())?;
-        let of_step = || rule_line(&store.frame.read(), &store.words());
-        let mut contents = store.slide_caption().map(|caption| caption.line).or_else(of_step)?;
-        if store.situation.get().is_what_if {
-            contents.reasons.truncate(1);
-            contents
-                .reasons
-                .push(Reason { parts: vec![(store.text("slide.what-if"), false)], is_skipped: false });
-        }
-        Some(contents)
+        rule_line(&store.frame.read(), &store.words())
     });
+    announce(store, move || contents.get());
+    move || contents.get().map(|contents| sentences(store, contents))
+}
+
+pub(super) fn announce(store: Store, contents: impl Fn() -> Option<Contents> + Send + Sync + 'static) {
     speak(store, Speaker::Step, move || {
         let step = store.frame.read_untracked().event_count;
-        contents
-            .get()
-            .iter()
-            .flat_map(Contents::plain_lines)
-            .map(|text| Sentence::Other(step, text))
-            .collect()
+        contents().iter().flat_map(Contents::plain_lines).map(|text| Sentence::Other(step, text)).collect()
     });
-    move || contents.get().map(|contents| sentences(store, contents))
 }
 
 pub fn sentences(store: Store, contents: Contents) -> impl IntoView {

@@ -39,7 +39,7 @@ fn cache_hits(servers: u8) -> impl Iterator<Item = (String, Frame)> {
 }
 
 fn slide_layout(frame: &Frame, size: Point, panels: &str) -> RaftLayout {
-    RaftLayout::new(frame, Viewport::of_slide(size.x, size.y, Panels::parse(panels).unwrap()))
+    RaftLayout::new(frame, Viewport::of_still(size.x, size.y, Panels::parse(panels).unwrap()))
 }
 
 /// The paths of the request and of the reply.

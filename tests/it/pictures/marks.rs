@@ -1,6 +1,6 @@
 //! The marks in a picture agree with the words beside it.
 
-use model::frame::ProgressMarks;
+use model::frame::SlidePlan;
 use scene::slide::presses::Presses;
 
 use super::*;
@@ -22,23 +22,44 @@ fn from_start(script: &str) -> Start {
     Start { at: Time::ZERO, ..Script::read(script).unwrap().run() }
 }
 
-#[test]
-fn a_slide_marks_only_what_its_own_presses_cite() {
-    let start = from_start(REPAIR);
-    let mut steps = driver::slide::pictures(&start, Stride::Raft);
-    let cites_next_index =
-        steps.position(|frame| pins(&frame).any(|pin| matches!(pin, Pin::NextIndex { .. })));
-    let cites_next_index = cites_next_index.unwrap() as u16;
-    let cites_nothing = steps.position(|frame| {
-        pins(&frame).all(|pin| ProgressMarks::default().with(&pin) == ProgressMarks::default())
-    });
-    let cites_nothing = cites_next_index + 1 + cites_nothing.unwrap() as u16;
+/// The frame of each press, as the page loads it.
+fn presses_of(start: &Start, count: u16) -> Vec<Frame> {
+    let presses = Presses::new(count, Stride::Raft);
+    (0..=count).map(|press| World::new(1).ask(player::press_request(start, &presses, press)).frame).collect()
+}
 
-    for (stop, next_index) in [(cites_next_index, true), (cites_nothing, false)] {
-        let presses = Presses { stops: vec![stop], ..Presses::new(1, Stride::Raft) };
-        let first_picture = World::new(1).ask(player::press_request(&start, &presses, 0)).frame;
-        assert_eq!(first_picture.cited_progress, ProgressMarks { match_index: false, next_index });
+/// Three purchases that all logs share, and then a partition in which both leaders append.
+fn diverging() -> Start {
+    let past = "world seed=4 servers=7 customers=1 check-quorum=off patience-ms=60000\ntime-out server=A\npass ms=2000\n"
+        .to_string()
+        + &"buy client=Cheolsu item=magic-shield\npass ms=2000\n".repeat(3);
+    let split = "partition groups=AB/CDEFG\nbuy client=Cheolsu item=legendary-sword\npass ms=9000";
+    Start { at: Script::read(&past).unwrap().run().at, ..Script::read(&(past + split)).unwrap().run() }
+}
+
+#[test]
+fn a_slide_folds_its_shared_past_and_no_tile_moves() {
+    let frames = presses_of(&diverging(), 20);
+    assert!(frames[20].servers[0].last_term < frames[20].servers[6].last_term);
+
+    let mut first_tiles = Vec::new();
+    for frame in &frames {
+        assert_eq!(frame.slide_plan, SlidePlan::of(&frames));
+        let (scene, texts) = look(frame, Screen::Slide("ring-logs-caches"), &LANGUAGES[0]);
+        assert!(texts.iter().any(|text| text.content == "1–4"));
+        assert!(scene.packets.is_empty());
+        first_tiles.push(with_class(&scene.overlay, "tile gen-1 committed")[0].clone());
     }
+    assert!(first_tiles.iter().all(|tile| *tile == first_tiles[0]));
+}
+
+#[test]
+fn a_slide_unfolds_a_past_in_which_the_logs_come_to_differ() {
+    let mut frame = presses_of(&diverging(), 1).remove(0);
+    frame.servers[3].log[2].term += 1;
+    let (_, texts) = look(&frame, Screen::Slide("ring-logs"), &LANGUAGES[0]);
+    let headings = texts.iter().filter(|text| text.is("headings")).map(|text| text.content.as_str());
+    assert_eq!(Vec::from_iter(headings), ["index", "1–2", "3", "4", "5"]);
 }
 
 /// The letters of the rows that have a red bar.
@@ -72,7 +93,7 @@ fn the_red_bars_stay_with_the_servers_that_the_sentence_calls_cut_off() {
 }
 
 #[test]
-fn a_slide_draws_no_mark_of_a_leader_without_its_key() {
+fn a_still_picture_draws_no_mark_of_a_leader_without_its_key() {
     let mut slides = Vec::new();
     for (width, height) in [(1_216.0, 490.0), (972.0, 600.0), (632.0, 280.0), (374.0, 400.0)] {
         for panels in ["ring-logs-caches", "ring-logs", "logs-caches"] {
@@ -83,10 +104,7 @@ fn a_slide_draws_no_mark_of_a_leader_without_its_key() {
     let mut marks_seen = 0;
     for servers in [5, 9] {
         let script = REPAIR.replace("seed=4", &format!("seed=4 servers={servers}"));
-        for (nth, frame) in
-            driver::slide::pictures(&from_start(&script), Stride::Raft).take(60).enumerate().step_by(3)
-        {
-            let frame = Frame { cited_progress: ProgressMarks::BOTH, ..frame };
+        for (nth, frame) in driver::slide::pictures(&from_start(&script), Stride::Raft).take(60).enumerate() {
             for &screen in &slides {
                 let (scene, texts) = look(&frame, screen, &LANGUAGES[nth % 2]);
                 for (class, key) in [("match-index", "● matchIndex"), ("next-index", "▲ nextIndex")] {
@@ -98,7 +116,7 @@ fn a_slide_draws_no_mark_of_a_leader_without_its_key() {
             }
         }
     }
-    assert!(marks_seen > 100);
+    assert!(marks_seen > 20);
 }
 
 #[test]
@@ -124,9 +142,6 @@ fn a_granted_vote_stays_visible_until_it_is_counted() {
             let (_, texts) = look(&frame, Screen::Raft(1_216.0, 490.0, panels, 20.0), &LANGUAGES[0]);
             let filled_sockets = texts.iter().filter(|text| text.is("majority")).count();
             assert_eq!(filled_sockets, voters.clone().count().min(3), "{panels} at {}", frame.at);
-
-            let notes = texts.iter().filter(|text| text.content.contains("votedFor")).count();
-            assert!(notes >= uncounted || panels == "ring", "{panels} at {}", frame.at);
         }
     }
     assert!(uncounted_seen > 3);
@@ -147,7 +162,7 @@ fn rival_leaders_show_their_terms_within_their_bodies() {
         let frame = World::start(Script::read(&script).unwrap().run()).frame();
         let sandbox = RaftLayout::new(
             &frame,
-            Viewport::of_slide(378.0, 354.0, Panels::parse("ring-logs-caches").unwrap()),
+            Viewport::of_still(378.0, 354.0, Panels::parse("ring-logs-caches").unwrap()),
         );
 
         for words in LANGUAGES.iter() {

@@ -28,10 +28,12 @@ pub static LANGUAGES: LazyLock<[Words; 2]> = LazyLock::new(|| [words("en"), word
 pub enum Screen {
     /// The size of the picture in pixels, its panels, and the smallest type that it may have.
     Raft(f64, f64, &'static str, f64),
+    /// A slide at rest, with these panels.
+    Slide(&'static str),
     Story(Form),
 }
 
-pub const SCREENS: [Screen; 17] = [
+pub const SCREENS: [Screen; 21] = [
     Screen::Raft(878.0, 532.0, "ring-logs-caches", 14.0),
     Screen::Raft(378.0, 354.0, "ring-logs-caches", 14.0),
     Screen::Raft(1_200.0, 470.0, "ring-logs-caches", 14.0),
@@ -46,6 +48,10 @@ pub const SCREENS: [Screen; 17] = [
     Screen::Raft(1_216.0, 490.0, "ring-caches", 20.0),
     Screen::Raft(1_216.0, 490.0, "logs", 20.0),
     Screen::Raft(1_216.0, 490.0, "ring", 20.0),
+    Screen::Slide("ring-logs-caches"),
+    Screen::Slide("ring-logs"),
+    Screen::Slide("logs"),
+    Screen::Slide("ring"),
     Screen::Story(Form::Wide),
     Screen::Story(Form::Low),
     Screen::Story(Form::Narrow),
@@ -197,10 +203,15 @@ pub fn look(frame: &Frame, screen: Screen, words: &Words) -> (Scene, Vec<Text>) 
             let list = if width == 878.0 { Point::new(421.0, 170.0) } else { Point::default() };
             let viewport = Viewport {
                 has_large_type: smallest == 20.0,
-                playback: if smallest < 20.0 { Playback::Live } else { Playback::Stepped },
+                playback: if smallest < 20.0 { Playback::Live } else { Playback::Still },
                 list,
                 ..Viewport::of_slide(width, height, panels)
             };
+            let focus = Focus { is_explained: true, ..Focus::default() };
+            ring_and_logs::draw(frame, &raft_layout_of(frame, viewport), focus, words)
+        }
+        Screen::Slide(panels) => {
+            let viewport = Viewport::of_slide(1_216.0, 560.0, Panels::parse(panels).unwrap());
             let focus = Focus { is_explained: true, ..Focus::default() };
             ring_and_logs::draw(frame, &raft_layout_of(frame, viewport), focus, words)
         }
@@ -261,7 +272,7 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
         }
         // On a phone of 390 px, the 400 units of these pictures make this 14 px.
         Screen::Story(form) if form.is_small() && scene.lesson_picture.is_some() => 15.0,
-        Screen::Story(..) => FONT,
+        Screen::Slide(_) | Screen::Story(..) => FONT,
     };
     faults.extend(
         texts

@@ -1,7 +1,7 @@
 //! Opens a run at one press of a slide.
 
 use model::command::Refusal;
-use model::frame::{ProgressMarks, Stride};
+use model::frame::{SlidePlan, Stride};
 use model::wire::Start;
 
 use super::Driver;
@@ -15,7 +15,7 @@ impl Driver {
         shown: &[u16],
     ) -> Result<(), Refusal> {
         *self = Driver {
-            cited_progress: Driver::at_first_picture(start, stride).progress_cited_in(shown),
+            slide_plan: Driver::at_first_picture(start, stride).plan_slide(shown),
             ..Driver::at_first_picture(start, stride)
         };
         (0..steps).try_for_each(|_| self.within_budget(|driver| driver.next_step(stride)))
@@ -27,22 +27,19 @@ impl Driver {
         driver
     }
 
-    /// Plays the whole slide, so that a mark can be drawn from its first picture on. A step that no press shows cites
-    /// nothing.
-    fn progress_cited_in(mut self, shown: &[u16]) -> ProgressMarks {
-        let mut cited = ProgressMarks::default();
+    /// Plays the whole slide, so that its first picture has the columns of its last. Only the steps that a press shows
+    /// count.
+    fn plan_slide(mut self, shown: &[u16]) -> SlidePlan {
+        let mut plan = SlidePlan::opening_with(&self.frame());
         let last = shown.last().copied().unwrap_or(0);
         for nth in 1..=last {
             if self.within_budget(|driver| driver.next_step(driver.stride)).is_err() {
                 break;
             }
-            if shown.contains(&nth)
-                && let Some(explanation) = self.run.steps.step(self.stride).and_then(|step| step.explanation)
-            {
-                let pins = explanation.grounds.iter().flat_map(|ground| &ground.pins);
-                cited = pins.fold(cited, ProgressMarks::with);
+            if shown.contains(&nth) {
+                plan = plan.including(&self.frame());
             }
         }
-        cited
+        plan
     }
 }

@@ -21,17 +21,15 @@ impl Driver {
             opens_at: self.opens_at,
             stride: self.stride,
             is_slide: self.is_slide,
-            cited_progress: self.cited_progress,
+            slide_plan: self.slide_plan,
             is_compared: self.comparison.is_some(),
         }
     }
 
     pub(super) fn restored(saved: SavedRun) -> Driver {
-        let SavedRun { start, event_count, end, opens_at, stride, is_slide, cited_progress, is_compared } =
-            saved;
+        let SavedRun { start, event_count, end, opens_at, stride, is_slide, slide_plan, is_compared } = saved;
         let commands = start.commands.clone();
-        let mut driver =
-            Driver { commands, opens_at, stride, is_slide, cited_progress, ..Driver::of(&start) };
+        let mut driver = Driver { commands, opens_at, stride, is_slide, slide_plan, ..Driver::of(&start) };
         if is_compared {
             driver.compare_with_correct_rules();
         }

@@ -21,6 +21,7 @@ mod quorum;
 pub mod recording;
 mod rpc;
 mod sandbox;
+mod slide_plan;
 mod step;
 mod turning_point;
 
@@ -61,6 +62,7 @@ pub use past_action::{ActionObject, PastAction};
 pub use quorum::{CommitQuorum, Quorum, Stuck};
 pub use rpc::{EntryId, RPC_ENTRIES_MAX, ReadFields, RpcFields, TradeFields};
 pub use sandbox::{Condition, Purchase, Region, SandboxMeasurements};
+pub use slide_plan::SlidePlan;
 pub use step::{Arrival, Change, ChangeKind, Outlook, PassedStep, Step, Stride, Transition};
 pub use turning_point::TurningPoint;
 
@@ -138,8 +140,8 @@ pub struct Frame {
     pub step: Option<Step>,
     /// Oldest first.
     pub passed_steps: Vec<PassedStep>,
-    /// On a slide: the variables that any of its steps cites.
-    pub cited_progress: ProgressMarks,
+    /// It has its default unless the run is a slide.
+    pub slide_plan: SlidePlan,
     /// Present while playback is paced by the steps.
     pub outlook: Option<Outlook>,
     /// Present in every part of a lesson.

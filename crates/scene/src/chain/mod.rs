@@ -153,7 +153,7 @@ pub fn picture(
     words: &Words,
 ) -> String {
     let viewport =
-        Viewport { has_large_type: false, ..Viewport::of_slide(width, height, panels(chain, nth)) };
+        Viewport { has_large_type: false, ..Viewport::of_still(width, height, panels(chain, nth)) };
     let mut frame = frame.clone();
     // Beside a refused vote, the tick of a pre-vote would read as a second vote.
     if !concerns_pre_vote(&chain.stops[nth]) {

@@ -160,7 +160,7 @@ pub(crate) fn frame() -> Frame {
         load: None,
         omitted_packets: 0,
         dropped: Vec::new(),
-        cited_progress: Default::default(),
+        slide_plan: Default::default(),
         links: Vec::new(),
         clients: vec![client(1, vec![request(2, None)]), client(2, vec![request(1, Some(Answer::Done))])],
         accounts: Vec::new(),

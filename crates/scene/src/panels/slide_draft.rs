@@ -6,7 +6,7 @@ use std::sync::Arc;
 use crate::slide::Slide;
 use crate::slide::panels::Panels;
 use crate::slide::presses::Presses;
-use model::frame::{Frame, Stride};
+use model::frame::{Frame, SlidePlan, Stride};
 use model::lesson::LessonId;
 use model::wire::{PRESSES_MAX, SlideSteps};
 use model::words::Words;
@@ -90,7 +90,7 @@ impl Draft {
     }
 
     pub fn sentences(&self, words: &Words) -> Vec<String> {
-        self.listed.steps.iter().map(|step| Caption::of_frame(&step.frame, words).line.decision).collect()
+        self.listed.steps.iter().map(|step| Caption::of_frame(&step.frame, words).headline).collect()
     }
 
     pub fn is_ticked(&self, nth: usize) -> bool {
@@ -187,7 +187,9 @@ impl Draft {
 
     pub fn preview(&self, words: &Words) -> String {
         let (frame, caption) = self.picture(self.shown, words);
-        ring_and_logs::still(frame, &caption, self.panels, words)
+        let ticked = self.ticks.iter().map(|nth| &self.listed.steps[*nth].frame);
+        let slide_plan = SlidePlan::of(std::iter::once(&self.opening().1.1).chain(ticked));
+        ring_and_logs::still(&Frame { slide_plan, ..frame.clone() }, &caption, self.panels, words)
     }
 
     fn picture(&self, shown: Shown, words: &Words) -> (&Frame, Caption) {

@@ -8,12 +8,27 @@ use super::canvas::Canvas;
 use super::{named_message, paths};
 use crate::cluster::request_arrows;
 use crate::graphics::arrow::{Arrow, ArrowKind};
+use crate::graphics::geometry::along;
+use crate::graphics::shape::Shape;
+use crate::graphics::tile::Tile;
 
 pub(super) struct NamedArrow {
     pub from: Endpoint,
     pub to: Endpoint,
     pub arrow: Arrow,
     pub name: Option<String>,
+    /// On a slide, the order that a copy carries. It is drawn in the middle of the arrow.
+    pub cargo: Option<Tile>,
+}
+
+const CARGO_SIZE: f64 = 24.0;
+
+impl NamedArrow {
+    pub(super) fn paint(&self) -> Vec<Shape> {
+        let mut shapes = vec![self.arrow.shape()];
+        shapes.extend(self.cargo.map(|tile| tile.square(CARGO_SIZE).at(along(&self.arrow.path, 0.5))));
+        shapes
+    }
 }
 
 pub(super) fn of_step(canvas: &Canvas) -> Vec<NamedArrow> {
@@ -72,7 +87,7 @@ fn of_missed_request(canvas: &Canvas, of_step: Option<Arrival>) -> Option<NamedA
     routed(canvas, ArrowKind::Missed, customer, server, None)
 }
 
-fn routed(
+pub(super) fn routed(
     canvas: &Canvas,
     kind: ArrowKind,
     from: Endpoint,
@@ -80,5 +95,5 @@ fn routed(
     name: Option<String>,
 ) -> Option<NamedArrow> {
     let path = paths::between(canvas, from, to)?.points();
-    Some(NamedArrow { from, to, arrow: Arrow { kind, path }, name })
+    Some(NamedArrow { from, to, arrow: Arrow { kind, path }, name, cargo: None })
 }

@@ -4,12 +4,13 @@
 //! The *rule line* above the picture gives the reasons for a step. A reason *cites* values, such as a server's term.
 //! Each of them is a [`Pin`], and the picture outlines it or writes it out.
 
-use model::frame::{ChangeKind, Episode, Fact, Frame, Pin, Progress, ProgressMarks, Role, Server};
+use model::frame::{ChangeKind, Episode, Fact, Frame, Pin, Progress, ProgressMarks, Role, Server, SlidePlan};
 use model::ids::{ClientId, ServerId};
 use model::words::{Words, plain};
 
 use super::columns::Columns;
 use super::layout::RaftLayout;
+use super::slide;
 use crate::cluster::partition;
 use crate::graphics::geometry::{Point, Rect};
 use crate::selection::Selection;
@@ -24,6 +25,8 @@ pub struct Focus {
     pub is_story: bool,
     /// The words give the result of an episode, so a cache hit that has decided it stays marked.
     pub shows_result: bool,
+    /// A slide is on its way to the next press, or the presenter has left its run. Only then are messages seen in flight.
+    pub is_moving: bool,
     /// Whether the links have scissors.
     pub can_act: bool,
     pub selected: Option<Selection>,
@@ -60,6 +63,8 @@ pub(super) struct Canvas<'a> {
     /// The servers that a partition has cut off.
     pub cut_off: Vec<ServerId>,
     pub columns: Columns,
+    /// The slide's plan, with room for this frame, which may come from the presenter's own actions.
+    pub plan: SlidePlan,
 }
 
 impl<'a> Canvas<'a> {
@@ -72,15 +77,26 @@ impl<'a> Canvas<'a> {
         let acting = acting_server(frame);
         let deciding_leader = acting.filter(|server| server.role == Role::Leader).or_else(|| frame.leader());
 
-        let pins = if focus.is_explained { explanation::pins(frame).collect() } else { Vec::new() };
-        let cited_positions: Vec<_> =
-            pins.iter().filter_map(|pin| position_of(*pin, deciding_leader)).collect();
-        let marks = progress_marks(frame, layout, focus, &pins);
+        let is_slide = layout.playback.is_slide();
+        let plan = if is_slide { frame.slide_plan.with_logs_of(frame) } else { SlidePlan::default() };
+
+        let mut pins = if focus.is_explained { explanation::pins(frame).collect() } else { Vec::new() };
+        let cited_positions = if is_slide && focus.is_explained {
+            slide::citations::outlined(frame, deciding_leader)
+        } else {
+            pins.iter().filter_map(|pin| position_of(*pin, deciding_leader)).collect()
+        };
+        if is_slide {
+            pins.retain(|pin| slide::citations::is_drawn(*pin, layout.panels));
+        }
+        let marks = progress_marks(layout, focus, &pins);
 
         let columns = if focus.is_story {
             Columns::of_orders(frame, layout)
         } else if layout.panels.logs {
-            Columns::of_entries(frame, layout, &cited_indexes(frame, &pins, &cited_positions), marks)
+            let cited = cited_indexes(frame, &pins, &cited_positions);
+            let planned = if is_slide { Columns::of_plan(frame, layout, plan) } else { None };
+            planned.unwrap_or_else(|| Columns::of_entries(frame, layout, &cited, marks))
         } else {
             Columns::default()
         };
@@ -97,7 +113,17 @@ impl<'a> Canvas<'a> {
             marks,
             cut_off: partition::cut_off(frame),
             columns,
+            plan,
         }
+    }
+
+    pub(super) fn is_slide(&self) -> bool {
+        self.layout.playback.is_slide()
+    }
+
+    /// Whether the picture leaves out the step, as on a slide's title and closing screens.
+    pub(super) fn shows_only_state(&self) -> bool {
+        self.is_slide() && !self.focus.is_explained
     }
 
     /// The text `raft.<name>`.
@@ -112,6 +138,14 @@ impl<'a> Canvas<'a> {
 
     pub(super) fn is_cited(&self, pin: Pin) -> bool {
         self.pins.contains(&pin)
+    }
+
+    /// A slide marks only the nextIndex that its step cites.
+    pub(super) fn cited_next_index(&self, follower: ServerId) -> Option<&'a Progress> {
+        if !self.is_cited(Pin::NextIndex { follower }) {
+            return None;
+        }
+        self.marked_progress(follower).filter(|progress| self.columns.has_own(progress.next))
     }
 
     pub(super) fn shows_commit_index(&self, id: ServerId) -> bool {
@@ -139,6 +173,9 @@ impl<'a> Canvas<'a> {
     }
 
     pub(super) fn cache_hit(&self, server: ServerId) -> Option<CacheHit> {
+        if self.shows_only_state() {
+            return None;
+        }
         self.frame.changes(server).find_map(|change| match *change {
             ChangeKind::CacheHit { client, number } => Some(CacheHit { client, number }),
             _ => None,
@@ -192,11 +229,11 @@ fn acting_server(frame: &Frame) -> Option<&Server> {
     frame.server(id)
 }
 
-fn progress_of(leader: &Server, follower: ServerId) -> Option<&Progress> {
+pub(super) fn progress_of(leader: &Server, follower: ServerId) -> Option<&Progress> {
     leader.progress.iter().find(|progress| progress.server == follower)
 }
 
-fn progress_marks(frame: &Frame, layout: &RaftLayout, focus: Focus, pins: &[Pin]) -> ProgressMarks {
+fn progress_marks(layout: &RaftLayout, focus: Focus, pins: &[Pin]) -> ProgressMarks {
     // No mark is drawn without its key, which stands in the footer.
     if focus.is_story || !layout.panels.logs || layout.footer.is_none() {
         return ProgressMarks::default();
@@ -205,7 +242,7 @@ fn progress_marks(frame: &Frame, layout: &RaftLayout, focus: Focus, pins: &[Pin]
     if layout.playback.is_live() && !layout.has_phone_footer() {
         return ProgressMarks::BOTH;
     }
-    pins.iter().fold(frame.cited_progress, ProgressMarks::with)
+    pins.iter().fold(ProgressMarks::default(), ProgressMarks::with)
 }
 
 /// The place in a log that a cited value points to. Index 0 has none.

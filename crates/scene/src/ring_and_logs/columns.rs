@@ -7,7 +7,7 @@
 //!  └─ step ──┘           tile_width
 //! ```
 
-use model::frame::{Frame, ProgressMarks};
+use model::frame::{Frame, LOG_COLUMNS, ProgressMarks, SlidePlan};
 
 use super::folding::{self, Column};
 use super::layout::RaftLayout;
@@ -27,11 +27,15 @@ const COUNT_MIN: usize = 2;
 /// In a live run, the logs begin with this many columns, and narrow to that many before they fold.
 const LIVE_COUNT_AT_FIRST: usize = 7;
 const LIVE_COUNT_MAX: usize = 10;
-/// A slide leaves room for this many columns, so that the tiles of a short log keep their size while it grows.
-const SLIDE_COUNT_RESERVED: usize = 4;
+/// Other pictures leave room for this many columns, so that short logs have tiles of the same size.
+const COUNT_RESERVED: usize = 4;
+/// The least width of the column that holds a slide's past.
+const PAST_WIDTH_MIN: f64 = 36.0;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Columns {
+    /// On a slide, the first entries may share a narrow column of their own, before all others.
+    pub past: Option<Past>,
     /// From left to right. Only the Story view skips any indexes.
     pub all: Vec<Column>,
     left: f64,
@@ -39,7 +43,39 @@ pub(super) struct Columns {
     pub step: f64,
 }
 
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Past {
+    pub heading: String,
+    pub x: f64,
+    pub tile_width: f64,
+}
+
 impl Columns {
+    /// The columns of a slide, which are the same at every press. `None` if they do not fit.
+    pub(super) fn of_plan(frame: &Frame, layout: &RaftLayout, plan: SlidePlan) -> Option<Columns> {
+        let area = layout.table.logs;
+        // A single entry gains nothing from a fold.
+        let folded = if plan.past > 1 { plan.past } else { 0 };
+        let heading = format!("1–{folded}");
+        let past_width = if folded > 0 { PAST_WIDTH_MIN.max(bold_width(&heading, FONT) + GAP) } else { 0.0 };
+        let past = Past { heading, x: area.left + past_width / 2.0, tile_width: past_width - GAP };
+
+        let room = area.width - past_width;
+        let count = (plan.last_index - folded) as usize;
+        let step_min = step_min(frame, plan.last_index);
+        if step_min * count as f64 > room || count > LOG_COLUMNS {
+            return None;
+        }
+
+        let even_step = room / count.max(COUNT_RESERVED) as f64;
+        Some(Columns {
+            past: if folded > 0 { Some(past) } else { None },
+            all: (folded + 1..=plan.last_index).map(Column::single).collect(),
+            left: area.left + past_width,
+            step: even_step.min(step_max(frame)).max(step_min),
+        })
+    }
+
     /// The columns of the Raft view.
     pub(super) fn of_entries(
         frame: &Frame,
@@ -51,9 +87,7 @@ impl Columns {
         let important = folding::important_indexes(frame, cited, marks);
         let newest = important.iter().copied().fold(1, u64::max);
 
-        // A column must be wide enough for every index and every term.
-        let largest_number = frame.servers.iter().map(|server| server.term).fold(newest, u64::max);
-        let step_min = STEP_MIN.max(bold_width(&largest_number.to_string(), FONT) + 2.0 * GAP);
+        let step_min = step_min(frame, newest);
         let capacity = capacity(area, step_min);
 
         if layout.playback.is_live() {
@@ -62,9 +96,8 @@ impl Columns {
         }
 
         let all = folding::fold(newest, &important, capacity);
-        let step_max = if frame.recorded.is_some() { RECORDED_STEP_MAX } else { STEP_MAX };
-        let even_step = area.width / all.len().max(SLIDE_COUNT_RESERVED) as f64;
-        Columns { all, left: area.left, step: even_step.min(step_max).max(step_min) }
+        let even_step = area.width / all.len().max(COUNT_RESERVED) as f64;
+        Columns { past: None, all, left: area.left, step: even_step.min(step_max(frame)).max(step_min) }
     }
 
     /// The columns of the Story view.
@@ -82,7 +115,7 @@ impl Columns {
         }
 
         let step = (area.width / all.len() as f64).min(STEP_MAX);
-        Columns { all, left: area.left, step }
+        Columns { past: None, all, left: area.left, step }
     }
 
     /// Whether this index has a column to itself.
@@ -117,6 +150,16 @@ impl Columns {
     }
 }
 
+/// A column must be wide enough for every index and every term.
+fn step_min(frame: &Frame, last_index: u64) -> f64 {
+    let largest_number = frame.servers.iter().map(|server| server.term).fold(last_index, u64::max);
+    STEP_MIN.max(bold_width(&largest_number.to_string(), FONT) + 2.0 * GAP)
+}
+
+fn step_max(frame: &Frame) -> f64 {
+    if frame.recorded.is_some() { RECORDED_STEP_MAX } else { STEP_MAX }
+}
+
 /// How many columns of this width fit into an area.
 fn capacity(area: Rect, step: f64) -> usize {
     ((area.width / step) as usize).max(COUNT_MIN)
@@ -130,7 +173,7 @@ mod tests {
 
     #[test]
     fn a_small_laptop_has_room_for_ten_entries_beside_the_ring_and_the_caches() {
-        let viewport = Viewport { has_large_type: false, ..Viewport::of_slide(820.0, 480.0, Panels::ALL) };
+        let viewport = Viewport { has_large_type: false, ..Viewport::of_still(820.0, 480.0, Panels::ALL) };
         let layout = RaftLayout::new(&crate::cluster::tests::frame(), viewport);
         assert_eq!(layout.panels, Panels::ALL);
         assert!(layout.table.logs.width >= 10.0 * STEP_MIN, "{:?}", layout.table);

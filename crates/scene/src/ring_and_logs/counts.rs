@@ -23,7 +23,7 @@ use crate::text::explanation::pins;
 use crate::text::labels::args;
 
 /// The corners show at most this many counts.
-const COUNTS_MAX: usize = 2;
+pub(super) const COUNTS_MAX: usize = 2;
 /// The distance of a count from the right edge of its corner.
 const MARGIN: f64 = 2.0;
 /// A centred caption may be this much wider than its corner.
@@ -89,10 +89,7 @@ impl Counts {
         let copies = copies(canvas);
 
         let Some(footer) = layout.footer.filter(|footer| footer.height >= majority::HEIGHT) else {
-            return Counts {
-                in_corners: in_corners(canvas, acting_first(canvas, votes, copies)),
-                in_footer: None,
-            };
+            return Counts::in_corners(canvas, acting_first(canvas, votes, copies));
         };
 
         if !layout.panels.ring {
@@ -108,6 +105,10 @@ impl Counts {
             in_corners: in_corners(canvas, votes),
             in_footer: copies.and_then(|count| in_footer(canvas, count, footer, legend_width)),
         }
+    }
+
+    pub(super) fn in_corners(canvas: &Canvas, counts: Vec<Majority>) -> Counts {
+        Counts { in_corners: in_corners(canvas, counts), in_footer: None }
     }
 
     /// The left edge of the count in the footer.

@@ -30,7 +30,11 @@ fn labels(canvas: &Canvas) -> Vec<Label> {
         labels.push(Label::new(title, layout.table.badge_x(), y).faint());
     }
 
-    let counted = counts::counted_index(canvas);
+    if let Some(past) = &columns.past {
+        labels.push(Label::new(&past.heading, past.x, y).faint());
+    }
+
+    let counted = if canvas.is_slide() { None } else { counts::counted_index(canvas) };
     for &column in &columns.all {
         let Some(text) = text(canvas, column) else { continue };
         let at = Point::new(columns.x(column.first), y);
@@ -47,6 +51,10 @@ fn labels(canvas: &Canvas) -> Vec<Label> {
 
 fn text(canvas: &Canvas, column: Column) -> Option<String> {
     let Column { first, last } = column;
+    // A slide has the columns of its later presses from the start.
+    if canvas.is_slide() && canvas.frame.servers.iter().all(|server| server.last_index < first) {
+        return None;
+    }
     if !canvas.focus.is_story {
         return Some(if column.is_single() { first.to_string() } else { format!("{first}–{last}") });
     }

@@ -58,6 +58,7 @@ pub struct RaftLayout {
     pub(super) playback: Playback,
     /// Whether the ring stands above the table, as on a phone.
     pub(super) is_upright: bool,
+    pub(super) has_balances: bool,
     /// The corners above the ring that are free for counts, from left to right.
     pub(super) count_corners: Vec<Rect>,
     pub(super) table: Table,
@@ -97,6 +98,7 @@ impl RaftLayout {
             panels,
             playback: viewport.playback,
             is_upright: viewport.is_upright(),
+            has_balances: viewport.has_balances(),
             count_corners: places.count_corners,
             footer: space.footer_below(&table),
             table,
@@ -207,6 +209,9 @@ impl Space {
     }
 
     fn footer_height(&self) -> f64 {
+        if self.viewport.playback.is_slide() {
+            return 0.0;
+        }
         // Without the ring's corners, the footer is the only place for a count.
         if !self.panels.ring {
             return FOOTER_HEIGHT;

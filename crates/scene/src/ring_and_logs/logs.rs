@@ -92,8 +92,9 @@ fn cells(canvas: &Canvas, server: &Server, notes: &Notes) -> Vec<Cell> {
             continue;
         }
 
-        let area = canvas.cell(server.id, column.first);
+        let mut area = canvas.cell(server.id, column.first);
         let content = if let Some(tile) = TileLayout::new(canvas, server, column) {
+            area = Rect::around(area.center(), area.width, tile.height());
             Content::Tile(tile)
         } else if note_areas.iter().any(|note| note.overlaps(&area)) {
             continue;
@@ -119,7 +120,7 @@ fn is_in_snapshot(server: &Server, column: Column) -> bool {
 
 /// Whether an append in flight would extend the server's log to this index.
 fn is_awaited(canvas: &Canvas, server: &Server, index: u64) -> bool {
-    if canvas.focus.is_story && entries::order_number(canvas.frame, index).is_none() {
+    if canvas.is_slide() || (canvas.focus.is_story && entries::order_number(canvas.frame, index).is_none()) {
         return false;
     }
     canvas.frame.packets.iter().any(|packet| {
@@ -148,7 +149,7 @@ fn selected_message<'a>(canvas: &Canvas<'a>) -> Option<&'a Packet> {
 
 fn snapshot(canvas: &Canvas, server: &Server) -> Option<Snapshot> {
     let right = canvas.columns.x_after(server.snapshot) - BOX_INSET;
-    let fills_a_column = right > canvas.layout.table.logs.left;
+    let fills_a_column = right > canvas.columns.x_after(0);
     if !canvas.layout.panels.logs || !fills_a_column {
         return None;
     }
@@ -176,7 +177,7 @@ fn commit_bar(canvas: &Canvas, server: &Server) -> Option<Rect> {
 
 fn paint(canvas: &Canvas, server: &Server, row: Row) -> Shape {
     let mut slots = Vec::new();
-    let mut tiles = Vec::new();
+    let mut tiles = Vec::from_iter(paint_past(canvas, server));
     let mut on_top = Vec::new();
     for Cell { area, content, is_outlined } in row.cells {
         let radius = tile::corner_radius(area);
@@ -215,6 +216,13 @@ fn paint(canvas: &Canvas, server: &Server, row: Row) -> Shape {
         group("marks", marks::draw(canvas, server)),
     ];
     group("log", layers)
+}
+
+fn paint_past(canvas: &Canvas, server: &Server) -> Option<Shape> {
+    let past = canvas.columns.past.as_ref()?;
+    let center = Point::new(past.x, canvas.row_y(server.id));
+    let area = Rect::around(center, past.tile_width, canvas.layout.table.tile_height);
+    Some(group("past", vec![rectangle("", area, BOX_RADIUS), Label::at("…", center).faint().shape()]))
 }
 
 fn paint_snapshot(snapshot: Snapshot) -> Vec<Shape> {

@@ -44,7 +44,15 @@ pub(super) fn draw(canvas: &Canvas, server: &Server) -> Vec<Shape> {
     if let Some(progress) = canvas.marked_progress(server.id) {
         shapes.extend(paint_progress(canvas, lay_out_progress(canvas, progress)));
     }
-    if canvas.cut_off.contains(&server.id) {
+    // A slide has no legend, so `notes.rs` writes the name at the mark.
+    if canvas.is_slide()
+        && let Some(progress) = canvas.cited_next_index(server.id)
+    {
+        let layout = lay_out_progress(canvas, progress);
+        shapes.push(path_shape("next-index", layout.symbols.triangle_path).at(layout.triangle));
+    }
+    // On a slide, the ring's wall is enough.
+    if canvas.cut_off.contains(&server.id) && !(canvas.is_slide() && canvas.layout.panels.ring) {
         shapes.push(path_shape("cut-off", &line(&bar_ends(canvas, server))));
     }
     shapes

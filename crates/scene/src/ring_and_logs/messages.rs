@@ -1,10 +1,11 @@
 //! Chooses the messages in flight to draw. The ring shows all of them. A table alone has room only for those of the
-//! current step and a few of the customers'.
+//! current step and a few of the customers'. A slide at rest has none, because `slide/arrows.rs` draws those of its step.
 
 use model::frame::{EventKind, Packet};
 use model::ids::Endpoint;
 
 use super::canvas::Canvas;
+use super::viewport::Playback;
 use super::{named_message, paths, stops};
 use crate::cluster::message::{self, Look};
 use crate::cluster::{LinkShape, PacketShape, packet_path, travelled_part};
@@ -21,6 +22,10 @@ const TRAILS_MAX: usize = 10;
 const DELAY_LABEL_RISE: f64 = message::RADIUS + 11.0;
 
 pub(super) fn packets(canvas: &Canvas, links: &[LinkShape]) -> Vec<PacketShape> {
+    if canvas.is_slide() && !canvas.focus.is_moving {
+        return Vec::new();
+    }
+
     let is_drawn = |packet: &&Packet| !canvas.focus.is_story || message::is_in_story(packet);
     let in_flight = canvas.frame.packets.iter().filter(is_drawn);
     if canvas.layout.panels.ring {
@@ -61,7 +66,7 @@ fn beside_table(canvas: &Canvas, packet: &Packet) -> Option<PacketShape> {
 
 /// Such as "+1.5 s", on a message that the user has delayed.
 fn delay_label(canvas: &Canvas, packet: &Packet) -> Option<Label> {
-    if packet.delays.is_empty() || canvas.layout.playback.is_stepped() {
+    if packet.delays.is_empty() || !canvas.layout.playback.is_live() {
         return None;
     }
 
@@ -90,7 +95,7 @@ fn belongs_to_step(canvas: &Canvas, packet: &Packet) -> bool {
 }
 
 /// Heartbeats are routine, unless the step is that a read waits for them.
-fn is_routine(canvas: &Canvas, packet: &Packet) -> bool {
+pub(super) fn is_routine(canvas: &Canvas, packet: &Packet) -> bool {
     if let Some(step) = &canvas.frame.step
         && step.line.kind == EventKind::ConfirmsLead
         && step.line.server.map(Endpoint::Server) == Some(packet.from)
@@ -100,10 +105,10 @@ fn is_routine(canvas: &Canvas, packet: &Packet) -> bool {
     packet.kind.is_heartbeat()
 }
 
-/// The dotted paths of the messages. A live run needs none, because its messages move.
+/// The dotted paths of the messages. Only a still picture needs them, because elsewhere the messages move.
 pub(super) fn trails(canvas: &Canvas, packets: &[PacketShape]) -> Vec<Shape> {
     let notable = packets.iter().filter(|shape| !is_routine(canvas, &shape.packet));
-    if canvas.layout.playback.is_live() || notable.clone().count() > TRAILS_MAX {
+    if canvas.layout.playback != Playback::Still || notable.clone().count() > TRAILS_MAX {
         return Vec::new();
     }
     notable.map(trail).collect()

@@ -35,6 +35,7 @@ mod scissors;
 mod servers;
 
 // The table.
+mod balances;
 mod headings;
 mod highlights;
 mod legend;
@@ -53,6 +54,9 @@ mod named_message;
 mod paths;
 mod stops;
 
+// The few marks of a slide.
+mod slide;
+
 // Pictures that do not move.
 mod slide_text;
 mod still;
@@ -62,10 +66,11 @@ use model::words::Words;
 
 use crate::Scene;
 use crate::cluster::twins;
-use crate::graphics::shape::group;
+use crate::graphics::shape::{Shape, group};
 use crate::role_diagram::Orientation;
 use crate::slide::panels::Figure;
 use crate::state_machines;
+use arrows::NamedArrow;
 use canvas::Canvas;
 pub use canvas::Focus;
 use counts::Counts;
@@ -73,7 +78,8 @@ pub use layout::RaftLayout;
 use legend::Legend;
 use network::Network;
 pub use seats::{Seat, seated};
-pub use still::{description, heading_height, picture, still, thumbnail};
+pub use slide_text::PICTURE_TOP;
+pub use still::{description, picture, still, thumbnail};
 pub use viewport::{Playback, Viewport};
 
 pub fn draw(frame: &Frame, layout: &RaftLayout, focus: Focus, words: &Words) -> Scene {
@@ -89,15 +95,17 @@ pub fn draw(frame: &Frame, layout: &RaftLayout, focus: Focus, words: &Words) -> 
     let network = Network::new(canvas);
     let packets = twins::lined_up(messages::packets(canvas, &network.links));
 
-    let arrows = arrows::of_step(canvas);
+    let arrows = if canvas.is_slide() {
+        slide::arrows::of_step(canvas, &network.links)
+    } else {
+        arrows::of_step(canvas)
+    };
     let names = name_places::draw(canvas, &arrows, &packets);
     let mut paths = messages::trails(canvas, &packets);
-    paths.extend(arrows.iter().map(|named| named.arrow.shape()));
+    paths.extend(arrows.iter().flat_map(NamedArrow::paint));
 
-    let legend = Legend::new(canvas);
-    let counts = Counts::new(canvas, legend.width_needed());
-    let mut counts_and_legend = counts.paint();
-    counts_and_legend.extend(legend.draw(canvas, counts.left_in_footer()));
+    let counts = if canvas.is_slide() { slide::tallies::draw(canvas) } else { counts_and_legend(canvas) };
+    let caches = if layout.has_balances { balances::draw(canvas) } else { reply_caches::draw(canvas) };
 
     // Later groups cover earlier ones.
     let overlay = vec![
@@ -105,10 +113,10 @@ pub fn draw(frame: &Frame, layout: &RaftLayout, focus: Focus, words: &Words) -> 
         group("paths", paths),
         group("logs", logs::draw(canvas)),
         group("notes", Vec::from_iter(notes::beside_ring(canvas))),
-        group("caches", reply_caches::draw(canvas)),
+        group("caches", caches),
         group("requesters", clients::draw(canvas)),
         group("", servers::cited_timers(canvas, &servers)),
-        group("counts", counts_and_legend),
+        group("counts", counts),
     ];
 
     let Network { floors, bands, mut links, revealed_cuts, scissors } = network;
@@ -124,4 +132,12 @@ pub fn draw(frame: &Frame, layout: &RaftLayout, focus: Focus, words: &Words) -> 
         overlay,
         ..Scene::empty(frame, &layout.stage)
     }
+}
+
+fn counts_and_legend(canvas: &Canvas) -> Vec<Shape> {
+    let legend = Legend::new(canvas);
+    let counts = Counts::new(canvas, legend.width_needed());
+    let mut shapes = counts.paint();
+    shapes.extend(legend.draw(canvas, counts.left_in_footer()));
+    shapes
 }

@@ -8,6 +8,8 @@
 //!                                         retry #1              ←╯
 //! ```
 //!
+//! A slide writes its names horizontally, each on a plate that lies on its arrow if there is room.
+//!
 //! Names and arrows can slant, so they are compared as rows of points, and not as rectangles.
 
 use model::frame::Role;
@@ -23,7 +25,7 @@ use crate::cluster::{PacketShape, partition, server_paint};
 use crate::graphics::geometry::{Point, Rect, along, fractions, length};
 use crate::graphics::label::{Anchor, FONT, LINE, Label, bold_width};
 use crate::graphics::ring::Ring;
-use crate::graphics::shape::{Shape, group, translate, units};
+use crate::graphics::shape::{Shape, group, rectangle, translate, units};
 
 /// The distances of a name from a lone arrow, towards the centre of the ring. It takes the first that is free.
 /// Further away, it would seem to name another message.
@@ -32,6 +34,14 @@ const LONE_DISTANCES: [f64; 6] = [16.0, -16.0, 28.0, -28.0, 40.0, -40.0];
 const PAIR_DISTANCES: [f64; 5] = [16.0, 22.0, 27.0, 32.0, 40.0];
 /// At each distance, a name tries these fractions of its arrow.
 const FRACTIONS: [f64; 9] = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9];
+/// The same for a plate, which may also lie on its arrow.
+const PLATE_DISTANCES: [f64; 9] = [0.0, 18.0, -18.0, 30.0, -30.0, 42.0, -42.0, 54.0, -54.0];
+const PLATE_PADDING: f64 = 6.0;
+const PLATE_HEIGHT: f64 = LINE + 3.0;
+/// Only an arrow of this length carries its plate.
+const PLATED_LENGTH_MIN: f64 = 80.0;
+/// A plate leaves this much of each end of every arrow in sight.
+const ARROW_END_ROOM: f64 = 14.0;
 /// The distance of a name from its arc, or from the messages there.
 const ARC_DISTANCE: f64 = 8.0;
 
@@ -47,6 +57,8 @@ const WALL_PIECES: u8 = 32;
 
 enum Place<'a> {
     Slanted(Slanted<'a>),
+    /// Its direction is horizontal.
+    Plate(Slanted<'a>),
     /// One word on each line.
     Stacked(Vec<Label>),
 }
@@ -77,8 +89,12 @@ pub(super) fn draw(canvas: &Canvas, arrows: &[NamedArrow], packets: &[PacketShap
     let mut shapes = Vec::new();
     for arrow in arrows {
         let Some(place) = find_place(canvas, arrow, arrows, &obstacles) else { continue };
-        if let Place::Slanted(slanted) = &place {
-            obstacles.zones.extend(slanted.points().map(|at| zone_around(at, LINE)));
+        if let Place::Slanted(slanted) | Place::Plate(slanted) = &place {
+            obstacles.zones.extend(
+                slanted
+                    .points()
+                    .map(|at| zone_around(at, if canvas.is_slide() { PLATE_HEIGHT } else { LINE })),
+            );
         }
         shapes.push(paint(place));
     }
@@ -95,8 +111,16 @@ impl Obstacles {
             zones.push(message_zone(shape, at));
         }
         for named in arrows {
-            let points = fractions(ARROW_PIECES).map(|fraction| along(&named.arrow.path, fraction));
-            zones.extend(points.map(|at| zone_around(at, CLEARANCE)));
+            let path = &named.arrow.path;
+            if canvas.is_slide() {
+                let margin = PLATE_HEIGHT / 2.0 + ARROW_END_ROOM;
+                zones.extend([0.0, 1.0].map(|end| zone_around(along(path, end), margin)));
+                zones.extend(named.cargo.map(|_| zone_around(along(path, 0.5), margin)));
+            } else {
+                zones.extend(
+                    fractions(ARROW_PIECES).map(|fraction| zone_around(along(path, fraction), CLEARANCE)),
+                );
+            }
         }
 
         let stage = &canvas.layout.stage;
@@ -181,6 +205,10 @@ fn find_place<'a>(
         return beside_arc(canvas, name, path, obstacles);
     }
 
+    if canvas.is_slide() {
+        return on_plate(name, named, all, obstacles);
+    }
+
     // Both arrows of a pair keep to the right, so that side faces away from the other one.
     let is_one_of_pair = all.iter().any(|other| other.from == named.to && other.to == named.from);
     if is_one_of_pair {
@@ -220,6 +248,38 @@ fn beside_path<'a>(
     None
 }
 
+fn on_plate<'a>(
+    name: &'a str,
+    own: &NamedArrow,
+    all: &[NamedArrow],
+    obstacles: &Obstacles,
+) -> Option<Place<'a>> {
+    // A plate would hide a short arrow, and would seem to name any other that it covered.
+    let path = &own.arrow.path;
+    let is_short = length(path) < PLATED_LENGTH_MIN;
+    let mut uncovered = Vec::new();
+    for named in all.iter().filter(|named| is_short || !std::ptr::eq(*named, own)) {
+        uncovered.extend(fractions(ARROW_PIECES).map(|fraction| along(&named.arrow.path, fraction)));
+    }
+
+    let right = along(path, 0.0).direction_to(along(path, 1.0)).perpendicular();
+    for distance in PLATE_DISTANCES {
+        for fraction in FRACTIONS {
+            let center = along(path, fraction).plus(right, distance);
+            let plate = Slanted { name, center, direction: Point::new(1.0, 0.0) };
+            let area = plate_area(name, center);
+            if uncovered.iter().all(|at| area.distance(*at) > 0.0) && obstacles.have_room_for(&plate) {
+                return Some(Place::Plate(plate));
+            }
+        }
+    }
+    None
+}
+
+fn plate_area(name: &str, center: Point) -> Rect {
+    Rect::around(center, bold_width(name, FONT) + 2.0 * PLATE_PADDING, PLATE_HEIGHT)
+}
+
 fn beside_arc<'a>(canvas: &Canvas, name: &str, path: &[Point], obstacles: &Obstacles) -> Option<Place<'a>> {
     let apex = along(path, 0.5);
     let right = canvas.layout.table.gutter_right();
@@ -243,6 +303,10 @@ fn paint(place: Place) -> Shape {
         Place::Slanted(slanted) => {
             let transform = format!("{} rotate({})", translate(slanted.center), units(slanted.angle()));
             Label::at(slanted.name, Point::default()).bold().shape().with("transform", transform)
+        }
+        Place::Plate(Slanted { name, center, .. }) => {
+            let plate = rectangle("name-plate", plate_area(name, center), PLATE_HEIGHT / 2.0);
+            group("", vec![plate, Label::at(name, center).bold().shape()])
         }
         Place::Stacked(lines) => group("", lines.into_iter().map(Label::shape).collect()),
     }

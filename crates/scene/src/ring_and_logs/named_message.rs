@@ -98,7 +98,7 @@ fn is_listed(canvas: &Canvas, customer: Endpoint) -> bool {
 }
 
 /// Such as "entry 4" or "entries 4–6".
-fn entries_name(canvas: &Canvas, append: Arrival) -> Option<String> {
+pub(super) fn entries_name(canvas: &Canvas, append: Arrival) -> Option<String> {
     let indexes = just_appended(canvas, append).or_else(|| just_sent(canvas, append))?;
     if indexes.start() == indexes.end() {
         return Some(canvas.fill("one-entry", indexes.end()));

@@ -5,10 +5,12 @@ use model::ids::ServerId;
 
 use super::canvas::Canvas;
 use super::scissors;
+use super::seats::Seat;
 use super::{paths, remote};
 use crate::cluster::Scissors;
 use crate::cluster::partition::{self, Wall};
 use crate::cluster::{self, Floor, LinkKind, LinkShape, LinkStyle, floor};
+use crate::graphics::geometry::{Point, Rect, Route, fractions};
 use crate::graphics::shape::{Shape, path, path_shape};
 
 /// Empty in a picture without the ring.
@@ -30,14 +32,23 @@ impl Network {
         }
 
         let wall = partition::wall(canvas.frame, &canvas.layout.stage);
-        let links = links(canvas);
+        let mut links = links(canvas);
         let revealed_cuts = revealed_cuts(canvas, &links, wall.as_ref());
         let scissors = scissors::all(canvas, links.iter().chain(&revealed_cuts), wall.as_ref());
 
         let mut bands = remote::draw(canvas);
         bands.extend(links.iter().filter_map(|link| wire(canvas, link)));
 
-        Network { floors: floors(canvas, wall.as_ref()), bands, links, revealed_cuts, scissors }
+        let mut floors = floors(canvas, wall.as_ref());
+        if canvas.is_slide() {
+            for floor in &mut floors {
+                floor.term = None;
+            }
+            for link in links.iter_mut().filter(|link| link.kind == LinkKind::Wall) {
+                link.route = clear_of_texts(canvas, link.route);
+            }
+        }
+        Network { floors, bands, links, revealed_cuts, scissors }
     }
 }
 
@@ -74,6 +85,24 @@ fn revealed_cuts(canvas: &Canvas, shown: &[LinkShape], wall: Option<&Wall>) -> V
         }
     }
     cuts
+}
+
+/// Shortens a wall whose ends would cross a customer's name or the table's headings, as on a phone.
+fn clear_of_texts(canvas: &Canvas, wall: Route) -> Route {
+    const PIECES: u8 = 32;
+    const CLEARANCE: f64 = 4.0;
+
+    let mut texts: Vec<Rect> = canvas.layout.seats.iter().filter_map(Seat::text_area).collect();
+    if canvas.layout.is_upright && canvas.layout.panels.has_rows() {
+        texts.push(canvas.layout.table.area());
+    }
+
+    let points: Vec<Point> = fractions(PIECES).map(|fraction| wall.at(fraction)).collect();
+    let stretches = points.split(|at| texts.iter().any(|text| text.distance(*at) < CLEARANCE));
+    match stretches.max_by_key(|stretch| stretch.len()) {
+        Some(longest @ [start, .., end]) if longest.len() < points.len() => Route::straight(*start, *end),
+        _ => wall,
+    }
 }
 
 /// A single straight wall divides the floor in two.

@@ -14,7 +14,6 @@ use model::ids::Endpoint;
 use super::canvas::Canvas;
 use super::logs::BOX_INSET;
 use super::removed;
-use crate::cluster::majority::is_vote_uncounted;
 use crate::cluster::server_paint::SERVER_HALF_SIZE;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{Anchor, FONT, LINE, Label, bold_width};
@@ -51,12 +50,13 @@ pub(super) struct UnusedSlot {
 
 impl Notes {
     pub(super) fn of_row(canvas: &Canvas, server: &Server) -> Notes {
+        if canvas.is_slide() {
+            return Notes { unused_slot: None, variables: at_next_index(canvas, server) };
+        }
+
         let mut texts: Vec<String> =
             canvas.pins.iter().filter_map(|pin| variable(canvas, server, *pin)).collect();
         texts.dedup();
-        if keeps_vote(canvas, server) {
-            texts.push(voted_for(canvas, server));
-        }
 
         // If the slot has no room, its words join the variables.
         let appends_nothing = canvas.layout.panels.logs
@@ -82,13 +82,19 @@ impl Notes {
     }
 }
 
-/// On a slide, a vote stays in its row after the step that cites it, until the candidate has counted it.
-fn keeps_vote(canvas: &Canvas, voter: &Server) -> bool {
-    let is_explained_slide = canvas.layout.playback.is_stepped() && canvas.focus.is_explained;
-    if !is_explained_slide || canvas.is_cited(Pin::VotedFor(voter.id)) {
-        return false;
+/// The name of a slide's mark, beside it if the gap below the row has room, and otherwise after the log.
+fn at_next_index(canvas: &Canvas, server: &Server) -> Option<Label> {
+    let next = canvas.cited_next_index(server.id)?.next;
+    let texts = [next_index(canvas, next)];
+
+    let below_y = canvas.log_area(server.id).bottom() + LINE / 2.0;
+    let beside_mark = Point::new(canvas.columns.x(next) + GAP_AFTER_MARK, below_y);
+    if canvas.layout.table.gap() >= FONT
+        && let Some(label) = fit(canvas, &texts, beside_mark)
+    {
+        return Some(label);
     }
-    canvas.frame.servers.iter().any(|candidate| is_vote_uncounted(canvas.frame, voter, candidate))
+    fit(canvas, &texts, Point::new(end_of_cells(canvas, server) + GAP_AFTER_LOG, canvas.row_y(server.id)))
 }
 
 /// False for a duplicate that is caught only when it is applied, because that one does have an entry.
@@ -220,7 +226,7 @@ fn voted_for(canvas: &Canvas, server: &Server) -> String {
 /// The ring alone has no rows, so a cited vote stands in its lower right corner, unless a server is there.
 pub(super) fn beside_ring(canvas: &Canvas) -> Option<Shape> {
     let voter = canvas.acting?;
-    if canvas.layout.panels.has_rows() || !canvas.is_cited(Pin::VotedFor(voter.id)) {
+    if canvas.layout.panels.has_rows() || !canvas.is_cited(Pin::VotedFor(voter.id)) || canvas.is_slide() {
         return None;
     }
 

@@ -35,6 +35,13 @@ pub(super) fn shapes(canvas: &Canvas) -> Vec<ServerShape> {
             shapes.extend(with_term(canvas, server));
         }
     }
+
+    // Beside logs, a slide is about those, and not about time.
+    if canvas.is_slide() && layout.panels.has_rows() {
+        for shape in &mut shapes {
+            shape.timer = None;
+        }
+    }
     shapes
 }
 

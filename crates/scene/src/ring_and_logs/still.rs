@@ -6,15 +6,14 @@
 use model::frame::Frame;
 use model::words::Words;
 
-use super::slide_text::{CONTENT_WIDTH, Footer, Heading, MARGIN, SLIDE_HEIGHT, SLIDE_WIDTH};
-use super::{Focus, RaftLayout, Viewport, draw};
+use super::slide_text::{self, CONTENT_WIDTH, Footer, MARGIN, PICTURE_TOP, SLIDE_HEIGHT, SLIDE_WIDTH};
+use super::{Focus, Playback, RaftLayout, Viewport, draw};
 use crate::export::svg;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::shape::{Shape, group, translate, units};
 use crate::slide::panels::{Figure, Panels};
 use crate::text::description::{Detail, describe};
-use crate::text::explanation::RuleLine;
-use crate::text::slide::Caption;
+use crate::text::slide::{Caption, Subject};
 use crate::{paint, role_diagram, state_machines};
 
 /// A thumbnail is laid out for a viewport of this width, or for the wide one if it has all panels.
@@ -26,18 +25,17 @@ const FIGURE_HEIGHT_PER_WIDTH: f64 = 0.4;
 
 /// A whole slide: the picture between its heading and its footer. `slide_text.rs` has the diagram.
 pub fn still(frame: &Frame, caption: &Caption, panels: Panels, words: &Words) -> String {
-    let heading = Heading::new(&caption.line);
     let footer = Footer::new(frame, caption, words);
     let area =
-        Rect { left: MARGIN, top: heading.bottom, width: CONTENT_WIDTH, height: footer.top - heading.bottom };
-    let focus = Focus { is_explained: caption.is_step, ..Focus::default() };
+        Rect { left: MARGIN, top: PICTURE_TOP, width: CONTENT_WIDTH, height: footer.top - PICTURE_TOP };
+    let focus = Focus { is_explained: caption.subject == Subject::Step, ..Focus::default() };
 
-    let mut shapes = heading.paint();
+    let mut shapes = slide_text::heading(caption);
     shapes.push(picture_in(area, frame, panels, focus, words));
     shapes.extend(footer.paint());
 
-    let sentences = caption.line.plain_lines().join(" ");
-    let element = svg::still("cluster still raft")
+    let sentences = caption.whole().plain_lines().join(" ");
+    let element = svg::still("cluster still raft calm")
         .with("xmlns", "http://www.w3.org/2000/svg")
         .with("viewBox", view_box(SLIDE_WIDTH, SLIDE_HEIGHT))
         .with("role", "img")
@@ -51,7 +49,8 @@ fn picture_in(area: Rect, frame: &Frame, panels: Panels, focus: Focus, words: &W
     let scene = draw(frame, &layout, focus, words);
 
     let zoom = f64::min(area.width / scene.width, area.height / scene.height);
-    let transform = format!("{} scale({zoom:.3})", translate(Point::new(area.left, area.top)));
+    let filled = Rect::around(area.center(), zoom * scene.width, zoom * scene.height);
+    let transform = format!("{} scale({zoom:.3})", translate(Point::new(filled.left, filled.top)));
     group("", paint::picture(&scene, words)).with("transform", transform)
 }
 
@@ -66,24 +65,18 @@ pub fn picture(frame: &Frame, viewport: Viewport, focus: Focus, words: &Words) -
 }
 
 /// A small picture without a legend, for a card that has its own title.
-pub fn thumbnail(frame: &Frame, panels: Panels, words: &Words) -> String {
+pub fn thumbnail(frame: &Frame, panels: Panels, playback: Playback, words: &Words) -> String {
     let width = if panels == Panels::ALL { WIDE_THUMBNAIL_WIDTH } else { THUMBNAIL_WIDTH };
     let height_per_width =
         if panels.figure.is_some() { FIGURE_HEIGHT_PER_WIDTH } else { THUMBNAIL_HEIGHT_PER_WIDTH };
-    let viewport = Viewport::of_slide(width, height_per_width * width, panels);
-    let of_slide = RaftLayout::new(frame, viewport);
-
-    // The footer stays empty. It is cropped, unless the ring reaches down beside it.
-    let height = match of_slide.footer {
-        Some(footer) if !panels.ring => footer.top,
-        _ => of_slide.stage.height,
-    };
-    let layout = RaftLayout { footer: None, ..of_slide };
+    let viewport = Viewport { playback, ..Viewport::of_slide(width, height_per_width * width, panels) };
+    let layout = RaftLayout { footer: None, ..RaftLayout::new(frame, viewport) };
 
     let scene = draw(frame, &layout, Focus { is_explained: true, ..Focus::default() }, words);
-    let element = svg::still("cluster still raft")
-        .with("viewBox", view_box(scene.width, height))
-        .with("aria-hidden", "true");
+    let element =
+        svg::still(if playback.is_slide() { "cluster still raft calm" } else { "cluster still raft" })
+            .with("viewBox", view_box(scene.width, scene.height))
+            .with("aria-hidden", "true");
     svg::text(&element.with_children(paint::picture(&scene, words)))
 }
 
@@ -94,11 +87,6 @@ pub fn description(frame: &Frame, panels: Panels, words: &Words) -> Vec<String> 
         Some(Figure::State) if state_machines::can_show(frame) => state_machines::describe(frame, words),
         _ => describe(frame, Detail::Entries, words),
     }
-}
-
-/// The height of the words above the picture in a [`still`].
-pub fn heading_height(line: &RuleLine) -> f64 {
-    Heading::new(line).bottom
 }
 
 fn view_box(width: f64, height: f64) -> String {

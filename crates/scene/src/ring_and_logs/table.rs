@@ -15,8 +15,8 @@
 
 use model::frame::Frame;
 
-use super::reply_caches;
-use super::viewport::Viewport;
+use super::viewport::{Playback, Viewport};
+use super::{balances, reply_caches};
 use crate::cluster::server_paint::SERVER_HALF_SIZE;
 use crate::graphics::geometry::Rect;
 use crate::graphics::label::LINE;
@@ -33,9 +33,11 @@ const BADGE_COLUMN_WIDTH: f64 = 52.0;
 
 const PITCH_MIN: f64 = 21.0;
 const PITCH_MAX: f64 = 64.0;
+/// A slide has no footer, so its rows can be higher.
+const SLIDE_PITCH_MAX: f64 = 74.0;
 /// A table is roomy if every row can be this much higher than its minimum.
 const ROOMY_EXTRA_PITCH: f64 = 30.0;
-/// From this pitch on, a slide widens the gap so that it holds a note.
+/// From this pitch on, a still picture widens the gap so that it holds a note.
 const PITCH_FOR_NOTES: f64 = 54.0;
 const GAP_FOR_NOTES: f64 = LINE + 7.0;
 /// Any other gap is this share of the pitch, less a fixed amount that keeps the lowest tiles legible.
@@ -80,12 +82,17 @@ impl Table {
 
         // The rows share the remaining height, and are centred in it.
         let room = area.height - above_rows - below_rows;
-        let pitch = (room / count).min(PITCH_MAX);
+        let pitch_max = if viewport.playback.is_slide() { SLIDE_PITCH_MAX } else { PITCH_MAX };
+        let pitch = (room / count).min(pitch_max);
         let top = area.top + above_rows + (room - pitch * count) / 2.0;
         let rows = Rect { top, height: pitch * count + below_rows, ..area };
 
         // The logs get the width that the other columns leave.
-        let caches_width = reply_caches::width(frame, panels, viewport);
+        let caches_width = if viewport.has_balances() && panels.caches {
+            balances::WIDTH
+        } else {
+            reply_caches::width(frame, panels, viewport)
+        };
         let caches = Rect { left: rows.right() - caches_width, width: caches_width, ..rows };
         let logs_width = caches.left - gutter_width(panels, viewport) - rows.left - BADGE_COLUMN_WIDTH;
         let logs = Rect { left: rows.left + BADGE_COLUMN_WIDTH, width: logs_width, ..rows };
@@ -134,7 +141,7 @@ impl Table {
 }
 
 fn tile_height(pitch: f64, viewport: Viewport) -> f64 {
-    let has_notes = pitch >= PITCH_FOR_NOTES && viewport.playback.is_stepped();
+    let has_notes = pitch >= PITCH_FOR_NOTES && viewport.playback == Playback::Still;
     let gap = if has_notes { GAP_FOR_NOTES } else { GAP_SHARE * pitch - GAP_REDUCTION };
     (pitch - gap).floor()
 }

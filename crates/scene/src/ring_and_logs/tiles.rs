@@ -18,7 +18,7 @@ use super::{entries, removed};
 use crate::cluster::customer;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::items::draw_item;
-use crate::graphics::label::{FONT, Label, bold_width};
+use crate::graphics::label::{FONT, LINE, Label, bold_width};
 use crate::graphics::shape::Shape;
 use crate::graphics::tile::Tile;
 
@@ -40,6 +40,8 @@ const ITEM_RISE: f64 = 1.0;
 
 /// Of narrower tiles, only the last committed one has a tick.
 const WIDTH_FOR_TICK: f64 = 40.0;
+/// The width that a text leaves free for the tick.
+const TICK_ROOM: f64 = 8.0;
 
 pub(super) struct TileLayout {
     paper: Rect,
@@ -74,9 +76,17 @@ impl TileLayout {
         let term = common_term(server, column.first, last_index);
         let only_entry = if column.is_single() { server.entry(column.first) } else { None };
 
-        let paper =
+        let mut paper =
             Rect::around(Point::default(), canvas.columns.tile_width(), canvas.layout.table.tile_height);
-        let parts = if !canvas.focus.is_story {
+        let parts = if let Some(entry) = only_entry
+            && canvas.is_slide()
+            && matches!(entry.kind, EntryKind::Empty | EntryKind::Open)
+        {
+            if canvas.plan.customer.is_some() {
+                paper = Rect::around(paper.center(), paper.width, low_height(paper.height));
+            }
+            vec![only_term(canvas, entry, paper)]
+        } else if !canvas.focus.is_story {
             term_and_command(canvas, server, paper, term, only_entry)
         } else if let Some(entry) = only_entry {
             let item = entries::order(canvas.frame, server, entry.index)?.item?;
@@ -93,6 +103,10 @@ impl TileLayout {
         };
         let may_have_tick = paper.width >= WIDTH_FOR_TICK || last_index == server.commit_index;
         Some(TileLayout { paper, style, parts, may_have_tick, last_index })
+    }
+
+    pub(super) fn height(&self) -> f64 {
+        self.paper.height
     }
 
     pub(super) fn paint(self) -> Shape {
@@ -116,13 +130,33 @@ impl Part {
     }
 }
 
+/// Beside orders, a slide draws no-op and session entries at half height, as long as their text fits.
+fn low_height(full_height: f64) -> f64 {
+    (full_height / 2.0).max(LINE + BORDER).min(full_height)
+}
+
+/// Such as "term 4", which also explains the bare number on the other tiles.
+fn only_term(canvas: &Canvas, entry: &Entry, paper: Rect) -> Part {
+    let words = Label::new(canvas.fill("term", entry.term), -TICK_ROOM / 2.0, 0.0);
+    if words.width() + TICK_ROOM <= paper.width {
+        return Part::Text(words);
+    }
+    let text = entry.term.to_string();
+    Part::Text(Label::at(&text, paper.center()).size(term_size(&text, paper)).bold())
+}
+
+fn term_size(text: &str, paper: Rect) -> f64 {
+    let is_one_digit = text.len() == 1;
+    if is_one_digit { (paper.shorter_side() / 2.0).clamp(FONT, DIGIT_SIZE_MAX) } else { FONT }
+}
+
 /// The term of a stretch of entries, if they all have the same.
 fn common_term(server: &Server, first: u64, last: u64) -> Option<u64> {
     let term = server.entry(first)?.term;
     if server.entry(last)?.term == term { Some(term) } else { None }
 }
 
-/// A slide or a recording shows what is not yet on disk only if the step cites it.
+/// A still picture or a recording shows what is not yet on disk only if the step cites it.
 fn shows_disk(canvas: &Canvas, server: &Server) -> bool {
     let is_live_simulation = canvas.layout.playback.is_live() && canvas.frame.recorded.is_none();
     is_live_simulation || canvas.is_cited(Pin::Durable(server.id))
@@ -141,9 +175,7 @@ fn term_and_command(
         Some(0) => "?".to_string(),
         Some(term) => term.to_string(),
     };
-    let is_one_digit = text.len() == 1;
-    let type_size =
-        if is_one_digit { (paper.shorter_side() / 2.0).clamp(FONT, DIGIT_SIZE_MAX) } else { FONT };
+    let type_size = term_size(&text, paper);
     let term_width = bold_width(&text, type_size);
 
     let margin = (MARGIN_SHARE * paper.width - BORDER).min(MARGIN_MAX);
@@ -177,12 +209,7 @@ fn command(canvas: &Canvas, server: &Server, entry: &Entry, room: CommandRoom) -
         return None;
     }
 
-    let mut wordings = vec![word(canvas, server, entry)?];
-    // A slide gains columns as it goes on. A word that turned into a face would look like another entry.
-    if entry.kind == EntryKind::Open && !canvas.layout.playback.is_live() {
-        wordings.push(canvas.text("open-short"));
-    }
-    match Label::fitting(wordings, room.center, room.width) {
+    match Label::fitting([word(canvas, server, entry)?], room.center, room.width) {
         Some(label) => Some(Part::Text(label.class("content"))),
         None => icon_for_word(canvas, entry, room),
     }

@@ -59,8 +59,10 @@ pub struct Viewport {
 pub enum Playback {
     /// The run plays by itself.
     Live,
-    /// Each picture illustrates one step, as on a slide. It has wider tiles, trails and named arrows.
-    Stepped,
+    /// The picture stands still for close reading, as in a counterexample. It has wider tiles, trails and named arrows.
+    Still,
+    /// A presenter steps through the run. At rest, the picture has only the state and the marks of one step.
+    Slide,
 }
 
 impl Playback {
@@ -68,8 +70,8 @@ impl Playback {
         self == Playback::Live
     }
 
-    pub(super) fn is_stepped(self) -> bool {
-        self == Playback::Stepped
+    pub(super) fn is_slide(self) -> bool {
+        self == Playback::Slide
     }
 }
 
@@ -85,10 +87,19 @@ impl Viewport {
             width,
             height,
             has_large_type: true,
-            playback: Playback::Stepped,
+            playback: Playback::Slide,
             panels,
             list: Point::default(),
         }
+    }
+
+    pub fn of_still(width: f64, height: f64, panels: Panels) -> Viewport {
+        Viewport { playback: Playback::Still, ..Viewport::of_slide(width, height, panels) }
+    }
+
+    /// On a slide with all panels, the column of the reply caches shows each server's balance.
+    pub(super) fn has_balances(&self) -> bool {
+        self.playback.is_slide() && self.panels == Panels::ALL
     }
 
     pub(super) fn has_list(&self) -> bool {
@@ -191,7 +202,7 @@ mod tests {
     use super::*;
 
     fn page(width: f64, height: f64) -> Viewport {
-        Viewport { has_large_type: false, ..Viewport::of_slide(width, height, Panels::ALL) }
+        Viewport { has_large_type: false, ..Viewport::of_still(width, height, Panels::ALL) }
     }
 
     #[test]

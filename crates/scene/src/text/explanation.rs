@@ -29,7 +29,7 @@ impl RuleLine {
         RuleLine { decision: sentence, source: None, reasons: Vec::from_iter(reason) }
     }
 
-    /// The widths of the decision and of the longest reason, in multiples of their type size. A slide sets a long
+    /// The widths of the decision and of the longest reason, in multiples of their type size. A frame sets a long
     /// line in smaller type, so that the picture below it stays in place.
     pub fn widths(&self) -> [f64; 2] {
         let width = |reason: &Reason| {
@@ -70,7 +70,7 @@ impl Reason {
         self.parts.iter().map(|(text, _)| text.as_str()).collect()
     }
 
-    pub(super) fn plain(text: String) -> Reason {
+    pub fn plain(text: String) -> Reason {
         Reason { parts: vec![(text, false)], is_skipped: false }
     }
 }

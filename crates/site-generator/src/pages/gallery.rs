@@ -28,7 +28,8 @@ pub(super) fn live_run(words: &Words) -> Result<Markup> {
 
 pub(super) fn free_play(words: &Words) -> Result<Markup> {
     let frame = stills::first_frame(Start { at: Time::from_ms(5_000), ..Start::paper(SEED) })?;
-    let picture = PreEscaped(ring_and_logs::thumbnail(&frame, Panels::ALL, words));
+    let picture =
+        PreEscaped(ring_and_logs::thumbnail(&frame, Panels::ALL, ring_and_logs::Playback::Still, words));
     let parameters = format!("&{}&autoplay=1", FREE_PLAY.trim_start_matches('?'));
     Ok(card("free-play", "sandbox/", &parameters, picture, words).markup(words))
 }
