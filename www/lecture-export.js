@@ -111,7 +111,7 @@ var lectureExport = (() => {
   }
 
   /**
-   * A slide's title and opening, the headline of each press, and its closing picture.
+   * A slide's title and opening, the headline and the notes of each press, and its closing picture.
    * @param {HTMLElement} card
    * @param {SlidePicture[]} pictures
    */
@@ -119,7 +119,7 @@ var lectureExport = (() => {
     const element = (/** @type {string} */ name, /** @type {string} */ textContent) =>
       Object.assign(document.createElement(name), { textContent }).outerHTML;
     const [[, ...opening], ...steps] = pictures.map(({ text }) => text.split('\n'));
-    const headlines = steps.map(([headline]) => element('li', headline)).join('');
+    const headlines = steps.map(([headline, ...notes]) => `<li>${element('b', headline)} ${element('small', notes.join(' '))}</li>`).join('');
     const words = `${element('h2', lecture.offerOf(card).title)}${element('p', opening.join(' '))}<ol>${headlines}</ol>`;
     return `<li class="press-page whole-slide">${words}${pictures.at(-1)?.svg}</li>`;
   }
