@@ -49,7 +49,7 @@ test('a printed deck has a picture of every press', async ({ page }) => {
 });
 
 test('a printed partition has its wall', async ({ page }) => {
-  await openDeck(page, ['heartbeats'], '&print-pdf');
+  await openDeck(page, ['partition'], '&print-pdf');
   const hasWall = press => page.locator('.pdf-page img').nth(press)
     .evaluate(async ({ src }) => (await (await fetch(src)).text()).includes('stroke="rgb(180, 35, 24)" stroke-width="4px"'));
   expect([await hasWall(0), await hasWall(1)]).toEqual([false, true]);

@@ -7,7 +7,7 @@ test('"Step by step" leads to an animation, which stops at its last press and le
   await page.goto('en/glossary/');
   await page.getByRole('button', { name: 'Learn' }).click();
   await page.getByRole('link', { name: /^Step by step/ }).click();
-  await expect(page.locator('.animations a')).toHaveCount(22);
+  await expect(page.locator('.animations a')).toHaveCount(24);
   await page.getByRole('link', { name: 'An election', exact: true }).click();
   await new Playground(page).ready();
   await expect(page.locator('#button-crash-leader')).toBeHidden();

@@ -83,7 +83,7 @@ for (const [source, sandbox] of sampleFirst([['the downloaded file', downloadedS
 test('a saved lecture plays by touch, from a server that accepts one exact URL', async ({ page, browser }) => {
   test.slow();
   await page.goto('en/lecturers/');
-  for (const id of ['majority-quorum', 'heartbeats']) await page.locator(`#${id}`).getByLabel('Add to my lecture').check();
+  for (const id of ['majority-quorum', 'partition']) await page.locator(`#${id}`).getByLabel('Add to my lecture').check();
   const body = readFileSync(await downloadLecture(page));
   const tablet = await browser.newPage({ hasTouch: true, viewport: { width: 820, height: 1100 } });
   const [signed, refused] = [`${SITE}lecture.html?expires=1&signature=abc`, []];

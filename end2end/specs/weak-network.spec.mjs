@@ -11,13 +11,13 @@ test.beforeEach(({ allowed }) => { allowed.push(/^console: .*(Failed to load res
 const cut = (page, files) => page.route(files, route => route.abort());
 
 test('a lecture goes on from its recordings without the app, which takes over once it loads', async ({ page }) => {
-  const url = await lectureUrl(page, ['election', 'heartbeats']);
+  const url = await lectureUrl(page, ['election', 'partition']);
   await cut(page, /\.wasm|page\.js/);
   await page.goto(url);
   await expect(slideOf(page).getByText('the simulation did not load')).toBeVisible();
   await page.getByRole('button', { name: 'Step forward' }).focus();
   for (let press = 0; press < 7; press++) await page.keyboard.press('Enter');
-  await expect(page).toHaveTitle(/^Heartbeats/);
+  await expect(page).toHaveTitle(/^What if the network splits/);
   await expect(slideOf(page).locator('.first-picture svg')).toBeVisible();
   await expect(page.getByRole('button', { name: 'Step forward' })).toBeFocused();
   await page.keyboard.press('PageUp');

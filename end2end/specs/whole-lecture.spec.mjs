@@ -18,7 +18,7 @@ test('a ready lecture opens with its outline, and the clicker presses the two bu
   await choose45(page);
   await expect(page.locator('#play-lecture')).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(page.locator('.lecture-outline li')).toHaveCount(10);
+  await expect(page.locator('.lecture-outline li')).toHaveCount(11);
   await downloaded(page);
   await page.keyboard.press('PageDown');
   await expect(slideOf(page).locator('.signpost .next')).toHaveText('Next: Crash leader');
@@ -28,7 +28,7 @@ test('a ready lecture opens with its outline, and the clicker presses the two bu
     await expect(slideOf(page).getByRole('heading', { name: question })).toBeVisible();
   }
   await page.keyboard.press('ArrowRight');
-  await expect(position(page)).toHaveText('3 / 12');
+  await expect(position(page)).toHaveText('3 / 13');
   await expect(slideOf(page).getByRole('note')).toHaveCount(0);
   await page.keyboard.press('PageUp');
   await expect(slideOf(page).getByRole('heading', { name: 'Will Cheolsu pay twice?' })).toBeVisible();

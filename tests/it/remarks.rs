@@ -34,7 +34,7 @@ fn captions(edit: impl Fn(&mut Start, &mut Presses)) -> Vec<Vec<String>> {
     for press in (0..=count).rev() {
         screen.press(Action::ShowPress(press));
         let Some(Hold::Press(caption)) = screen.player.hold() else { panic!("press {press}") };
-        captions.insert(0, caption.line.plain_lines());
+        captions.insert(0, caption.whole().plain_lines());
     }
     captions
 }
@@ -70,5 +70,20 @@ fn after_any_edit_of_the_slide_a_link_keeps_only_its_title_and_its_point() {
         let captions = captions(edit);
         assert_eq!(written_parts(&captions), ["point", "title"], "edit {nth}");
         assert_eq!(captions.len(), unedited.len(), "edit {nth}");
+    }
+}
+
+#[test]
+fn a_link_to_a_retired_topic_keeps_its_own_title_and_point() {
+    let line =
+        include_str!("../released/slides.txt").lines().find(|line| line.starts_with("two-logs |")).unwrap();
+    let mut screen = Screen::new(visit(&format!("sandbox?{}", line.split_once('?').unwrap().1)));
+    screen.settle();
+
+    let words = tests::words("en");
+    for (press, key) in [(7, "topic.two-logs.point"), (0, "topic.two-logs.title")] {
+        screen.press(Action::ShowPress(press));
+        let Some(Hold::Press(caption)) = screen.player.hold() else { panic!("press {press}") };
+        assert_eq!(caption.headline, words.text(key));
     }
 }

@@ -113,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn a_retired_topic_gives_its_successor() {
+    fn a_renamed_topic_gives_its_current_name() {
         let slide = Slide::parse("3.v4AB.raft.figure-8-d").unwrap();
         assert_eq!(slide.presses.topic.as_deref(), Some("old-term-entry"));
     }

@@ -2,8 +2,8 @@
 
 use super::parse_name;
 
-/// Each retired topic, and the one that has taken its place.
-const SUCCESSORS: [(&str, &str); 7] = [
+/// Each former name of a topic, and its name today. A link with the former name gets today's title and point.
+const RENAMED: [(&str, &str); 7] = [
     ("replication", "majority-commit"),
     ("figure-8", "old-term-entry"),
     ("figure-8-d", "old-term-entry"),
@@ -13,13 +13,18 @@ const SUCCESSORS: [(&str, &str); 7] = [
     ("linearizable-read", "confirmed-read"),
 ];
 
-/// Reads the name of a topic. A retired one gives its successor.
+/// Each retired topic, and the one whose card has taken its place. That one makes another point, so a link keeps the
+/// retired topic, whose title and point stay in `slides.toml`.
+const RETIRED: [(&str, &str); 2] = [("heartbeats", "partition"), ("two-logs", "overwrite")];
+
+/// Reads the name of a topic.
 pub fn parse(value: &str) -> Option<String> {
-    let successor = SUCCESSORS.iter().find(|(retired, _)| *retired == value);
-    parse_name(successor.map_or(value, |(_, successor)| successor))
+    let renamed = RENAMED.iter().find(|(former, _)| *former == value);
+    parse_name(renamed.map_or(value, |(_, current)| current))
 }
 
-/// The retired topics that lead to this one.
+/// The former and the retired topics that lead to this one's card.
 pub fn predecessors(topic: &str) -> Vec<&'static str> {
-    SUCCESSORS.iter().filter(|(_, successor)| *successor == topic).map(|(retired, _)| *retired).collect()
+    let all = RENAMED.iter().chain(&RETIRED);
+    all.filter(|(_, successor)| *successor == topic).map(|(former, _)| *former).collect()
 }

@@ -9,8 +9,8 @@ use player::host::offer::Offer;
 pub(super) struct Card<'a> {
     /// Stored lectures and links name the card by this.
     pub id: String,
-    /// The ids of retired cards, whose links and places in stored lectures lead to this one.
-    pub former_ids: Vec<&'a str>,
+    /// The retired cards whose links and places in stored lectures lead to this one.
+    pub former: Vec<Former<'a>>,
     pub offer: Offer,
     pub picture: Markup,
     pub line: String,
@@ -28,13 +28,22 @@ pub(super) struct Card<'a> {
     pub more: Markup,
 }
 
+pub(super) struct Former<'a> {
+    pub id: &'a str,
+    /// Its own words, if a lecture's link still shows them.
+    pub title: Option<&'a str>,
+    pub point: Option<&'a str>,
+}
+
 impl Card<'_> {
     /// The part of the card from which a lecture's shell takes a slide's title, picture and presses.
     pub(super) fn for_shell(self) -> Markup {
         html! {
             li id=(self.id) data-offer=(serde_json::json!(self.offer)) data-point=[self.point] {
                 span.thumb aria-hidden="true" { (self.picture) }
-                @for id in self.former_ids { span id=(id) {} }
+                @for Former { id, title, point } in self.former {
+                    span id=(id) data-title=[title] data-point=[point] {}
+                }
             }
         }
     }
@@ -56,7 +65,7 @@ impl Card<'_> {
                     }
                 }
                 (self.more)
-                @for id in self.former_ids { span.former id=(id) {} }
+                @for former in self.former { span.former id=(former.id) {} }
             }
         }
     }

@@ -15,14 +15,14 @@ pub(super) struct Lecture {
 pub(super) const READY: [Lecture; 2] = [
     Lecture {
         minutes: 45,
-        cards: "two-buttons leader-and-followers same-log roles split-vote majority-commit takeover longer-log \
-                two-logs even-split",
+        cards: "two-buttons leader-and-followers same-log roles majority-commit takeover catch-up partition longer-log \
+                overwrite unanswered",
     },
     Lecture {
         minutes: 90,
-        cards: "two-buttons leader-and-followers same-log roles split-vote forgotten-vote majority-quorum majority-commit \
-                takeover longer-log two-logs heartbeats even-split boss old-term-entry own-term-entry \
-                reply-cache confirmed-read",
+        cards: "two-buttons leader-and-followers same-log roles majority-commit takeover catch-up partition longer-log \
+                overwrite unanswered split-vote forgotten-vote majority-quorum even-split log-repair boss \
+                old-term-entry own-term-entry confirmed-read",
     },
 ];
 

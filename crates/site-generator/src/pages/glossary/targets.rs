@@ -25,8 +25,8 @@ impl Target {
             Follower | Candidate | Leader | Term => Slide("roles"),
             Election | RequestVote => Slide("election"),
             SplitVote | Vote => Slide("split-vote"),
-            ElectionTimeout => Slide("election-timeout"),
-            Heartbeat | Partition => Slide("heartbeats"),
+            ElectionTimeout | Heartbeat => Slide("election-timeout"),
+            Partition => Slide("partition"),
             Log | Entry | LogReplication | AppendEntries | Acknowledgement | Committed => {
                 Slide("majority-commit")
             }
