@@ -45,11 +45,13 @@ var lectureOutline = (() => {
   function rowOf(kind, item) {
     if (site.ownStory(item)) return rowOfOwnStory(item);
     const own = /^\d+\./.test(item) ? site.slideParameters(item) : new URLSearchParams();
-    const card = /** @type {HTMLElement | undefined} */ (document.getElementById(own.get('topic') ?? item)?.closest('li[data-point]') ?? undefined);
-    const title = own.get('title') ?? (card ? JSON.parse(card.dataset.offer ?? '').title : words().untitled);
+    // A retired topic has an element with its own words, inside its successor's card.
+    const named = document.getElementById(own.get('topic') ?? item);
+    const card = /** @type {HTMLElement | undefined} */ (named?.closest('li[data-point]') ?? undefined);
+    const title = own.get('title') ?? named?.dataset.title ?? (card ? JSON.parse(card.dataset.offer ?? '').title : words().untitled);
     // Only the lecturers' page has cards for own slides. Paper cannot wait for a poster, so it takes their pictures.
     const pictured = document.getElementById(item)?.closest('li.own') ?? card;
-    return { card: pictured, poster: posterOf(item), text: kind === 'summary' ? own.get('point') ?? card?.dataset.point ?? title : title };
+    return { card: pictured, poster: posterOf(item), text: kind === 'summary' ? own.get('point') ?? named?.dataset.point ?? card?.dataset.point ?? title : title };
   }
 
   /**
