@@ -72,7 +72,7 @@ test('an enlarged slide keeps its reasons, and scrolls', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 180 });
   await open(page, 'en/sandbox/?embed=1&present=1&view=raft&presses=6&seed=7');
   await page.keyboard.press('PageDown');
-  await expect(page.locator('.reasons')).toBeVisible();
+  await expect(page.locator('.rule-line .reasons')).toBeVisible();
   expect((await page.locator('.pictures').last().boundingBox()).height).toBeGreaterThan(300);
 });
 
