@@ -191,15 +191,15 @@ mod tests {
     #[test]
     fn prompt_shows_question_then_ending() {
         let sentence_of = |game: Game| {
-            let frame = Frame { game: Some(game), ..frame() };
+            let frame = Frame { game: Some(Game { lesson: LessonId::WriteAheadLog, ..game }), ..frame() };
             prompt(&frame, &words("en")).map(|prompt| prompt.sentence)
         };
-        let text = |part: &str| Some(words("en").text(&format!("heartbeat.game.{part}")).to_string());
-        assert_eq!(sentence_of(game(&["crash"], None)), text("ask-crash"));
-        let main_button = Some(MainButton::Move("crash".to_string()));
-        let in_chapter = Game { chapter: Some("fix".to_string()), main_button, ..game(&["crash"], None) };
-        assert_eq!(sentence_of(in_chapter), text("ask-crash-fix"));
+        let text = |part: &str| Some(words("en").text(&format!("write-ahead-log.game.{part}")).to_string());
+        assert_eq!(sentence_of(game(&["pull"], None)), text("ask-pull"));
+        let main_button = Some(MainButton::Move("pull".to_string()));
+        let in_chapter = Game { chapter: Some("fix".to_string()), main_button, ..game(&["pull"], None) };
+        assert_eq!(sentence_of(in_chapter), text("ask-pull-fix"));
         assert_eq!(sentence_of(game(&[], None)), None);
-        assert_eq!(sentence_of(game(&[], Some("split"))), text("ending-split"));
+        assert_eq!(sentence_of(game(&[], Some("too-early"))), text("ending-too-early"));
     }
 }

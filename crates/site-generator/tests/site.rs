@@ -83,7 +83,8 @@ fn every_page_is_complete() {
         assert!(page.contains("<title>") && page.contains("<h1 id=\"heading\">"), "{name}");
         let has_simulation = !values(&page, "data-page").is_empty();
         assert!(page.contains("<svg") || !has_simulation, "{name}: a still picture");
-        assert_eq!(page.contains("<noscript>"), has_simulation || name.contains("/exercises/"), "{name}");
+        let needs_scripts = has_simulation || name.contains("/exercises/") || name.contains("/lecture/");
+        assert_eq!(page.contains("<noscript>"), needs_scripts, "{name}");
         assert!(!page.contains("canonical"), "{name}: without an address there are no absolute links");
     }
     check_policy("404.html", &site.page("404.html"));
@@ -158,7 +159,8 @@ fn a_site_with_a_url_can_be_found_and_embedded() {
     if cfg!(feature = "previews") {
         assert!(fs::read(site.folder.join("one-of-five.png")).unwrap().starts_with(b"\x89PNG"));
     }
-    assert_eq!(site.page("sitemap.xml").matches("<loc>").count(), site.pages().len());
+    let with_content = site.pages().iter().filter(|name| !name.contains("/lecture/")).count();
+    assert_eq!(site.page("sitemap.xml").matches("<loc>").count(), with_content);
     assert!(site.page("404.html").contains("href=\"/some/path/en/\""));
     assert!(page.contains("style-src 'self' https://example.org;"), "for Safari, the policy names the site");
 }

@@ -1,6 +1,6 @@
 //! Plays a story (`model::story`). All its screens are simulated once and kept, so that each press only copies one.
 
-use std::sync::Arc;
+use std::rc::Rc;
 
 use model::command::{Command, Timed};
 use model::frame::{Frame, MainButton, Stride};
@@ -29,23 +29,23 @@ impl Driver {
     pub(super) fn load_screen(&mut self, story: Story, nth: u16) -> FromWorker {
         let Some(played) = self.played(story) else { return FromWorker::Screens(Vec::new()) };
         let nth = nth.min(played.last());
-        *self = Driver { story: Some(Arc::clone(&played)), ..played.stop(nth).copy() };
+        *self = Driver { story: Some(Rc::clone(&played)), ..played.stop(nth).copy() };
         FromWorker::Screen { screen: Box::new(played.screen(nth, self)), until: None }
     }
 
     pub(super) fn load_way_to_screen(&mut self, story: Story, nth: u16) -> FromWorker {
         let Some(played) = self.played(story.clone()) else { return FromWorker::Screens(Vec::new()) };
         let Some(way) = played.way_to(nth) else { return self.load_screen(story, nth) };
-        *self = Driver { story: Some(Arc::clone(&played)), ..way };
+        *self = Driver { story: Some(Rc::clone(&played)), ..way };
         FromWorker::Screen {
             screen: Box::new(played.screen(nth, self)),
             until: Some(played.stop(nth).run.sim.now()),
         }
     }
 
-    fn played(&mut self, story: Story) -> Option<Arc<PlayedStory>> {
+    fn played(&mut self, story: Story) -> Option<Rc<PlayedStory>> {
         if self.story.as_ref().is_none_or(|played| played.story != story) {
-            self.story = story.fits_its_run().then(|| Arc::new(PlayedStory::new(story)));
+            self.story = story.fits_its_run().then(|| Rc::new(PlayedStory::new(story)));
         }
         self.story.clone()
     }

@@ -22,7 +22,7 @@ pub(super) fn body(site: &Site, language: &Language) -> Result<Markup> {
         main #slides data-files=(files_of_app(&site.template.app, language.lang).join(" ")) {
             (noscript_note(words))
             section #no-deck hidden {
-                h1 { (text("cut")) }
+                h1 #heading { (text("cut")) }
                 p { (text("cut-more")) }
                 p { a href="../lecturers/" { (text("choose")) } }
             }
