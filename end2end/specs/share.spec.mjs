@@ -28,7 +28,7 @@ test('a card opens before the app has loaded, and keeps a press of its main butt
   await page.goto('en/lecturers/');
   await page.getByRole('link', { name: 'An election' }).click();
   await expect(page.locator('.preview svg')).toBeVisible();
-  await expect(page.getByRole('link', { name: 'Present' })).toHaveAttribute('href', /topic=election/);
+  await expect(page.getByRole('dialog').getByRole('link', { name: 'Present' })).toHaveAttribute('href', /topic=election/);
   await pressInDialog(page, 'Download for PowerPoint');
   release();
   expect((await page.waitForEvent('download')).suggestedFilename()).toBe('An election.pptx');

@@ -11,7 +11,7 @@ const next = page => slideOf(page).locator('.signpost .next');
 async function makeSlideOfCrash(page) {
   await Playground.open(page, 'en/', { speed: 10 });
   await page.getByRole('button', { name: 'Crash leader' }).click();
-  await expect(page.locator('.server.leader:not(.down)')).toHaveAccessibleName(/term 2/);
+  await expect(page.locator('#stage .server.leader:not(.down)')).toHaveAccessibleName(/term 2/);
   await page.getByRole('button', { name: 'Make a slide' }).click();
 }
 
