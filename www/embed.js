@@ -18,7 +18,7 @@
   const PARAMETERS = ['theme', 'autoplay', 'speed', 'controls', 'present', 'host', 'links', 'ctl',
     'motion', 'predict', 'at', 'servers', 'seed', 'faces', 'view', 'find', 'cause', 'saboteur',
     'ask', 'answers', 'right', 'step', 'steps', 'presses', 'stride', 'topic', 'stops', 'point', 'panels', 'pictures', 'deck', 'task',
-    'embed', 'autosize', 'purchase', 'paper', 'logs', 'question', 'make-slide', 'position', 'try', 'story', 'chapter', 'first'];
+    'embed', 'autosize', 'purchase', 'paper', 'logs', 'question', 'make-slide', 'position', 'press', 'try', 'story', 'chapter', 'first'];
 
   class Playground extends HTMLElement {
     static observedAttributes =

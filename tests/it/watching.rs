@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use lessons::Lesson;
-use model::frame::{Fact, Frame, MessageKind, Packet};
+use model::frame::{Fact, Frame, LessonPart, MessageKind, Packet};
 use model::lesson::LessonId;
 use model::time::Time;
 use model::wire::Start;
@@ -242,14 +242,18 @@ fn open(url: &str) -> Screen {
 /// Presses only the main button, and then that of the extra. Returns the lines that stand at each ending.
 fn play_by_main_button(lesson: LessonId) -> Vec<String> {
     let (mut screen, mut viewing, mut endings) = (open(lesson.name()), Viewing::default(), Vec::new());
+    let (mut is_complete, mut is_in_extra) = (false, false);
     for _ in 0..60 {
         let game = screen.frame.game.clone().expect("a game");
+        is_complete |= game.is_complete();
         endings.extend(game.ending.as_ref().map(|it| format!("{it}: {}", lines(&screen.frame).join(" "))));
-        let Some(press) = screen.main_press().or(game.extra.map(Action::LoadChapter)) else { break };
+        is_in_extra |= game.current_part == LessonPart::Extra;
+        let extra = game.extra.filter(|_| !is_in_extra).map(Action::LoadChapter);
+        let Some(press) = screen.main_press().or(extra) else { break };
         viewing.look_at_rest(&screen.frame);
         viewing.watch(&mut screen, press, |_| false);
     }
-    assert!(screen.frame.game.as_ref().is_some_and(|game| game.is_complete()), "{lesson}");
+    assert!(is_complete, "{lesson}");
     let has_detours = [&[LessonId::IdempotentReceiver, LessonId::NewMachines], LessonId::INCIDENTS]
         .concat()
         .contains(&lesson);

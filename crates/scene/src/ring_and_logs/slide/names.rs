@@ -31,7 +31,7 @@ fn news(canvas: &Canvas, message: Arrival) -> Option<String> {
     let receiver = canvas.acting.filter(|server| message.to == Endpoint::Server(server.id))?;
     match canvas.frame.step.as_ref()?.line.kind {
         EventKind::StepsDown | EventKind::AdoptsTerm => Some(canvas.fill("term", receiver.term)),
-        EventKind::LearnsCommitIndex => Some(canvas.fill("carries.commit", receiver.commit_index)),
+        EventKind::LearnsCommitIndex => Some(canvas.fill("carries-commit", receiver.commit_index)),
         _ => None,
     }
 }
@@ -42,7 +42,7 @@ fn name(canvas: &Canvas, message: Arrival, request: Option<&Request>, answer: Op
             Some(request) if request.tries > 1 || request.answer.is_some() => {
                 canvas.fill("retry", request.number)
             }
-            Some(request) => canvas.fill("carries.order", request.number),
+            Some(request) => canvas.fill("carries-order", request.number),
             None => canvas.text("request"),
         },
         MessageKind::Answer => match answer {
@@ -52,7 +52,7 @@ fn name(canvas: &Canvas, message: Arrival, request: Option<&Request>, answer: Op
             _ => canvas.text("reply"),
         },
         MessageKind::Redirect => match canvas.acting.and_then(|server| server.leader) {
-            Some(leader) => canvas.fill("carries.redirect", leader),
+            Some(leader) => canvas.fill("carries-redirect", leader),
             None => canvas.text("redirect"),
         },
         MessageKind::VoteAnswer => verdict(canvas, "vote", message),
@@ -66,7 +66,7 @@ fn name(canvas: &Canvas, message: Arrival, request: Option<&Request>, answer: Op
 
 fn verdict(canvas: &Canvas, request: &str, answer: Arrival) -> String {
     let outcome = if answer.is_refusal { "refused" } else { "granted" };
-    canvas.text(&format!("carries.{request}-{outcome}"))
+    canvas.text(&format!("carries-{request}-{outcome}"))
 }
 
 fn customer<'a>(canvas: &Canvas<'a>, message: Arrival) -> Option<&'a Client> {
