@@ -1,4 +1,4 @@
-//! Generates the lecturers' page: its cards, the bar of lectures, and the left side of its share dialog. `lecturers.js`,
+//! Generates the lecturers' page: its decks, its cards, the lecture's bar, and its dialog's left side. `lecturers.js`,
 //! `lecture.js`, `lecture-outline.js` and `lecture-export.js` make it work.
 
 use anyhow::Result;
