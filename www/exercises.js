@@ -1,5 +1,5 @@
 // The page "Could these logs occur?". It keeps the input in the URL, sends it to the solver's worker
-// (`crates/worker/src/solving.rs`), and shows the response.
+// (`crates/exercise-workers/src/solving.rs`), and shows the response.
 /* global loader, shareDialog */
 (() => {
   'use strict';

@@ -1,5 +1,5 @@
 // Grades homework on the homework page. It passes the chosen files to web workers that run
-// `crates/worker/src/grader.rs`, and shows their results. The wasm module loads when files are chosen.
+// `crates/exercise-workers/src/grader.rs`, and shows their results. The wasm module loads when files are chosen.
 /* global loader */
 (() => {
   'use strict';

@@ -29,7 +29,7 @@ const EXCEPTIONS: [&str; 7] = [
     // The workers of the grader and the solver get texts of their own.
     "crates/grading",
     "crates/solver",
-    "crates/worker",
+    "crates/exercise-workers",
     // It loads the texts, and names their files.
     "crates/model/src/words",
 ];
