@@ -32,16 +32,14 @@ pub(super) fn picture(id: LessonId, words: &Words) -> Result<Markup> {
     stills::of_incident(id, time, words)
 }
 
-/// The text `where` has the form "Kafka, until 2017 · from a proposal", and its last part is optional.
 fn card(id: LessonId, words: &Words) -> Markup {
     let text = |part: &str| words.text(&format!("{id}.{part}"));
-    let (system, rest) = text("where").split_once(", ").unwrap_or((text("where"), ""));
-    let (year, source) = rest.split_once(" · ").unwrap_or((rest, ""));
+    let source = words.get(&format!("{id}.source"));
     html! {
         li {
-            h2 { (system) " " small { (year) } }
+            h2 { (text("system")) " " small { (text("year")) } }
             a href={ "../" (id) "/" } { (text("link")) }
-            p { (text("description")) @if !source.is_empty() { " (" (source) ")" } }
+            p { (text("description")) @if let Some(source) = source { " (" (source) ")" } }
         }
     }
 }
