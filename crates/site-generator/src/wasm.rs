@@ -43,6 +43,10 @@ const TOOLS: [&str; 4] = [
 ];
 
 pub fn build(is_release: bool) -> Result<Files> {
+    if is_release {
+        // Compiling takes minutes, so this comes first.
+        ensure!(wasm_opt().exists(), "a release build needs wasm-opt; `cargo xtask setup` installs it");
+    }
     let compiled = compile(is_release)?;
     // `serve` and `test` may run at the same time.
     let lock = File::create(compiled.join("processed.lock"))?;
@@ -200,13 +204,17 @@ fn compress(files: &[PathBuf]) -> Result<Vec<PathBuf>> {
 /// `--quiet` (WebAssembly/binaryen#7707). Nothing is lost, because a release keeps no names.
 const UNREAD_LABELS: &str = "warning: unknown name subsection with id 3 ";
 
-/// Runs `wasm-opt`, which is installed with the npm packages of the browser tests.
+/// It is installed with the npm packages of the browser tests.
+fn wasm_opt() -> PathBuf {
+    Path::new(ROOT).join("end2end/node_modules/binaryen/bin/wasm-opt")
+}
+
+/// Runs `wasm-opt`.
 fn optimize(wasm: &Path, opt_level: &str) -> Result<()> {
-    let wasm_opt = Path::new(ROOT).join("end2end/node_modules/binaryen/bin/wasm-opt");
     let mut node = Command::new("node");
     // `wasm-opt` is itself a wasm module. For a small input, V8's optimizing compiler costs more than it saves.
     node.args((wasm.metadata()?.len() < 50_000).then_some("--liftoff-only"));
-    node.arg(wasm_opt).arg(wasm).arg(opt_level);
+    node.arg(wasm_opt()).arg(wasm).arg(opt_level);
     // Inlining a large function into its only caller saves a few bytes, but the result compresses worse.
     node.args(["--one-caller-inline-max-function-size", "20"]);
     // Puts the copies of each generic function side by side, where gzip sees how alike they are.

@@ -63,6 +63,12 @@ mod tests {
     use crate::files::scratch_folder;
 
     #[test]
+    fn trunk_watches_the_same_files() {
+        let watch = format!("watch = {:?}", [ASSETS, CODE].concat());
+        assert!(include_str!("../../../Trunk.toml").contains(&watch), "Trunk.toml needs {watch}");
+    }
+
+    #[test]
     fn a_restored_or_deleted_file_is_a_change_but_a_swap_file_is_not() {
         let root = scratch_folder("sources", &[("www/css/tokens.css", ""), ("src/main.rs", "")]);
         let before = Sources::read(&root);
