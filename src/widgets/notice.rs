@@ -49,8 +49,10 @@ pub fn Notice(store: Store) -> impl IntoView {
         };
         Some(view! { <button type="button" class=class on:click=press>{store.text(key)}</button> })
     };
+    let is_kept_run =
+        move || store.notice.read().as_ref().is_some_and(|it| matches!(it.kind, NoticeKind::KeptRun(_)));
     view! {
-        <div class="notice" class:shown=move || store.notice.with(Option::is_some)>
+        <div class="notice" class:shown=move || store.notice.with(Option::is_some) class:kept-run=is_kept_run>
             <p aria-live="polite" prop:textContent=move || store.notice.get().map(|notice| notice.text)></p>
             {offer}
             {move || store.notice.with(Option::is_some).then(close)}
