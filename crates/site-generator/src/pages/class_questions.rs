@@ -126,6 +126,8 @@ pub(crate) fn place(
             div #question-note .banners {}
             h2 { @if let Some(slide) = slide { (question(&slide.text("aloud"))) } }
             (PreEscaped(svg::text(&cheolsu)))
+            // `www/start.js` puts it in Cheolsu's place, unless the URL has its own question.
+            @if let Some(slide) = slide { template { (slide.premise()) } }
             div #premise {}
             ol { @if let Some(slide) = slide { (slide.answers()) } }
             button id="try" .big.live type="button" { (words.text("slide.try")) }
@@ -205,9 +207,16 @@ impl<'a> Slide<'a> {
         html! { @for (text, is_right) in answers { li class=[is_right.then_some("right")] { (text) } } }
     }
 
+    /// The situation that the question asks about.
+    fn premise(&self) -> Markup {
+        let frame = &self.class_question.premise;
+        let picture = question_picture::picture(frame, &question_picture::scene(frame, false), self.words);
+        PreEscaped(svg::text(&picture.class("situation")))
+    }
+
     /// The question's card on the lecturers' page, which prints as a one-page handout.
     fn card(&self, join_link: Option<Shape>) -> Result<Card<'a>> {
-        let Slide { class_question: ClassQuestion { lesson, premise, last_frame, fix, .. }, words } = *self;
+        let Slide { class_question: ClassQuestion { lesson, last_frame, fix, .. }, words } = *self;
         let id = lesson.id;
         let is_incident = LessonId::INCIDENTS.contains(&id);
         let minutes = minutes_of_question(fix.is_some());
@@ -221,7 +230,7 @@ impl<'a> Slide<'a> {
                 div.slide-image hidden {
                     @for is_answer in [false, true] { (PreEscaped(self.picture(is_answer, join_link.clone()))) }
                 }
-                div.premise hidden { (PreEscaped(svg::text(&question_picture::picture(premise, &question_picture::scene(premise, false), words)))) }
+                div.premise hidden { (self.premise()) }
                 div.answer {
                     (stills::banner(note(last_frame, words).filter(|note| note.tone != Tone::Fixed)))
                     (stills::picture(last_frame, Form::Wide, words))

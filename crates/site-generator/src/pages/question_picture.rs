@@ -1,5 +1,5 @@
-//! Draws the situation that a classroom question asks about, for its exported image and its handout. The
-//! picture is a frame of the lesson from before the answer shows.
+//! Draws the situation that a classroom question asks about, for its slide, its exported image and its
+//! handout. The picture is a frame of the lesson from before the answer shows.
 
 use anyhow::Result;
 use driver::Driver;
