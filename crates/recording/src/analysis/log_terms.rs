@@ -2,19 +2,21 @@
 //! only by its index and term, and the term may be unknown.
 
 use std::ops::RangeInclusive;
+use std::rc::Rc;
 
 /// The term of an entry whose term the files do not reveal.
 pub(crate) const UNKNOWN: u64 = 0;
 
-/// Only the latest runs of entries keep their term. Every state of every server has its own copy, so
+/// Only the latest runs of entries keep their term. Each new term needs a new copy of them, so
 /// without a bound a trace with many terms would take quadratic time and memory.
 const RUNS_MAX: usize = 32;
 
 /// The term of each log entry, run-length encoded so that millions of entries take little memory.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct LogTerms {
-    /// For each run of entries with the same term: its first index, and the term.
-    begins: Vec<(u64, u64)>,
+    /// For each run of entries with the same term: its first index, and the term. The successive states of a
+    /// server share this list until it changes.
+    begins: Rc<Vec<(u64, u64)>>,
     /// The index of the last entry.
     pub last: u64,
 }
@@ -29,7 +31,10 @@ impl LogTerms {
     /// Drops all entries after `last`.
     pub(crate) fn truncate(&mut self, last: u64) {
         self.last = self.last.min(last);
-        self.begins.truncate(self.begins.partition_point(|(first, _)| *first <= self.last));
+        let kept = self.begins.partition_point(|(first, _)| *first <= self.last);
+        if kept < self.begins.len() {
+            Rc::make_mut(&mut self.begins).truncate(kept);
+        }
     }
 
     /// Marks the terms of all entries after `last` as unknown.
@@ -43,10 +48,11 @@ impl LogTerms {
     pub(crate) fn extend(&mut self, last: u64, term: u64) {
         if last > self.last {
             if self.begins.last().is_none_or(|(_, latest)| *latest != term) {
-                if self.begins.len() == RUNS_MAX {
-                    self.begins.remove(0);
+                let begins = Rc::make_mut(&mut self.begins);
+                if begins.len() == RUNS_MAX {
+                    begins.remove(0);
                 }
-                self.begins.push((self.last + 1, term));
+                begins.push((self.last + 1, term));
             }
             self.last = last;
         }
@@ -66,7 +72,11 @@ impl LogTerms {
 
     /// Returns the first index in the range at which both terms are known and differ.
     pub(crate) fn first_difference(&self, other: &LogTerms, within: RangeInclusive<u64>) -> Option<u64> {
-        let begins = self.begins.iter().chain(&other.begins).map(|(first, _)| *first);
+        // Nearly every event leaves the terms as they are.
+        if self.begins == other.begins {
+            return None;
+        }
+        let begins = self.begins.iter().chain(other.begins.iter()).map(|(first, _)| *first);
         let candidates = begins.chain([*within.start()]).filter(|index| within.contains(index));
         let differs = |index: &u64| {
             let (one, other) = (self.at(*index), other.at(*index));

@@ -134,7 +134,7 @@ impl Run {
             }
             if let (Kind::Receives, Some(message)) = (event.kind, event.message) {
                 let log = sent_by[nth].and_then(|sent| latest(&states[usize::from(message.from)], sent + 1));
-                let log = log.map(|sender| Rc::clone(&sender.log)).unwrap_or_default();
+                let log = log.map(|sender| sender.log.clone()).unwrap_or_default();
                 now[server].receive(message, log);
             }
         }
@@ -471,7 +471,14 @@ fn senders(events: &[Event]) -> Vec<Option<usize>> {
             Kind::Sends => in_flight.entry(message).or_default().push(nth),
             // A message with a sequence number may be delivered twice.
             Kind::Receives if message.id > 0 => return in_flight.get(&message)?.last().copied(),
-            Kind::Receives => return in_flight.get_mut(&message)?.pop(),
+            Kind::Receives => {
+                let mut sends = in_flight.remove(&message)?;
+                let latest = sends.pop();
+                if !sends.is_empty() {
+                    in_flight.insert(message, sends);
+                }
+                return latest;
+            }
             _ => {}
         }
         None

@@ -2,8 +2,6 @@
 //! the entries are derived from the appends that the server received. The result feeds the checker and
 //! the frames.
 
-use std::rc::Rc;
-
 use model::frame::{MessageKind, Role};
 
 use super::log_terms::{LogTerms, UNKNOWN};
@@ -15,7 +13,7 @@ pub(crate) struct ServerState {
     pub term: u64,
     pub vote: Option<Member>,
     pub commit: u64,
-    pub log: Rc<LogTerms>,
+    pub log: LogTerms,
     /// Empty if the files do not name the voters.
     pub voters: Members,
     /// The leader that this server follows, if the files name it.
@@ -40,7 +38,7 @@ pub(crate) struct StateTracker {
     /// Whether the files contain append messages.
     shows_appends: bool,
     /// The last append received, with the sender's log. Its effect appears in a later event.
-    pending_append: Option<(Message, Rc<LogTerms>)>,
+    pending_append: Option<(Message, LogTerms)>,
 }
 
 impl StateTracker {
@@ -60,21 +58,21 @@ impl StateTracker {
     }
 
     /// Holds an append until a later event shows its effect.
-    pub(crate) fn receive(&mut self, message: Message, log_of_sender: Rc<LogTerms>) {
+    pub(crate) fn receive(&mut self, message: Message, log_of_sender: LogTerms) {
         let has_entries = matches!(message.kind, MessageKind::Append | MessageKind::Snapshot);
         self.pending_append = has_entries.then_some((message, log_of_sender));
     }
 
     /// Returns the log after an event. The terms of new entries come from the pending append or, on a
     /// leader, from its own term. Otherwise they are unknown.
-    fn log_after(&mut self, event: &Event) -> Rc<LogTerms> {
-        let mut log = self.state.as_ref().map(|state| Rc::clone(&state.log)).unwrap_or_default();
+    fn log_after(&mut self, event: &Event) -> LogTerms {
+        let mut log = self.state.as_ref().map(|state| state.log.clone()).unwrap_or_default();
         let last = event.last.unwrap_or(log.last);
         let leads =
             event.role == Role::Leader && self.state.as_ref().is_some_and(|state| state.leads(event.term));
         if let Some(state) = self.state.as_ref().filter(|_| !leads && !self.shows_appends) {
             // Without appends in the trace, a leader may have replaced uncommitted entries unnoticed.
-            Rc::make_mut(&mut log).forget_after(state.commit);
+            log.forget_after(state.commit);
         }
         let answer = event.message.filter(|message| message.kind == MessageKind::AppendAnswer);
         let answer = answer.filter(|_| event.kind == Kind::Sends);
@@ -86,20 +84,19 @@ impl StateTracker {
             let shows = last != log.last || answer.is_some() || event.commit > self.commit();
             let has_happened = appended.last == last && shows;
             if has_happened {
-                log = Rc::new(appended);
+                log = appended;
                 self.pending_append = None;
             } else if event.kind == Kind::Receives {
                 // The next message arrived before any effect was visible, so it is unknown whether these
                 // entries were replaced.
                 if let Some(first) = replaced {
-                    Rc::make_mut(&mut log).forget_after(first - 1);
+                    log.forget_after(first - 1);
                 }
                 self.pending_append = None;
             }
         }
         if last != log.last {
             let term = if leads { event.term } else { UNKNOWN };
-            let log = Rc::make_mut(&mut log);
             log.truncate(last);
             log.extend(last, term);
         }

@@ -33,11 +33,21 @@ pub(super) fn align(events: &mut [Event], servers: usize, files: usize) -> Optio
     (files > 1 && delays.is_empty()).then(|| localized("remark.order", &[]))
 }
 
+/// How often a message was sent, or received.
+#[derive(Default)]
+enum Seen {
+    #[default]
+    Never,
+    /// With its time.
+    Once(i64),
+    Often,
+}
+
 /// Returns the shortest message delay for each sender and receiver, as measured by their own clocks.
 /// Only messages that were sent once and received once count, because others cannot be paired reliably. Pre-votes
 /// repeat within a term, so a log that lacks lines may show the send of one and the receipt of another.
 fn shortest_delays(events: &[Event]) -> BTreeMap<(Member, Member), i64> {
-    let mut messages: BTreeMap<Message, [Vec<i64>; 2]> = BTreeMap::new();
+    let mut messages: BTreeMap<Message, [Seen; 2]> = BTreeMap::new();
     for event in events {
         let end = match event.kind {
             Kind::Sends => 0,
@@ -49,12 +59,13 @@ fn shortest_delays(events: &[Event]) -> BTreeMap<(Member, Member), i64> {
         if let Some(message) =
             event.message.filter(|message| message.from != message.to && !may_repeat(message))
         {
-            messages.entry(message.pairing_key()).or_default()[end].push(event.at);
+            let seen = &mut messages.entry(message.pairing_key()).or_default()[end];
+            *seen = if matches!(seen, Seen::Never) { Seen::Once(event.at) } else { Seen::Often };
         }
     }
     let mut shortest = BTreeMap::new();
     for (message, ends) in messages {
-        if let [[sent], [received]] = ends.each_ref().map(Vec::as_slice) {
+        if let [Seen::Once(sent), Seen::Once(received)] = ends {
             let delay = received - sent;
             let least = shortest.entry((message.from, message.to)).or_insert(delay);
             *least = delay.min(*least);

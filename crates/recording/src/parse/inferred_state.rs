@@ -15,6 +15,10 @@ const SHUTDOWN_US: i64 = 30_000_000;
 /// with a file did not log, and the end of each shutdown. The input and the output are sorted by time.
 pub(super) fn add_inferred_events(events: Vec<Event>, is_vendor_log: bool) -> Vec<Event> {
     let writers: Members = events.iter().map(|event| event.server).collect();
+    let mut messages = events.iter().filter_map(|event| event.message);
+    if !is_vendor_log && messages.all(|message| writers.has(message.from)) {
+        return events;
+    }
     let wins = events.iter().filter(|event| event.standing == Some(Standing::Wins));
     let led = wins.filter_map(Event::shown_leader).collect();
     let sent = events.iter().filter(|event| event.kind == Kind::Sends).filter_map(|event| event.message);

@@ -125,5 +125,9 @@ fn in_order(mut traces: Vec<Trace>) -> Vec<Event> {
         .for_each(|events| reverse_if_descending(events, |event| event.server, |event| event.at));
     // A restarted server may have started a new file.
     of_files.sort_by_key(|events| events.first().map(|event| event.at));
-    of_files.into_iter().flatten().collect()
+    let append = |mut all: Vec<Event>, events| {
+        all.extend(events);
+        all
+    };
+    of_files.into_iter().reduce(append).unwrap_or_default()
 }

@@ -42,7 +42,7 @@ fn split_into_clusters(events: Vec<Event>) -> Vec<Vec<Event>> {
 /// Splits a trace into consecutive runs. A run starts where every server restarts with its initial state,
 /// in a term below the highest so far. The initial state is taken from each server's first event,
 /// because some implementations count terms from 1.
-fn split_at_restarts(events: Vec<Event>, servers: usize) -> Vec<Vec<Event>> {
+fn split_at_restarts(mut events: Vec<Event>, servers: usize) -> Vec<Vec<Event>> {
     let mut first = BTreeMap::new();
     events.iter().for_each(|event| _ = first.entry(event.server).or_insert(event));
     let is_new = |event: &Event| {
@@ -57,15 +57,18 @@ fn split_at_restarts(events: Vec<Event>, servers: usize) -> Vec<Vec<Event>> {
         next[usize::from(event.server)] = is_new(event);
         begins[nth] = next.iter().all(|is_new| *is_new);
     }
-    let (mut runs, mut highest): (Vec<Vec<Event>>, _) = (Vec::new(), 0);
-    for (event, begins) in events.into_iter().zip(begins) {
-        if runs.is_empty() || begins && event.term < highest {
-            runs.push(Vec::new());
+    let (mut later_starts, mut highest) = (Vec::new(), 0);
+    for (nth, event) in events.iter().enumerate() {
+        if begins[nth] && event.term < highest {
+            later_starts.push(nth);
             highest = 0;
         }
         highest = event.term.max(highest);
-        runs.last_mut().expect("there is a run").push(event);
     }
+    // The first run stays where it is, because a long trace usually has no other.
+    let mut runs: Vec<Vec<Event>> = later_starts.into_iter().rev().map(|nth| events.split_off(nth)).collect();
+    runs.push(events);
+    runs.reverse();
     runs
 }
 
