@@ -58,7 +58,7 @@ fn Step(store: Store, is_forward: bool, #[prop(optional)] has_label: bool) -> im
             on:click=move |_| lecture::press_button(store, is_forward)
         >
             <Icon name=icon/>
-            {has_label.then(|| view! { <span>{store.text(key)}</span> })}
+            {has_label.then(|| view! { <span class="press-name">{store.text(key)}</span> })}
         </button>
     }
 }

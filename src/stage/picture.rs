@@ -8,7 +8,7 @@ use super::lesson_input::LessonInput;
 use super::pointer::Pointer;
 use super::server::Servers;
 use crate::store::Store;
-use crate::widgets::frame_memo;
+use crate::widgets::{frame_memo, reading_moment};
 use crate::widgets::shapes::ShapeGroup;
 use model::frame::Frame;
 use model::words::Words;
@@ -80,8 +80,11 @@ pub fn Picture(
 /// The messages in flight, only for screen readers.
 #[component]
 pub fn MessageList(store: Store) -> impl IntoView {
-    let messages = frame_memo(store, move |frame| {
+    let moment = reading_moment(store);
+    let messages = Memo::new(move |_| {
+        moment.get();
         let name = |packet| labels::packet(packet, &store.words());
+        let frame = store.frame.read_untracked();
         frame.packets.iter().map(|packet| (packet.id, name(packet))).collect::<Vec<_>>()
     });
     let item = |(_, name): (u64, String)| view! { <li>{name}</li> };

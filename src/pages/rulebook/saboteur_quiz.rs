@@ -131,7 +131,7 @@ fn SuspectButton(
         }
     };
     view! {
-        <li>
+        <li class="suspect">
             <button
                 type="button"
                 class:guilty=move || is_over() && suspect.1 == culprit.1

@@ -129,7 +129,7 @@ pub(crate) fn place(
             // `www/start.js` puts it in Cheolsu's place, unless the URL has its own question.
             @if let Some(slide) = slide { template { (slide.premise()) } }
             div #premise {}
-            ol { @if let Some(slide) = slide { (slide.answers()) } }
+            ol.choices { @if let Some(slide) = slide { (slide.answers()) } }
             button id="try" .big.live type="button" { (words.text("slide.try")) }
             @if let Some(link) = join_link(site, path) { (PreEscaped(svg::text(&link))) }
         }
