@@ -308,3 +308,13 @@ test('on a small phone, the lines of a playing incident stand between the headin
   expect(lines.y).toBeGreaterThanOrEqual(heading.y + heading.height);
   expect(lines.y + lines.height).toBeLessThan(picture.y);
 });
+
+test('on a phone, the main button keeps its place whether or not links stand above it', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await Playground.open(page, 'en/heartbeat/', { speed: 10 });
+  const main = page.locator('.moves > :first-child');
+  const { y } = await main.boundingBox();
+  await main.click();
+  await page.getByText('Tap a server to guess').waitFor();
+  expect((await main.boundingBox()).y).toBe(y);
+});
