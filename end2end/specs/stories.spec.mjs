@@ -51,7 +51,7 @@ test('a run on the home page becomes a PowerPoint file and a card of the lecture
 
   const [teach] = await Promise.all([context.waitForEvent('page'), page.getByRole('link', { name: 'Add to my lecture' }).click()]);
   await teach.getByRole('button', { name: 'My lecture' }).click();
-  await teach.locator('.picks').waitFor();
+  await expect(teach.locator('.order b')).toHaveText('1. Who takes over?');
   await teach.goto(`${await teach.locator('#play-lecture').evaluate(link => link.href)}#press=last`);
   await expect(slideOf(teach).getByRole('heading', { name: 'Who takes over?' })).toBeVisible();
 });

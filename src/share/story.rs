@@ -7,7 +7,7 @@ use model::story::{Path, Screen, Story};
 use model::wire::{FromWorker, Start, ToWorker};
 use player::host::offer::{Choices, Export, Offer};
 use player::host::url_params::Page;
-use player::story::{name, still};
+use player::story::{still, title};
 use scene::story_slide::{StoryItem, StoryPage};
 
 use super::destinations::Destinations;
@@ -103,7 +103,7 @@ fn NewStory(
     to_steps: Callback<()>,
 ) -> impl IntoView {
     let count = made.screens.len();
-    let title = name(&made.story, &store.words());
+    let title = title(&made.story, &made.screens, &store.words());
     let offer = Offer::of_story(title.clone(), &made.item, count as u16 - 1);
     let lecture = add_to_lecture(&made.item.to_string(), &title, None);
     let whole_lesson = whole_lesson.filter(|_| made.item.path != Path::Main).map(|make| {

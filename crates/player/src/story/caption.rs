@@ -93,6 +93,16 @@ pub fn name(story: &Story, words: &Words) -> String {
     }
 }
 
+/// The title of a card or a file. Runs outside a lesson share one name, so their last question tells them apart.
+pub fn title(story: &Story, screens: &[Screen], words: &Words) -> String {
+    match screens.last() {
+        Some(last) if story.start.lesson.is_none() && story.path != Path::Main => {
+            caption_on_the_way(story, &last.place, &last.frame, words).headline
+        }
+        _ => name(story, words),
+    }
+}
+
 /// The label of the button that the next press stands for, or else what it does.
 fn next_action(story: &Story, place: &Place, frame: &Frame, words: &Words) -> Option<String> {
     if place.nth == place.last {
