@@ -210,3 +210,16 @@ fn a_damaged_story_says_so() {
     let notice = Screen::at("sandbox?story=main").notice.map(|notice| notice.text);
     assert_eq!(notice.as_deref(), Some(WORDS.text("story.no-main-path")));
 }
+
+#[test]
+fn a_released_story_has_a_screen_at_each_of_its_stops() {
+    for line in include_str!("../released/stories.txt").lines().filter(|line| !line.starts_with('#')) {
+        let item = StoryItem::parse(line).expect(line);
+        let Path::Own(stops) = &item.path else { panic!("{line} has no stops") };
+        let mut screen = Screen::at(&format!("{}?{}", item.page.name(), item.query(stops.len() as u16 - 1)));
+        for (press, stop) in (0..).zip(stops) {
+            press_and_watch(&mut screen, press);
+            assert_eq!((screen.player.now(), screen.notice.is_some()), (stop.at, false), "{line}");
+        }
+    }
+}
