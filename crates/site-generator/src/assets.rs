@@ -122,8 +122,9 @@ pub(crate) fn source(name: &str) -> PathBuf {
 
 /// The text files in the site's root that the single file can hand out too.
 pub(crate) fn handed_out(is_release: bool) -> Result<[(&'static str, String); 2]> {
-    static NOTICES: LazyLock<Result<String>> =
-        LazyLock::new(|| notices::generate(&["page", "worker", "exercise-workers"], "wasm32-unknown-unknown"));
+    static NOTICES: LazyLock<Result<String>> = LazyLock::new(|| {
+        notices::generate(&["page", "worker", "exercise-workers"], "wasm32-unknown-unknown")
+    });
     let notices = NOTICES.as_ref().map_err(|why| anyhow!("{why:#}"))?;
     let mut script = joined(&["embed.js", "slide-element.js"])?;
     if is_release {
