@@ -17,6 +17,7 @@ const browser = await chromium.launch({ executablePath: process.env.CHROME });
 try {
   await film();
   await preview();
+  await lesson();
   await comparison();
   await shareDialog();
   await rolesSlide();
@@ -74,6 +75,14 @@ async function preview() {
     await page.waitForTimeout(1_500);
   }
   await save(page, 'www/preview.png', 1200);
+  await page.close();
+}
+
+/** A lesson's last screen, as its story shows it. */
+async function lesson() {
+  const page = await open('en/idempotent-receiver/?story=main&step=last', 1280, 720);
+  await page.locator('.summary').waitFor();
+  await save(page, 'docs/lesson.png', 1280);
   await page.close();
 }
 
