@@ -98,12 +98,10 @@ fn in_a_corner(client: &ClientShape, scale: f64, words: &Words) -> Vec<Shape> {
     let balance_y = if has_name { below + size } else { below };
     if let Some(balances) = client.possible_balances {
         let size = if is_small { FONT } else { name_size };
-        for (nth, won) in balances.into_iter().enumerate() {
-            let guess = Label::new(
-                labels::money(won, words) + "?",
-                facing * 6.0 * scale,
-                balance_y + size * nth as f64,
-            );
+        // On a phone, the crown of the nearest server leaves room only for the shorter amount, at the very edge.
+        let x = facing * if is_small { -3.0 } else { 6.0 * scale };
+        for (nth, won) in balances.into_iter().rev().enumerate() {
+            let guess = Label::new(labels::money(won, words) + "?", x, balance_y + size * nth as f64);
             shapes.push(guess.anchor(anchor).size(size).faint().shape());
         }
     } else if client.shows_balance {
