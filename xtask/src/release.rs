@@ -5,10 +5,10 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result, bail, ensure};
 use sha2::{Digest, Sha256};
-use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
+use zip::{DateTime, ZipWriter};
 
 use crate::{dist, files, tools};
 
@@ -142,13 +142,24 @@ fn own_licenses() -> Result<Vec<(String, Vec<u8>)>> {
 
 /// Zips files under one top-level folder. The output is reproducible.
 fn write_zip(name: &str, contents: &[(String, Vec<u8>)]) -> Result<()> {
+    let options = SimpleFileOptions::default().last_modified_time(release_date()?);
     let mut zip = ZipWriter::new(Cursor::new(Vec::new()));
     for (path, content) in contents {
-        zip.start_file(format!("{name}/{path}"), SimpleFileOptions::default())?;
+        zip.start_file(format!("{name}/{path}"), options)?;
         zip.write_all(content)?;
     }
     fs::create_dir_all(FOLDER)?;
     Ok(fs::write(format!("{FOLDER}/{name}.zip"), zip.finish()?.into_inner())?)
+}
+
+/// A web server compares the dates of files to tell whether a browser's copy is still good, so each release needs its own.
+fn release_date() -> Result<DateTime> {
+    let mut lines = include_str!("../../CITATION.cff").lines();
+    let date = lines.find_map(|line| line.strip_prefix("date-released: ")).unwrap_or_default();
+    let [year, month, day] = date.split('-').collect::<Vec<_>>()[..] else {
+        bail!("CITATION.cff needs a line such as `date-released: 2027-01-31`");
+    };
+    Ok(DateTime::from_date_and_time(year.parse()?, month.parse()?, day.parse()?, 0, 0, 0)?)
 }
 
 /// The checksums of this version's files, as `sha256sum` writes them.
@@ -176,6 +187,11 @@ mod tests {
             files::scratch_folder("sums", &[(&name, "abc"), ("replay-0.1.0-x.zip", ""), ("SHA256SUMS", "")]);
         let abc = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
         assert_eq!(checksums(&folder).unwrap(), format!("{abc}  {name}\n"));
+    }
+
+    #[test]
+    fn a_release_is_newer_than_the_default_date_of_zip_files() {
+        assert!(release_date().unwrap() > DateTime::default());
     }
 
     #[test]
