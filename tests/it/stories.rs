@@ -1,7 +1,7 @@
 //! Story slides: a lesson's or a run's own screens, one for each press.
 
 use model::command::Command;
-use model::frame::Frame;
+use model::frame::{Frame, Role};
 use model::lesson::LessonId;
 use model::story::{Path, Story};
 use model::wire::{FromWorker, ToWorker};
@@ -177,6 +177,24 @@ fn an_own_run_has_its_opening_each_answer_and_an_unfinished_present() {
 }
 
 #[test]
+fn an_action_that_the_next_one_interrupts_has_its_own_screen() {
+    let mut screen = Screen::at("home");
+    screen.press(RETRY);
+    screen.press(Action::Play);
+    screen.watch_for(&WORDS, 20);
+    screen.press(BUY);
+    screen.watch_for(&WORDS, 4);
+    screen.press(CRASH);
+    screen.watch_for(&WORDS, 30);
+    let (story, url) = made(&mut screen, StoryPage::Home);
+    let question = |frame: &Frame| scene::text::episode::EpisodeView::of(frame, &WORDS).unwrap().question;
+    let all = screen.driver.screens(story.clone());
+    assert_eq!(question(&all[3].frame).as_deref(), Some("Will he get another sword?"));
+    assert_eq!(answers(&mut screen, story)[3], "");
+    assert_eq!(screens(&url).len(), 5);
+}
+
+#[test]
 fn a_lesson_gives_its_main_path_unless_the_user_has_left_it() {
     for lesson in &LessonId::ALL[2..] {
         for mut screen in (0..).map_while(|stop| Screen::at_stop(*lesson, stop)) {
@@ -222,4 +240,22 @@ fn a_released_story_has_a_screen_at_each_of_its_stops() {
             assert_eq!((screen.player.now(), screen.notice.is_some()), (stop.at, false), "{line}");
         }
     }
+}
+
+#[test]
+fn a_lessons_last_screen_has_the_leader_that_the_user_has_seen_elected() {
+    let leader = |frame: &Frame| frame.servers.iter().find(|it| it.role == Role::Leader).map(|it| it.id);
+    let mut winners = Vec::new();
+    for seed in 1..=4 {
+        let mut page = Screen::at(&format!("heartbeat?seed={seed}"));
+        while let Some(press) = page.main_press() {
+            page.press(press);
+            page.press(Action::SkipToStop);
+        }
+        page.press(Action::SumUp);
+        let Some(Hold::Summary(frames)) = page.player.hold() else { panic!("no last screen") };
+        assert_eq!(leader(&frames[1]), leader(&page.frame), "seed {seed}");
+        winners.push(leader(&page.frame));
+    }
+    assert!(winners.iter().any(|winner| *winner != winners[0]), "{winners:?}");
 }

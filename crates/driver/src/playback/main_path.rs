@@ -1,7 +1,10 @@
 //! Plays a lesson as a user who presses only the main button, and only while the game waits. Each place at which the
 //! page then rests is a *screen*.
 
+use std::mem::discriminant;
+
 use lessons::Lesson;
+use model::command::{Command, Timed};
 use model::frame::{Frame, MainButton};
 use model::lesson::LessonId;
 use model::wire::{Start, ToWorker};
@@ -63,10 +66,24 @@ impl Driver {
         ends.map(|end| Driver { is_story: false, ..end }).collect()
     }
 
-    /// The frames of the lesson's last screen. They come from its main path, whichever way the user has taken.
+    /// The frames of the lesson's last screen. They come from its main path, whichever way the user has taken. The
+    /// user's own run stands in for a stop with the same actions, because another server may have won its election.
     pub(super) fn summary(&self) -> Vec<Frame> {
         let Some(lesson) = self.start.lesson else { return Vec::new() };
-        self.summary_among(&Driver::main_path(Start::of_lesson(lesson)))
+        let mut stops = Driver::main_path(Start::of_lesson(lesson));
+        if let Some(stop) = stops.iter_mut().find(|stop| self.ending().is_some() && self.is_like(stop)) {
+            *stop = self.copy();
+        }
+        self.summary_among(&stops)
+    }
+
+    /// Whether this run has the rules and the actions of a stop, and its ending if it has any.
+    pub(super) fn is_like(&self, stop: &Driver) -> bool {
+        stop.start.part == self.start.part
+            && stop.run.sim.rules() == self.run.sim.rules()
+            && stop.is_in_extra() == self.is_in_extra()
+            && are_same_actions(&stop.commands, &self.commands)
+            && self.ending().is_none_or(|ending| stop.ending() == Some(ending))
     }
 
     pub(super) fn summary_among(&self, stops: &[Driver]) -> Vec<Frame> {
@@ -78,4 +95,13 @@ impl Driver {
     fn is_at(&self, name: &str) -> bool {
         self.ending() == Some(name) || self.cue().is_some_and(|cue| cue.name == name)
     }
+}
+
+/// The times may differ, and so may the number of a dropped message under another seed.
+fn are_same_actions(one: &[Timed], other: &[Timed]) -> bool {
+    let is_same = |(one, other): (&Timed, &Timed)| match one.command {
+        Command::Drop { .. } => discriminant(&one.command) == discriminant(&other.command),
+        _ => one.command == other.command,
+    };
+    one.len() == other.len() && one.iter().zip(other).all(is_same)
 }

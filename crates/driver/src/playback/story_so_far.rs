@@ -1,11 +1,8 @@
 //! Makes a story of the run on the screen, for "Make a slide".
 
-use std::mem::discriminant;
-
-use model::command::{Command, Timed};
 use model::frame::{MainButton, Stride};
 use model::story::{Path, Stop, Story};
-use model::time::Time;
+use model::time::{Span, Time};
 use model::wire::{FromWorker, PRESSES_MAX, Start};
 use narration::episode::Episodes;
 use simulation::share::{self, SharedRun};
@@ -33,14 +30,8 @@ impl Driver {
             return (self.start == home.without_commands() && self.commands == home.commands).then_some(home);
         };
         let start = Start::of_lesson(lesson);
-        let is_like = |stop: &Driver| {
-            stop.start.part == self.start.part
-                && stop.run.sim.rules() == self.run.sim.rules()
-                && stop.is_in_extra() == self.is_in_extra()
-                && are_same_actions(&stop.commands, &self.commands)
-                && self.ending().is_none_or(|ending| stop.ending() == Some(ending))
-        };
-        let is_on_path = self.game().is_some() && Driver::main_path(start.clone()).iter().any(is_like);
+        let is_on_path =
+            self.game().is_some() && Driver::main_path(start.clone()).iter().any(|stop| self.is_like(stop));
         is_on_path.then_some(start)
     }
 
@@ -68,7 +59,31 @@ impl Driver {
                 || stops.last().is_some_and(|it| it.actions < now.actions))
             .then_some(now),
         );
+        if self.game().is_none() {
+            stops.extend(self.interruptions(&stops));
+            stops.sort_by_key(|stop| (stop.at, stop.actions));
+        }
         stops
+    }
+
+    /// Where the user acted again before the answer. Without a stop there, the earlier action would have no screen.
+    fn interruptions(&self, stops: &[Stop]) -> Vec<Stop> {
+        let mut replay = Driver::of(&self.start);
+        let mut found = Vec::new();
+        for actions in stops[0].actions + 1..self.run.commands_done {
+            let (earlier, next) = (self.commands[actions - 1].at, self.commands[actions].at);
+            if earlier == next || stops.iter().any(|stop| stop.actions == actions) {
+                continue;
+            }
+            replay.commands = self.commands[..actions].to_vec();
+            replay.run_to(earlier);
+            let told = replay.run.sentence(Stride::Episode);
+            replay.run_to(next - Span::from_us(1));
+            if replay.run.sentence(Stride::Episode) != told {
+                found.push(replay.here());
+            }
+        }
+        found
     }
 
     fn here(&self) -> Stop {
@@ -95,13 +110,4 @@ impl Driver {
     fn has_command_due(&self) -> bool {
         self.commands.get(self.run.commands_done).is_some_and(|next| next.at <= self.run.sim.now())
     }
-}
-
-/// The times may differ, and so may the number of a dropped message under another seed.
-fn are_same_actions(one: &[Timed], other: &[Timed]) -> bool {
-    let is_same = |(one, other): (&Timed, &Timed)| match one.command {
-        Command::Drop { .. } => discriminant(&one.command) == discriminant(&other.command),
-        _ => one.command == other.command,
-    };
-    one.len() == other.len() && one.iter().zip(other).all(is_same)
 }
