@@ -232,5 +232,5 @@ fn a_screen_reader_gets_the_books_and_both_amounts() {
     let frame = after_arrival(Start::lost_receipt()).frame();
     let description = describe_story(&frame, &scene(&frame), &WORDS).join(" ");
     assert!(description.contains("A’s books: Cheolsu has ₩90,000. (#1 paid)"), "{description}");
-    assert!(description.contains("either ₩90,000 or ₩100,000"), "{description}");
+    assert!(description.contains("between ₩90,000 and ₩100,000"), "{description}");
 }

@@ -73,7 +73,7 @@ fn bars(code: &str, revealed: &[&str]) -> Vec<(&'static str, Point, f64)> {
             let class = if is_revealed || name.is_some() {
                 "muted"
             } else if is_name {
-                "word"
+                "code-word"
             } else {
                 "operator"
             };

@@ -153,7 +153,7 @@ pub(crate) fn of_customer(client: &Client, possible_balances: Option<[i64; 2]>, 
         Some([lowest, highest]) => {
             let values =
                 args([("lowest", plain(money(lowest, words))), ("highest", plain(money(highest, words)))]);
-            words.fill("described.either-balance", &values)
+            words.fill("described.balance-range", &values)
         }
         None => money(client.account.money, words),
     };

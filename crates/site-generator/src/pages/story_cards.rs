@@ -38,23 +38,27 @@ fn card(item: &StoryItem, words: &Words) -> Card<'static> {
     let (all, presses) = (screens(item.page), presses(item));
     let last = all.last().expect("a main path has screens");
     let title = name(&main_story(item.page), words);
-    let (title, point, shown) = match item.page {
+    let mut line = words.fill("step-by-step.steps", &args([("count", plain(presses))]));
+    let (about, shown) = match item.page {
         StoryPage::Lesson(lesson) => {
-            let title = if lesson.is_pattern() { format!("{} {title}", lesson.number()) } else { title };
-            (
-                title,
-                summary(lesson, &last.summary, words).sentence,
-                last.summary.last().unwrap_or(&last.frame),
-            )
+            if lesson.is_pattern() {
+                line = words.fill(
+                    "lecturers.pattern-line",
+                    &args([("number", plain(lesson.number())), ("steps", plain(line))]),
+                );
+            }
+            (summary(lesson, &last.summary, words).sentence, last.summary.last().unwrap_or(&last.frame))
         }
-        _ => (title, words.text("lecturers.point.two-buttons").to_string(), &last.frame),
+        _ => (words.text("lecturers.point.two-buttons").to_string(), &last.frame),
     };
+    // A lecture's summary has room for two short lines.
+    let point = words.get(&format!("lecturers.point.{}", item.page.name())).unwrap_or(&about).to_string();
     Card {
         id: item.to_string(),
         offer: Offer::of_story(title, item, presses),
         picture: stills::picture(shown, Form::Wide, words),
-        line: words.fill("step-by-step.steps", &args([("count", plain(presses))])),
-        about: point.clone(),
+        line,
+        about,
         in_lecture: Some((item.to_string(), minutes_of_slide(presses))),
         point: Some(point),
         is_listed_if_chosen: matches!(item.page, StoryPage::Lesson(it) if LessonId::INCIDENTS.contains(&it)),

@@ -21,6 +21,9 @@ use scene::story_view::{self};
 use scene::text::description::{Detail, describe};
 use strum::EnumString;
 
+/// In a smaller server, "term 1" runs into the outline.
+const CAPTIONED_SCALE_MIN: f64 = 0.9;
+
 #[derive(Clone, Copy, PartialEq, Eq, EnumString)]
 #[strum(serialize_all = "kebab-case")]
 enum Part {
@@ -123,6 +126,7 @@ impl Camera {
             server.shown_term = None;
             if shows_terms && server.role != Role::Down {
                 server.face = Face::Term;
+                server.scale = server.scale.max(CAPTIONED_SCALE_MIN / server.head_scale);
             }
             if !self.shows(Part::Balances) {
                 server.speech = None;
