@@ -120,7 +120,8 @@ async function parts() {
       const { left, top, width, height } = part.getBoundingClientRect();
       const label = Object.assign(document.createElement('b'), { textContent: name });
       label.style.cssText = `position: fixed; left: ${left - 6}px; top: ${top}px; width: ${width + 12}px; height: ${height}px;
-        z-index: 9; padding-right: 4px; border: 2px solid purple; color: purple; font-size: 15px; line-height: 1; text-align: right`;
+        z-index: 9; padding-right: 4px; border: 2px solid purple; color: purple; font-size: 15px; line-height: 1; text-align: right;
+        align-content: ${name === 'scene' ? 'end' : 'start'}`;
       document.body.append(label);
     }, name);
   }
@@ -144,7 +145,7 @@ async function rolesSlide() {
   await page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name: 'Teach', exact: true }).click();
   await page.goto(await page.locator('#roles > a').evaluate(link => /** @type {HTMLAnchorElement} */ (link).href));
   await page.locator('html[data-ready]').waitFor();
-  for (let press = 0; press < 8; press++) {
+  for (let press = 0; press < 5; press++) {
     await page.keyboard.press('PageDown');
     await page.waitForTimeout(2_500);
   }
