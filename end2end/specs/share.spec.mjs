@@ -17,9 +17,9 @@ test('after a press on home, the link has this moment, the code the beginning, a
   await page.getByLabel('Start at this moment').check();
   await expect(code).toHaveValue(/s=v4/);
   await pressInDialog(page, 'Make a slide');
-  await expect(code).toHaveValue(/story=.*label="A run of the shop"/);
+  await expect(code).toHaveValue(/story=.*label="Who takes over\?"/);
   await pressInDialog(page, 'Raft steps instead');
-  await expect(code).toHaveValue(/label="Who takes over\?"/);
+  await expect(code).toHaveValue(/view=raft.*label="Who takes over\?"/);
 });
 
 test('a card opens before the app has loaded, and keeps a press of its main button', async ({ page, browserName }) => {
