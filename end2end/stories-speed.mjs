@@ -1,0 +1,123 @@
+// Measures a story's way back, a lecture's turn, and the exports, each for a small and a large input.
+//
+//   cargo xtask dist && node end2end/stories-speed.mjs
+import { statSync } from 'node:fs';
+import { chromium } from '@playwright/test';
+import { SITE } from './support/addresses.mjs';
+import { serve } from './support/serve.mjs';
+
+const LONG_STORY_ACTIONS = 100;
+
+const stop = await serve();
+const browser = await chromium.launch({ executablePath: process.env.CHROME });
+const context = await browser.newContext({ viewport: { width: 1280, height: 720 } });
+const page = await context.newPage();
+try {
+  await goBack('home', `${SITE}en/?story=main`, 3);
+  await goBack(`${LONG_STORY_ACTIONS} actions`, await longStory(), 9);
+  await turn();
+  await save('PowerPoint, home', '[id="story.home"] > a', 'PowerPoint');
+  await save('PowerPoint, the ten patterns', '#ten-patterns [data-destination=powerpoint]', 'PowerPoint');
+  await save('GIF, home', '[id="story.home"] > a', 'Animation');
+  await save('GIF, lesson 9', '[id="story.update-queue"] > a', 'Animation');
+} finally {
+  await browser.close();
+  stop();
+}
+
+/**
+ * Presses a key, and returns the milliseconds until the text of an element has changed and is drawn.
+ * @param {string} key
+ * @param {string} selector
+ */
+async function timePress(key, selector) {
+  await page.waitForTimeout(1_000);
+  return page.evaluate(async ([key, selector]) => {
+    const text = () => document.querySelector(selector)?.textContent;
+    const before = text();
+    const start = performance.now();
+    document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
+    while (text() === before) {
+      if (performance.now() - start > 10_000) throw new Error(`${key} has not changed "${before}"`);
+      await new Promise(requestAnimationFrame);
+    }
+    await new Promise(requestAnimationFrame);
+    return performance.now() - start;
+  }, [key, selector]);
+}
+
+/**
+ * @param {string} name
+ * @param {number[]} times
+ */
+function printMedian(name, times) {
+  console.log(`${name}: ${Math.round(times.sort((a, b) => a - b)[times.length >> 1])} ms`);
+}
+
+/**
+ * @param {string} name
+ * @param {string} url
+ * @param {number} presses
+ */
+async function goBack(name, url, presses) {
+  await page.goto(`${url}&step=last`);
+  await page.locator('html[data-ready]').waitFor();
+  const times = [];
+  for (let nth = 0; nth < presses; nth++) times.push(await timePress('PageUp', '.screen'));
+  printMedian(`Back, ${name}`, times);
+}
+
+/** Makes a story of purchases, crashes and restarts in the sandbox, and returns its URL. */
+async function longStory() {
+  const actions = Array.from({ length: LONG_STORY_ACTIONS }, (_, nth) => {
+    const [buy, server] = ['buy client=Cheolsu item=magic-shield', 'ABCDE'[Math.floor(nth / 4) % 5]];
+    return `(pass ms=5000)\n(${[buy, `crash server=${server}`, buy, `restart server=${server}`][nth % 4]})`;
+  });
+  const script = ['world seed=1 heartbeat-ms=100 election-ms=1000 latency-ms=1 money=1000000 stock=100', ...actions].join('\n');
+  await page.goto(`${SITE}en/sandbox/?autoplay=0&view=story`);
+  await page.locator('html[data-ready]').waitFor();
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await page.locator('input[type=file]').setInputFiles({ name: 'long.txt', mimeType: 'text/plain', buffer: Buffer.from(script) });
+  await page.locator('dialog[open]').waitFor({ state: 'hidden' });
+  await page.getByRole('button', { name: 'Make a slide' }).click();
+  const [teach] = await Promise.all([context.waitForEvent('page'), page.getByRole('link', { name: 'Add to my lecture' }).click()]);
+  const url = await teach.locator('.own a[href*="story="]').evaluate(link => /** @type {HTMLAnchorElement} */ (link).href);
+  await teach.evaluate(() => localStorage.clear());
+  await teach.close();
+  return url.replace('#', '&');
+}
+
+async function turn() {
+  await page.goto(`${SITE}en/lecturers/`);
+  await page.locator('#raft-paper').getByText('45 minutes').click();
+  await page.goto(await page.locator('#play-lecture[href*="deck="]').evaluate(link => /** @type {HTMLAnchorElement} */ (link).href));
+  await page.locator('html[data-downloaded]').waitFor({ state: 'attached' });
+  const slides = new URL(page.url()).searchParams.get('deck')?.split(',') ?? [];
+  const times = [];
+  for (let position = 0; position < slides.length - 1; position++) {
+    await page.evaluate(position => { location.hash = `position=${position}&press=last`; }, position);
+    await page.waitForTimeout(1_000);
+    // While a question's answer plays, a press only finishes it.
+    const isPlaying = await page.frameLocator('iframe[data-place=shown]').locator('.stage.plays').count().catch(() => 0);
+    if (isPlaying) await page.keyboard.press('PageDown');
+    times.push(await timePress('PageDown', '#lecture-position'));
+  }
+  printMedian('A turn of "45 minutes"', times);
+}
+
+/**
+ * @param {string} name
+ * @param {string} card
+ * @param {string} destination
+ */
+async function save(name, card, destination) {
+  await page.goto(`${SITE}en/lecturers/`);
+  await page.evaluate(() => localStorage.clear());
+  await page.reload();
+  await page.locator(card).click();
+  await page.locator('.picks').getByText(destination).first().click();
+  const start = performance.now();
+  const [download] = await Promise.all([page.waitForEvent('download', { timeout: 0 }), page.locator('.go .main').click()]);
+  const megabytes = statSync(await download.path()).size / 1e6;
+  console.log(`${name}: ${((performance.now() - start) / 1_000).toFixed(1)} s, ${megabytes.toFixed(1)} MB`);
+}
