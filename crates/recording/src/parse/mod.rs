@@ -125,6 +125,7 @@ fn in_order(mut traces: Vec<Trace>) -> Vec<Event> {
         .for_each(|events| reverse_if_descending(events, |event| event.server, |event| event.at));
     // A restarted server may have started a new file.
     of_files.sort_by_key(|events| events.first().map(|event| event.at));
+    // Unlike `flatten`, this does not copy the first file's events, which are often all of them.
     let append = |mut all: Vec<Event>, events| {
         all.extend(events);
         all
