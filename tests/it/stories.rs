@@ -243,17 +243,20 @@ fn a_released_story_has_a_screen_at_each_of_its_stops() {
 }
 
 #[test]
-fn a_lessons_last_screen_has_the_leader_that_the_user_has_seen_elected() {
+fn a_lessons_last_screen_has_the_election_that_the_user_has_seen() {
     let leader = |frame: &Frame| frame.servers.iter().find(|it| it.role == Role::Leader).map(|it| it.id);
+    let timers = |frame: &Frame| Vec::from_iter(frame.servers.iter().map(|it| it.timer.clone()));
     let mut winners = Vec::new();
-    for seed in 1..=4 {
+    for (seed, bet) in [(1, None), (2, Some("b")), (3, None), (4, Some("e"))] {
         let mut page = Screen::at(&format!("heartbeat?seed={seed}"));
-        while let Some(press) = page.main_press() {
-            page.press(press);
-            page.press(Action::SkipToStop);
-        }
+        page.press(Action::MakeMove("crash".into()));
+        page.press(Action::SkipToStop);
+        let before_election = timers(&page.frame);
+        page.press(bet.map_or(Action::Play, |server| Action::MakeMove(server.into())));
+        page.press(Action::SkipToStop);
         page.press(Action::SumUp);
         let Some(Hold::Summary(frames)) = page.player.hold() else { panic!("no last screen") };
+        assert_eq!(timers(&frames[0]), before_election, "seed {seed}");
         assert_eq!(leader(&frames[1]), leader(&page.frame), "seed {seed}");
         winners.push(leader(&page.frame));
     }

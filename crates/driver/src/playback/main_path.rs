@@ -67,14 +67,22 @@ impl Driver {
     }
 
     /// The frames of the lesson's last screen. They come from its main path, whichever way the user has taken. The
-    /// user's own run stands in for a stop with the same actions, because another server may have won its election.
+    /// user's own run stands in for the stops with the same actions, because another server may have won its election.
     pub(super) fn summary(&self) -> Vec<Frame> {
         let Some(lesson) = self.start.lesson else { return Vec::new() };
-        let mut stops = Driver::main_path(Start::of_lesson(lesson));
-        if let Some(stop) = stops.iter_mut().find(|stop| self.ending().is_some() && self.is_like(stop)) {
-            *stop = self.copy();
-        }
+        let main_path = Driver::main_path(Start::of_lesson(lesson));
+        let mut stops = Driver::main_path(self.start_at_last_action());
+        stops.retain(|own| main_path.iter().any(|stop| own.is_like(stop)));
+        stops.extend(main_path);
         self.summary_among(&stops)
+    }
+
+    /// A bet does not count, because it changes nothing in the cluster.
+    fn start_at_last_action(&self) -> Start {
+        let mut commands = self.commands.clone();
+        commands.retain(|timed| !matches!(timed.command, Command::Bet { .. }));
+        let at = commands.last().map_or(self.start.at, |last| last.at);
+        Start { commands, at, ..self.start.clone() }
     }
 
     /// Whether this run has the rules and the actions of a stop, and its ending if it has any.
