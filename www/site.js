@@ -22,7 +22,8 @@ var site = (() => {
   /** @type {Node[][]} */
   let originalParts = [];
   addEventListener('DOMContentLoaded', () => {
-    if (isSingleFile) originalParts = [document.head, document.body].map(part => [part.cloneNode(), ...part.childNodes]);
+    // Firefox also sends this event when a script in the head has left the page.
+    if (isSingleFile && document.body) originalParts = [document.head, document.body].map(part => [part.cloneNode(), ...part.childNodes]);
   });
 
   /** @param {string} url */

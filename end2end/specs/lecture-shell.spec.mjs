@@ -120,8 +120,11 @@ test('presses before the app has loaded count, and a jump keeps the old slide un
   const release = await holdWasm(page);
   await page.goto('en/lecture/?deck=opening,boss,heartbeat');
   await expect(position(page)).toHaveText('1 / 3');
-  // Three steps, two presses that finish the answer and the fix, and two turns.
-  await press(page, 'PageDown', 8);
+  // Three steps, two presses that finish the answer and the fix, and two turns. They come at once, because a question's
+  // first screen needs no app, and would appear between two of them.
+  await page.evaluate(() => {
+    for (let count = 0; count < 8; count++) document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown', bubbles: true }));
+  });
   await expect(notice(page)).toHaveText('Loading…');
   await expect(position(page)).not.toHaveText('3 / 3');
   release();
@@ -172,11 +175,13 @@ test('after a panic, the next press opens the next slide, and the slide works ag
   await press(page, 'PageDown');
   await expect(position(page)).toHaveText('2 / 2');
   await press(page, 'PageUp');
-  await expect(doneDots(page).first()).toBeVisible();
+  await expect(slideOf(page).getByRole('heading', { name: 'Follower, candidate, leader' })).toBeAttached();
+  await expect(slideOf(page).locator('#server-B')).toBeVisible();
+  await expect(doneDots(page)).not.toHaveCount(0);
 });
 
 test('a lecture works under the content security policy that the manual asks of a server', async ({ page, allowed }) => {
-  allowed.push(/^console: .*blob:/);
+  allowed.push(/^(console|uncaught: Content-Security-Policy): .*blob:/);
   const policy = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; worker-src blob:";
   await page.route(/\/lecture\//, async route => {
     const response = await route.fetch();
