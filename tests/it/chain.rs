@@ -112,6 +112,18 @@ fn sides_that_do_the_same_are_told_apart_by_the_check_and_by_who_still_waits() {
     assert_eq!(receipt.told, [("1 × Legendary Sword (#1): no reply yet".to_string(), false)]);
 }
 
+/// Any restart of the timer may be to blame, and not only the one at a timeout.
+#[test]
+fn a_fixed_timeout_is_named_wherever_its_timer_was_set() {
+    let words = words("en");
+    for seed in 1..=8 {
+        let start = Start { seed, rules: vec![rule("bug:fixed-election-timeout")], ..Start::default() };
+        let run = counterexample::hunt(&start).finish(3_000, |_, _| ()).expect("a counterexample");
+        let told = caption(&chain(&run).expect("a chain"), 0, Side::Correct, &words).decision;
+        assert!(told.ends_with("Election timeouts must be random."), "seed {seed}: {told}");
+    }
+}
+
 /// The server restarts at the instant of its crash.
 #[test]
 fn a_stop_at_a_crash_shows_the_server_down_on_both_sides() {

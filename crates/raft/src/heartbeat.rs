@@ -9,6 +9,7 @@
 //! way followers learn what is committed even while no new requests arrive, and the leader learns if a
 //! follower has lost entries.
 
+use model::check::Check;
 use model::ids::{EntryId, Index, Round, ServerId};
 use model::rules::{Bug, CommitIndexRule, TermRule};
 use model::time::Span;
@@ -100,6 +101,9 @@ impl Node {
     /// Restarts the election timer. The server has no randomness, so it passes a range and the
     /// simulation picks the timeout.
     pub(super) fn restart_election_timer(&self, out: &mut Outbox) {
+        if self.has_wrong_rule(Bug::FixedElectionTimeout) {
+            wrong_rules::skip(Check::RandomTimeout, out);
+        }
         let (least, most) = timer_range(&self.config.rules, self.config.election_timeout);
         let [least, most] = [least, most].map(|ms| Span::from_ms(ms as u64));
         out.push(Effect::SetTimer { kind: TimerKind::Election, between: (least, most) });
