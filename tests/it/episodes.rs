@@ -723,7 +723,9 @@ fn just_answered(before: &Frame, frame: &Frame) -> impl Iterator<Item = u64> {
 }
 
 fn tells_outcome(line: &str, order: u64) -> bool {
-    let is_outcome = ["committed.", " commits ", "cache", "charge"].iter().any(|word| line.contains(word));
+    let is_outcome = ["committed.", " commits ", "before the commit", "cache", "charge"]
+        .iter()
+        .any(|word| line.contains(word));
     // The arrival's only order is called "it".
     is_outcome && (named_orders(line).contains(&order) || !line.contains('#'))
 }
