@@ -334,11 +334,14 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
             || text.is("strip") && (frame.servers.len() != 5 || frame.clients.len() > 1);
         // More than five servers, or a low oval, can leave a customer's messages no way into the ring but behind a server.
         let is_tight = text.is("server") && (frame.servers.len() > 5 || scene.servers[0].scale <= 0.82);
-        // The servers' messages pass beneath the books and the tag that goes with them. Both are opaque.
+        // The servers' messages pass beneath the books and the tag that goes with them. Both are opaque. Among more than
+        // five servers, a customer's message has no other way either.
         let is_opaque = text.is("books") || (text.is("term-tag") && has_books);
         let is_behind = |shape: &PacketShape| {
             let is_of_server = shape.packet.term.is_some();
-            is_in_front || (is_tight && !is_of_server) || (is_opaque && is_of_server)
+            is_in_front
+                || (is_tight && !is_of_server)
+                || (is_opaque && (is_of_server || frame.servers.len() > 5))
         };
         faults.extend(routes.iter().filter(|(shape, _)| !is_behind(shape)).find(crosses).map(
             |(shape, _)| {

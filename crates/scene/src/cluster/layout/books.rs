@@ -1,8 +1,8 @@
 //! Reserves the middle of the ring for the card of the leader's books. The servers' messages pass beneath the card, and
 //! the customer's go round it.
 
-use super::Layout;
 use super::places::is_clear;
+use super::{Layout, SMALL_CLUSTER_MAX};
 use crate::graphics::geometry::{Point, Rect};
 
 const LARGE_CARD: Point = Point::new(172.0, 98.0);
@@ -13,9 +13,10 @@ const LARGE_CARD_MARGIN: f64 = 20.0;
 const SMALL_CARD_MARGIN: f64 = 4.0;
 
 impl Layout {
-    /// Adds the largest card that fits between the servers, if any does.
+    /// Adds the largest card that fits between the servers, if any does. A large cluster gets none, because the card has
+    /// no room for the sockets of its majority.
     pub(super) fn with_books(self) -> Layout {
-        if self.ring.is_none() {
+        if self.ring.is_none() || self.servers.len() > SMALL_CLUSTER_MAX {
             return self;
         }
         let servers: Vec<Rect> = self.servers.iter().map(|server| self.server_square(server.at)).collect();

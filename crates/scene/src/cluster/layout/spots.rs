@@ -75,17 +75,20 @@ impl Layout {
 
         let diagonal_x = server.x + outwards * DIAGONAL_DISTANCE;
         let beyond_strip_x = server.x + outwards * (reach + BEYOND_STRIP_DISTANCE);
-        let towards_middle = -from_middle.y.signum() * (reach + HEIGHT / 2.0);
+        let towards_middle = -from_middle.y.signum();
+        let diagonal = |downwards: f64, nudge: f64| {
+            let is_below_tag = self.books.is_some() && downwards > 0.0;
+            let nudge = if is_below_tag { NUDGE + TERM_TAG_ROOM } else { nudge };
+            self.spot_around(diagonal_x, server.y + downwards * (reach + HEIGHT / 2.0) + nudge)
+        };
 
         // For a server at the very top or bottom, the first candidate would lie on the ring.
         let mut spots = Vec::new();
         if from_middle.x.abs() >= TOLERANCE {
-            let is_below_tag = self.books.is_some() && towards_middle > 0.0;
-            let nudge = if is_below_tag { NUDGE + TERM_TAG_ROOM } else { NUDGE };
-            spots.push(self.spot_around(diagonal_x, server.y + towards_middle + nudge));
+            spots.push(diagonal(towards_middle, NUDGE));
         }
         spots.push(self.spot_around(beyond_strip_x, server.y - NUDGE));
-        spots.push(self.spot_around(diagonal_x, server.y - towards_middle - NUDGE));
+        spots.push(diagonal(-towards_middle, -NUDGE));
         spots
     }
 
