@@ -18,7 +18,8 @@ use crate::{Action, Bookmark, ChangedWord, Effect, Hold, Mode, Notice, Player, S
 impl Player {
     /// The hunt for a wrong word ends with its mode.
     pub(crate) fn enter(&mut self, mode: Mode) {
-        if matches!((&self.mode, &mode), (Mode::WrongWord { .. }, Mode::Free)) {
+        let is_wrong_word = |mode: &Mode| matches!(mode, Mode::WrongWord { .. });
+        if is_wrong_word(&self.mode) && !is_wrong_word(&mode) {
             self.emit(Effect::Hunt(None));
         }
         self.mode = mode;
