@@ -19,6 +19,7 @@ use super::arrows::NamedArrow;
 use super::canvas::Canvas;
 use super::curves::Zone;
 use super::lanes::timer_zone;
+use super::slide::tallies;
 use crate::cluster::message::{self, RECEIPT_SIZE};
 use crate::cluster::motion::{self, Moment};
 use crate::cluster::{PacketShape, partition, server_paint};
@@ -75,6 +76,8 @@ struct Obstacles {
     zones: Vec<Zone>,
     /// The centres of the messages, which also have zones.
     messages: Vec<Point>,
+    /// The words of the names that stand beside arcs.
+    stacked: Vec<Rect>,
     /// A name must stay inside this.
     bounds: Rect,
 }
@@ -89,12 +92,12 @@ pub(super) fn draw(canvas: &Canvas, arrows: &[NamedArrow], packets: &[PacketShap
     let mut shapes = Vec::new();
     for arrow in arrows {
         let Some(place) = find_place(canvas, arrow, arrows, &obstacles) else { continue };
-        if let Place::Slanted(slanted) | Place::Plate(slanted) = &place {
-            obstacles.zones.extend(
-                slanted
-                    .points()
-                    .map(|at| zone_around(at, if canvas.is_slide() { PLATE_HEIGHT } else { LINE })),
-            );
+        match &place {
+            Place::Slanted(slanted) | Place::Plate(slanted) => {
+                let margin = if canvas.is_slide() { PLATE_HEIGHT } else { LINE };
+                obstacles.zones.extend(slanted.points().map(|at| zone_around(at, margin)));
+            }
+            Place::Stacked(lines) => obstacles.stacked.extend(lines.iter().map(Label::rect)),
         }
         shapes.push(paint(place));
     }
@@ -125,7 +128,7 @@ impl Obstacles {
 
         let stage = &canvas.layout.stage;
         let picture = Rect { left: 0.0, top: 0.0, width: stage.width, height: stage.height };
-        Obstacles { zones, messages, bounds: picture.grown(-FONT / 2.0) }
+        Obstacles { zones, messages, stacked: Vec::new(), bounds: picture.grown(-FONT / 2.0) }
     }
 
     fn have_room_for(&self, name: &Slanted) -> bool {
@@ -138,6 +141,9 @@ impl Obstacles {
 fn fixed_zones(canvas: &Canvas) -> Vec<Zone> {
     let Canvas { frame, layout, .. } = canvas;
     let mut areas = layout.count_corners.clone();
+    if canvas.is_slide() {
+        areas.extend(tallies::areas(canvas));
+    }
     areas.extend(layout.footer);
     if layout.panels.has_rows() {
         areas.push(layout.table.area());
@@ -295,7 +301,8 @@ fn beside_arc<'a>(canvas: &Canvas, name: &str, path: &[Point], obstacles: &Obsta
         let start = Point::new(left, first_y + LINE * nth as f64);
         lines.push(Label::fitting([word.to_string()], start, right - left)?.anchor(Anchor::Start).bold());
     }
-    Some(Place::Stacked(lines))
+    let is_taken = |line: &Label| obstacles.stacked.iter().any(|other| other.overlaps(&line.rect()));
+    if lines.iter().any(is_taken) { None } else { Some(Place::Stacked(lines)) }
 }
 
 fn paint(place: Place) -> Shape {

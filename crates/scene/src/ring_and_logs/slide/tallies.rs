@@ -47,6 +47,11 @@ pub(in crate::ring_and_logs) fn draw(canvas: &Canvas) -> Vec<Shape> {
     }
 }
 
+/// The places of the tallies. Any others stand in the ring's corners.
+pub(in crate::ring_and_logs) fn areas(canvas: &Canvas) -> Vec<Rect> {
+    places(canvas, &chosen(canvas)).unwrap_or_default()
+}
+
 fn chosen(canvas: &Canvas) -> Vec<Majority> {
     let step = canvas.frame.step.as_ref();
     // The votes stay in sight between two presses of an election.
