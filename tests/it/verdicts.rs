@@ -47,6 +47,8 @@ struct History {
     snapshots: Vec<(Index, u64)>,
     truncated: Vec<EntryId>,
     has_leader_truncated: bool,
+    /// After any event, because a server can apply a further entry within the same instant.
+    have_accounts_differed: bool,
     last_commit: Time,
     longest_queue: u32,
 }
@@ -63,6 +65,7 @@ impl History {
             snapshots: Vec::new(),
             truncated: Vec::new(),
             has_leader_truncated: false,
+            have_accounts_differed: false,
             last_commit: Time::ZERO,
             longest_queue: 0,
         };
@@ -78,6 +81,9 @@ impl History {
                     _ => {}
                 }
             }
+            let nodes = Vec::from_iter(history.sim.nodes().map(|(_, node)| node));
+            history.have_accounts_differed |=
+                any_pair(&nodes, |a, b| a.last_applied() == b.last_applied() && a.shop() != b.shop());
         }
         history
     }
@@ -234,9 +240,7 @@ fn is_true(headline: &str, found: &Shrunk) -> bool {
         "Two snapshots differ at the same index." => {
             any_pair(&run.snapshots, |a, b| a.0 == b.0 && a.1 != b.1)
         }
-        "Two servers show different accounts." => {
-            any_pair(&nodes, |a, b| a.last_applied() == b.last_applied() && a.shop() != b.shop())
-        }
+        "Two servers show different accounts." => run.have_accounts_differed,
         "An old leader still holds its lease." => run.sim.leaders().any(|(id, node)| {
             run.sim.lease_left(id).is_some() && run.leaders.iter().any(|(term, _)| *term > node.term())
         }),
