@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::sync::{LazyLock, Mutex};
 
-use model::frame::{ChangeKind, DETAILED_CLIENTS_MAX, Frame, Pin, REQUESTS_MAX};
+use model::frame::{ChangeKind, DETAILED_CLIENTS_MAX, Frame, Pin};
 use model::words::Words;
 use scene::cluster::layout::LessonPictureKind;
 use scene::cluster::layout::{Form, Layout, remote_region, seated_customers};
@@ -305,6 +305,8 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
         }
         // A name is gone as soon as the messages move.
         let is_name = text.is("message-name");
+        // A customer's message may brush what is opaque and in front of it, as long as its middle stays in sight.
+        let is_opaque = text.is("books") || (text.is("term-tag") && has_books);
         let crosses = |(shape, route): &&(&PacketShape, Vec<Point>)| match is_name {
             true => is_on(
                 text,
@@ -314,6 +316,7 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
                     cluster::motion::Moment { now: frame.at, reduced_motion: false },
                 ),
             ),
+            false if is_opaque => route.iter().any(|at| text.distance(*at) == 0.0),
             false => route.iter().any(|at| is_on(text, shape, *at)),
         };
         // In the Story view, a message that finds no way round a server passes behind it. Servers are painted
@@ -334,14 +337,13 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
             || text.is("strip") && (frame.servers.len() != 5 || frame.clients.len() > 1);
         // More than five servers, or a low oval, can leave a customer's messages no way into the ring but behind a server.
         let is_tight = text.is("server") && (frame.servers.len() > 5 || scene.servers[0].scale <= 0.82);
-        // The servers' messages pass beneath the books and the tag that goes with them. Both are opaque. Among more than
-        // five servers, a customer's message has no other way either.
-        let is_opaque = text.is("books") || (text.is("term-tag") && has_books);
+        // So can four servers in a low picture, where the way to the right one leads between the books and a tag.
+        let is_low_four = matches!(screen, Screen::Story(Form::Low)) && frame.servers.len() == 4;
+        let is_tight = is_tight || (is_low_four && text.is("term-tag"));
+        // The servers' messages pass beneath the books and the tag that goes with them.
         let is_behind = |shape: &PacketShape| {
             let is_of_server = shape.packet.term.is_some();
-            is_in_front
-                || (is_tight && !is_of_server)
-                || (is_opaque && (is_of_server || frame.servers.len() > 5))
+            is_in_front || (is_tight && !is_of_server) || (is_opaque && is_of_server)
         };
         faults.extend(routes.iter().filter(|(shape, _)| !is_behind(shape)).find(crosses).map(
             |(shape, _)| {
@@ -366,9 +368,10 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
     for (server, strip) in frame.servers.iter().zip(&scene.strips).filter(|_| has_caches) {
         let saved: Vec<u64> =
             frame.answers.iter().filter(|it| it.server == server.id).map(|it| it.number).collect();
-        // A frame lists only the newest replies, and a retry can hit an older one.
-        let is_unlisted = strip.is_hit && saved.len() >= REQUESTS_MAX;
-        let is_true = strip.receipt.map_or(saved.is_empty(), |number| saved.contains(&number) || is_unlisted);
+        // A retry can hit an older reply, which the frame does not list, or which the cache drops while the line stands.
+        let is_older_hit = |number| strip.is_hit && saved.iter().any(|newer| *newer > number);
+        let is_true =
+            strip.receipt.map_or(saved.is_empty(), |number| saved.contains(&number) || is_older_hit(number));
         faults.extend(
             (!is_true).then(|| format!("{} has a receipt {:?} for {saved:?}", server.id, strip.receipt)),
         );
