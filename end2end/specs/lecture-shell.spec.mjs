@@ -165,7 +165,7 @@ for (const [what, file] of [['page', /\/heartbeat\/$/], ['simulation', /worker_b
   });
 }
 
-test('after a panic, the next press opens the next slide, and the slide works again on the way back', async ({ page, allowed }) => {
+test('after a panic, the next press opens the next slide, and the slide works again on the way back', async ({ page, allowed, browserName }) => {
   allowed.push(/^console: panicked at/, /^uncaught: RuntimeError: unreachable/);
   await exposePort(page);
   await open(page, ['roles', 'heartbeat']);
@@ -177,7 +177,9 @@ test('after a panic, the next press opens the next slide, and the slide works ag
   await press(page, 'PageUp');
   await expect(slideOf(page).getByRole('heading', { name: 'Follower, candidate, leader' })).toBeAttached();
   await expect(slideOf(page).locator('#server-B')).toBeVisible();
-  await expect(doneDots(page)).not.toHaveCount(0);
+  // Headless Firefox has no pointer, so the slide's buttons stay in the place of its dots.
+  await expect(doneDots(page).first()).toBeAttached();
+  if (browserName !== 'firefox') await expect(doneDots(page).first()).toBeVisible();
 });
 
 test('a lecture works under the content security policy that the manual asks of a server', async ({ page, allowed }) => {
