@@ -47,7 +47,7 @@ pub(in crate::ring_and_logs) fn draw(canvas: &Canvas) -> Vec<Shape> {
     }
 }
 
-/// The places of the tallies. Any others stand in the ring's corners.
+/// The area of each tally. Empty if they have no room there, and stand in the ring's corners instead.
 pub(in crate::ring_and_logs) fn areas(canvas: &Canvas) -> Vec<Rect> {
     places(canvas, &chosen(canvas)).unwrap_or_default()
 }
