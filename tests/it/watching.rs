@@ -69,6 +69,7 @@ struct Viewing {
     length_ms: f64,
     /// The longest time for which the run has played without new words.
     silence_ms: f64,
+    was_off_course: bool,
     faults: Vec<String>,
 }
 
@@ -120,6 +121,7 @@ impl Viewing {
         self.faults
             .extend(told.filter(|it| names_index(it)).map(|it| format!("the picture has no index: {it}")));
         let Some(game) = &frame.game else { return };
+        self.was_off_course |= game.is_off_course;
         let opening = WORDS.text(&game.text_key("opening"));
         if !lines(frame).is_empty() && !game.waits && sentences(frame)[0] == opening {
             self.faults.push(format!("the opening returns: {:?}", sentences(frame)));
@@ -260,6 +262,7 @@ fn play_by_main_button(lesson: LessonId) -> Vec<String> {
     if has_detours && viewing.silence_ms > SILENCE_MS_MAX {
         viewing.faults.push(format!("nothing new to read for {:.0} ms", viewing.silence_ms));
     }
+    assert!(!viewing.was_off_course, "{lesson} offers another try on its main path");
     viewing.report(lesson.name());
     endings
 }
@@ -366,6 +369,8 @@ fn the_eye_can_follow_the_answer_to_each_question() {
             }
         }
         assert!(is_replay_over(&screen.frame), "{lesson} rests at {}", screen.frame.at);
+        // Until the end, the heading shows the question instead of the game's words.
+        assert!(!screen.frame.game.as_ref().unwrap().is_off_course, "{lesson}");
         viewing.report(&format!("the answer of {lesson}"));
     });
 }

@@ -19,6 +19,9 @@ const STALL_MS: u64 = 6_000;
 /// Several votes may split before there is one.
 const STALL_WITHOUT_LEADER_MS: u64 = 30_000;
 
+/// The games under load measure for up to a minute before they go on.
+const STALL_UNDER_LOAD_MS: u64 = 65_000;
+
 /// The servers for each placeholder of the texts.
 pub type Names = Vec<(&'static str, Vec<ServerId>)>;
 
@@ -43,7 +46,16 @@ impl Claims {
             return false;
         }
         let waits = now.sim.clients().iter().any(|client| now.answers(client.id).is_none());
-        let patience = if now.sim.leader().is_some() { STALL_MS } else { STALL_WITHOUT_LEADER_MS };
-        (self.is_pointless)(now) || (!waits && now.idle_for(patience))
+        (self.is_pointless)(now) || (!waits && now.idle_for(patience_ms(now)))
+    }
+}
+
+fn patience_ms(now: &Situation) -> u64 {
+    if now.sim.machines().is_some() {
+        STALL_UNDER_LOAD_MS
+    } else if now.sim.leader().is_some() {
+        STALL_MS
+    } else {
+        STALL_WITHOUT_LEADER_MS
     }
 }
