@@ -356,6 +356,21 @@ fn the_verdict_on_each_wrong_rule_and_wrong_answer_is_true_of_its_run() {
 
 #[test]
 #[ignore = "slow; `cargo xtask test --full` runs it"]
+fn the_last_stop_of_a_lost_purchase_shows_its_customer_harmed() {
+    let mut losses = 0;
+    for (code, found) in GRADED.iter() {
+        let Some(found) = found.as_ref().filter(|found| found.promise == PromiseId::DoneIsKept) else {
+            continue;
+        };
+        losses += 1;
+        let outcome = counterexample::chain(found).unwrap().stops.pop().unwrap().wrong;
+        assert!(outcome.clients.iter().any(|client| client.account.has_violation), "{code}");
+    }
+    assert!(losses > 0);
+}
+
+#[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn the_grader_denies_linearizability_only_where_the_independent_checker_does() {
     let mut denied = 0;
     for (code, found) in GRADED.iter() {

@@ -193,7 +193,7 @@ fn record_applied(
 
 fn record_win(sim: &Sim, winner: ServerId, term: Term, votes: u8, ledger: &mut Ledger) -> Option<Fact> {
     // Late votes can elect a server when there is, or was, a newer leader.
-    if sim.leader() != Some(winner) || ledger.has_sales_after(term) {
+    if !state::leads_newest_term(sim, winner) || ledger.has_sales_after(term) {
         return Some(Fact::OldLeader { server: winner });
     }
 

@@ -81,7 +81,7 @@ pub(crate) fn is_true(sim: &Sim, fact: &Fact) -> bool {
             rivals.iter().chain([server]).all(|id| matches!(role(sim, *id), Some(Role::Candidate(_))))
         }
         Fact::SplitVote => is_split(sim),
-        Fact::Wins { leader, .. } => sim.leader() == Some(leader),
+        Fact::Wins { leader, .. } => leads_newest_term(sim, leader),
         Fact::OldLeader { server } => is_old_leader(sim, server),
         Fact::Stuck(why) => sim::stuck(sim) == Some(why),
         // These tell what has happened, or `describe` finds them again after each event.
@@ -236,10 +236,15 @@ pub(crate) fn as_leader(sim: &Sim, server: ServerId) -> Option<&Node> {
     sim.node(server).filter(|node| matches!(node.role(), Role::Leader(_)))
 }
 
+/// Whether a server leads, and no later term has a leader. Under a wrong rule, that can be true of several servers.
+pub(crate) fn leads_newest_term(sim: &Sim, server: ServerId) -> bool {
+    let Some(node) = as_leader(sim, server) else { return false };
+    sim.leaders().all(|(_, other)| other.term() <= node.term())
+}
+
 /// Whether a server still acts as leader, although a later term has one too.
 fn is_old_leader(sim: &Sim, server: ServerId) -> bool {
-    let Some(node) = as_leader(sim, server) else { return false };
-    !sim.server(server).paused && sim.leaders().any(|(_, other)| other.term() > node.term())
+    as_leader(sim, server).is_some() && !sim.server(server).paused && !leads_newest_term(sim, server)
 }
 
 fn first_waiting_client(sim: &Sim) -> Option<ClientId> {
