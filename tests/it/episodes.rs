@@ -657,6 +657,17 @@ fn ten_quick_retries_find_the_reply_once() {
 }
 
 #[test]
+fn equal_refusals_share_a_line_and_leave_the_commit_in_sight() {
+    let mut world = World::start(Start { at: Time::from_ms(6_000), ..Start::lost_receipt() });
+    told(&mut world, RETRY);
+    (0..14).for_each(|_| world.act(Command::buy(CHEOLSU, Item::LegendarySword)));
+    world.advance(9_000);
+    let episode = EpisodeView::of(&world.frame(), &words("en")).unwrap();
+    let lines: Vec<String> = episode.lines.iter().map(LineView::text).collect();
+    assert_eq!(lines[2..], ["3 of 5 servers have #2–10: committed.", "A answers #11–15: “Balance too low.”"]);
+}
+
+#[test]
 fn an_hour_of_elections_leaves_a_bounded_list() {
     let options = vec![("loss-percent".to_string(), 50)];
     let frame = World::start(Start {

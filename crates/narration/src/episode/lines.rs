@@ -93,6 +93,7 @@ impl Episodes {
         let newest_first = self.episode.lines.iter().enumerate().rev();
         let mut purchases = newest_first.take_while(|(_, old)| {
             matches!(old.fact, Fact::Orders { .. } | Fact::Copies { .. } | Fact::Commits { .. })
+                || is_same_stage(&old.fact, &line.fact)
         });
         let (nth, old) = purchases.find(|(_, old)| is_same_stage(&old.fact, &line.fact))?;
         let earlier = old.orders.as_ref().filter(|earlier| earlier.client == orders.client)?;
@@ -158,6 +159,10 @@ fn is_same_stage(one: &Fact, other: &Fact) -> bool {
         // An earlier entry is in every log that has the later one.
         (Fact::Commits { leader, .. }, Fact::Commits { leader: same, .. }) => leader == same,
         (Fact::Copies { .. }, _) => one == other,
+        (
+            Fact::Tells { server, answer, is_cached: false, named: None, .. },
+            Fact::Tells { server: same, answer: same_answer, is_cached: false, named: None, .. },
+        ) => (server, answer) == (same, same_answer),
         _ => false,
     }
 }
