@@ -61,7 +61,7 @@ var lectureOutline = (() => {
   function rowOfOwnStory(item) {
     const page = item.split('.')[1];
     const offer = page === 'home' ? undefined : document.getElementById(`story.${page}`)?.dataset.offer;
-    return { text: offer ? JSON.parse(offer).title : words().story };
+    return { text: offer ? JSON.parse(offer).title : words().story, poster: posterOf(item) };
   }
 
   const titleOf = (/** @type {string} */ item) => rowOf('opening', item).text;

@@ -50,6 +50,7 @@ test('a run on the home page becomes a PowerPoint file and a card of the lecture
   expect(archive.split('<p:sld ').at(-1)).toContain('Who takes over?');
 
   const [teach] = await Promise.all([context.waitForEvent('page'), page.getByRole('link', { name: 'Add to my lecture' }).click()]);
+  await expect(teach.locator('li.own .thumb img')).toBeVisible();
   await teach.getByRole('button', { name: 'My lecture' }).click();
   await expect(teach.locator('.order b')).toHaveText('1. Who takes over?');
   await teach.goto(`${await teach.locator('#play-lecture').evaluate(link => link.href)}#press=last`);

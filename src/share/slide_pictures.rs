@@ -1,5 +1,10 @@
 //! Draws a picture of each press of a slide, and saves such pictures for PowerPoint or as a zip file.
 
+use std::io::Write;
+
+use base64::prelude::*;
+use flate2::Compression;
+use flate2::write::ZlibEncoder;
 use futures_channel::oneshot;
 use js_sys::{Array, Function, Uint8Array};
 use leptos::prelude::*;
@@ -274,6 +279,13 @@ pub fn draw_story(
         Some(Picture { svg: image_export::export_markup(&svg)?, text, heading: Some(heading) })
     };
     in_theme(theme, || screens.iter().map(picture).collect())
+}
+
+/// A slide's first picture, in the form that `launch.js` reads from a URL before the simulation has loaded.
+pub(super) fn encode_poster(first: &Picture) -> Option<String> {
+    let mut encoder = ZlibEncoder::new(Vec::new(), Compression::best());
+    encoder.write_all(first.svg.as_bytes()).ok()?;
+    Some(BASE64_URL_SAFE_NO_PAD.encode(encoder.finish().ok()?))
 }
 
 /// The colours come from the page's styles. Its own theme is back before the browser paints.

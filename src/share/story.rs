@@ -13,7 +13,7 @@ use scene::story_slide::{StoryItem, StoryPage};
 use super::destinations::Destinations;
 use super::dialog::{Pager, PresentLink};
 use super::form::{Form, Work};
-use super::slide_pictures::{draw_story, save_powerpoint};
+use super::slide_pictures::{draw_story, encode_poster, save_powerpoint};
 use super::{add_to_lecture, picture};
 use crate::browser::site;
 use crate::store::Store;
@@ -105,7 +105,6 @@ fn NewStory(
     let count = made.screens.len();
     let title = title(&made.story, &made.screens, &store.words());
     let offer = Offer::of_story(title.clone(), &made.item, count as u16 - 1);
-    let lecture = add_to_lecture(&made.item.to_string(), &title, None);
     let whole_lesson = whole_lesson.filter(|_| made.item.path != Path::Main).map(|make| {
         view! { <button type="button" class="btn" on:click=move |_| make.run(())>{store.text("story.whole-lesson")}</button> }
     });
@@ -115,6 +114,10 @@ fn NewStory(
     let made = StoredValue::new(made);
     let form = Form::new(store.words, offer.into(), choices, move |form, what| {
         export(&made.read_value(), form, what)
+    });
+    let lecture = Memo::new(move |_| {
+        let made = made.read_value();
+        add_to_lecture(&made.item.to_string(), &title, poster(&made, form).as_deref())
     });
     let preview = move || {
         let made = made.read_value();
@@ -133,12 +136,22 @@ fn NewStory(
                 <Pager store position can_turn turn/>
                 {whole_lesson}
                 {steps_button(store, to_steps)}
-                <a class="btn plain adds" hidden=lecture.is_none() href=lecture.clone() target="_blank"><Icon name="new"/>{store.text("make-slide.add")}</a>
+                <a class="btn plain adds" hidden=move || lecture.read().is_none() href=lecture target="_blank"><Icon name="new"/>{store.text("make-slide.add")}</a>
                 <PresentLink form/>
             </div>
         </div>
         <div class="destinations"><Destinations form files=vec![Export::Png, Export::Svg]/></div>
     }
+}
+
+/// The picture on the card of an own story. A main path has its card already.
+fn poster(made: &Made, form: Form) -> Option<String> {
+    if made.item.path == Path::Main {
+        return None;
+    }
+    let words = form.words.read_value();
+    let pictures = draw_story(&made.story, made.item.page, &made.screens[..1], Some(form.theme()), &words);
+    encode_poster(pictures.ok()?.first()?)
 }
 
 fn steps_button(store: Store, to_steps: Callback<()>) -> impl IntoView {

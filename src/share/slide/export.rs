@@ -1,16 +1,11 @@
 //! Turns the draft of a slide into what the dialog hands out.
 
-use std::io::Write;
-
-use base64::prelude::*;
-use flate2::Compression;
-use flate2::write::ZlibEncoder;
 use leptos::prelude::*;
 
 use crate::browser::site;
 use crate::share::form::{Form, Work};
 use crate::share::picture;
-use crate::share::slide_pictures::{draw, save_powerpoint};
+use crate::share::slide_pictures::{draw, encode_poster, save_powerpoint};
 use model::words::Words;
 use player::host::offer::{Choices, Export, Kind, Offer};
 use player::host::url_params::Theme;
@@ -18,16 +13,13 @@ use scene::panels::slide_draft::Draft;
 
 pub fn offer(draft: &Draft, choices: Choices, words: &Words) -> Offer {
     let offer = Offer::of_slide(Kind::NewSlide, draft.name(words), &draft.slide(words));
-    Offer { poster: encode_poster(draft, offer.theme(choices), words), ..offer }
+    Offer { poster: poster(draft, offer.theme(choices), words), ..offer }
 }
 
-/// The slide's first picture, in the form that `launch.js` reads from a URL before the simulation has loaded.
-fn encode_poster(draft: &Draft, theme: Theme, words: &Words) -> Option<String> {
+fn poster(draft: &Draft, theme: Theme, words: &Words) -> Option<String> {
     let (frames, presses) = (draft.frames(words), draft.slide(words).presses);
     let first = draw(&frames[..1], &presses, draft.panels, Some(theme.name()), words).ok()?.pop()?;
-    let mut encoder = ZlibEncoder::new(Vec::new(), Compression::best());
-    encoder.write_all(first.svg.as_bytes()).ok()?;
-    Some(BASE64_URL_SAFE_NO_PAD.encode(encoder.finish().ok()?))
+    encode_poster(&first)
 }
 
 pub fn export(draft: &Draft, form: Form, export: Export) -> Work {
