@@ -215,7 +215,8 @@ test('a long lecture is in the fragment, and a link without it says that it was 
 for (const address of ['en/PAGE?', 'playground.html?page=en/PAGE&']) {
   test(`the URL of a slide with deck, as in ${address}, opens the lecture there`, async ({ page }) => {
     const deck = 'deck=opening,two-buttons,heartbeat,boss,heartbeat,summary';
-    const at = (path, query) => page.goto(`${address.replace('PAGE', path)}${query}&${deck}`);
+    // The page forwards before it has loaded.
+    const at = (path, query) => page.goto(`${address.replace('PAGE', path)}${query}&${deck}`, { waitUntil: 'commit' });
     await at('lecturers/', 'outline=summary');
     await expect(position(page)).toHaveText('6 / 6');
     await at('', 'embed=1&autoplay=1');

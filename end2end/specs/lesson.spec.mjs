@@ -314,7 +314,8 @@ test('on a phone, the main button keeps its place whether or not links stand abo
   await Playground.open(page, 'en/heartbeat/', { speed: 10 });
   const main = page.locator('.moves > :first-child');
   const { y } = await main.boundingBox();
-  await main.click();
+  // In Firefox, Playwright would scroll the page before a click.
+  await main.press('Enter');
   await page.getByText('Tap a server to guess').waitFor();
   expect((await main.boundingBox()).y).toBe(y);
 });
