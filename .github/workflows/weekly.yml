@@ -11,7 +11,7 @@ on:
 permissions: {}
 
 env:
-  RUST: "1.95.0"
+  RUST: "1.100.1"
   CARGO_TERM_COLOR: never
 
 jobs:

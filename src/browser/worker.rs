@@ -69,7 +69,7 @@ impl WorkerClient {
         }
         // Page and worker come from the same build, so an unreadable answer is a bug.
         let bytes = data.dyn_ref::<Uint8Array>().unwrap_or_else(|| panic!("not an answer"));
-        let reply = unpack(&bytes.to_vec()).unwrap_or_else(|error| panic!("not an answer: {error}"));
+        let reply = unpack(&bytes.to_vec()).expect("the worker is of the same build");
         let on_reply = match reply {
             FromWorker::Hello { .. } => self.on_hello.take(),
             _ => self.pending.borrow_mut().pop_front(),

@@ -117,7 +117,7 @@ fn record(played: &Played, layout: &Layout, reel: &mut Reel, words: &Words) -> F
     for Shown { frame, times } in &played.shown {
         let title = episode::title(&episode::shown(frame, situation, words), situation, words);
         let heading = title.slogan.map(|slogan| (slogan.text, title.heading));
-        let episode = stills::episode(frame, words).0;
+        let episode = stills::episode(frame, words).into_string();
         if told.last().is_none_or(|previous| previous.episode != episode) {
             told.push(Told { from: ms, heading, episode });
         }

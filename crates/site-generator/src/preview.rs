@@ -1,7 +1,7 @@
 //! Generates the metadata with which other sites show a page: link previews (Open Graph and Twitter
 //! cards), and the oEmbed response that note-taking apps and wikis use to turn a URL into an iframe.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use model::words::Words;
 use player::host::embed_code::{EmbedCode, EmbedTarget, SIZE};
 use scene::rulebook::home_rule::WrongChoice;
@@ -34,7 +34,7 @@ pub(crate) struct Preview<'a> {
 
 impl Preview<'_> {
     /// Elements for `<head>`.
-    pub(crate) fn head(&self) -> Markup {
+    pub(crate) fn head(&self) -> Html {
         html! {
             meta property="og:url" content=(self.url_of(""));
             meta property="og:type" content="website";

@@ -78,7 +78,8 @@ pub(crate) fn file(site: &Site, pages: &[(Route, Page)], texts: &[(&str, String)
                 let _ = write!(html, " {name}=\"{}\"", Escaped(value));
             }
         }
-        let _ = writeln!(html, ">{}</template>", gzip_base64(&path, page.body.0.as_bytes())?);
+        let _ =
+            writeln!(html, ">{}</template>", gzip_base64(&path, page.body.clone().into_string().as_bytes())?);
     }
     html.push_str("<template id=\"end-of-page\"></template>\n</body>\n</html>\n");
     Ok(html)

@@ -7,7 +7,7 @@ use std::hash::Hasher;
 use anyhow::{Context, Result, bail};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use maud::Markup;
+use maud::{Html, html};
 use model::escape::Escaped;
 use sha2::{Digest, Sha256};
 use siphasher::sip::SipHasher13;
@@ -23,8 +23,8 @@ pub(crate) struct Page {
     pub root: String,
     pub title: String,
     /// The rest of `<head>`.
-    pub head: Markup,
-    pub body: Markup,
+    pub head: Html,
+    pub body: Html,
 }
 
 pub(crate) struct Template {
@@ -78,8 +78,8 @@ impl Template {
         )
         .replace("=\"./", &format!("=\"{}", Escaped(&page.root)))
         .replacen(HTML, &format!("<html{attributes}>"), 1)
-        .replacen(HEAD, &format!("<title>{}</title>{}", Escaped(&page.title), page.head.0), 1)
-        .replacen(BODY, &page.body.0, 1)
+        .replacen(HEAD, &html! { title { (page.title) } (page.head) }.into_string(), 1)
+        .replacen(BODY, &page.body.clone().into_string(), 1)
     }
 
     /// The frames of a lecture inherit the shell's content security policy. Their styles and first scripts are inline,

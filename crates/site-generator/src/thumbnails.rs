@@ -7,7 +7,7 @@ use std::sync::OnceLock;
 use anyhow::{Result, anyhow, bail};
 use driver::Driver;
 use lessons::Lesson;
-use maud::{Markup, PreEscaped};
+use maud::Html;
 use model::frame::{Entry, Frame, Packet};
 use model::lesson::LessonId;
 use model::time::{Span, Time};
@@ -59,12 +59,12 @@ pub(crate) enum Motif {
 }
 
 /// A lesson's thumbnail as an inline `<svg>` element.
-pub(crate) fn picture(lesson: LessonId) -> Result<Markup> {
+pub(crate) fn picture(lesson: LessonId) -> Result<Html> {
     let picture = svg::still("cluster still comic")
         .with("viewBox", format!("0 0 {WIDTH} {HEIGHT}"))
         .with("aria-hidden", "true")
         .with_children(shapes(lesson)?);
-    Ok(PreEscaped(svg::text(&picture)))
+    Ok(Html::from_already_escaped(svg::text(&picture)))
 }
 
 /// Many pages show the thumbnails, and they are the same in every language, so each lesson is played only

@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 
 use anyhow::Result;
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use model::lesson::LessonId;
 use model::words::CODE;
 use model::words::toml_loader::Language;
@@ -15,7 +15,7 @@ use crate::routes::PageKind;
 
 /// The texts to embed in a page. They are needed either on this page only, or before the files from
 /// [`language_files`] have loaded.
-pub(crate) fn own(language: &Language, kind: PageKind) -> Result<Markup> {
+pub(crate) fn own(language: &Language, kind: PageKind) -> Result<Html> {
     let own = match kind {
         PageKind::Editor => "write.".to_string(),
         PageKind::YourRaft => "recording.".to_string(),
@@ -37,9 +37,9 @@ pub(crate) fn own(language: &Language, kind: PageKind) -> Result<Markup> {
 }
 
 /// A `<script>` element with texts as JSON. Every `<` is escaped, so that a text cannot close the element.
-pub(crate) fn json_script(id: &str, texts: &BTreeMap<&str, &str>) -> Result<Markup> {
+pub(crate) fn json_script(id: &str, texts: &BTreeMap<&str, &str>) -> Result<Html> {
     let json = serde_json::to_string(texts)?.replace('<', "\\u003c");
-    Ok(html! { script type="application/json" id=(id) { (PreEscaped(json)) } })
+    Ok(html! { script type="application/json" id=(id) { (Html::from_already_escaped(json)) } })
 }
 
 /// A language's common texts, and those of all lessons' games and prepared slides. A page that opens with its own run
@@ -72,7 +72,7 @@ pub(crate) fn solver_file(language: &Language) -> Result<(String, Vec<u8>)> {
 mod tests {
     #[test]
     fn a_text_cannot_close_its_script_element() {
-        let script = super::json_script("words", &[("key", "</script><img>")].into()).unwrap();
-        assert_eq!(script.0.matches('<').count(), 2, "{}", script.0);
+        let script = super::json_script("words", &[("key", "</script><img>")].into()).unwrap().into_string();
+        assert_eq!(script.matches('<').count(), 2, "{script}");
     }
 }

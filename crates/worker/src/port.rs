@@ -27,7 +27,7 @@ pub(crate) fn serve(
     let on_message = Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| {
         // Page and worker come from the same build, so an unreadable request is a bug.
         let bytes = event.data().dyn_into::<Uint8Array>().unwrap_or_else(|_| panic!("not a request"));
-        let request = unpack(&bytes.to_vec()).unwrap_or_else(|error| panic!("not a request: {error}"));
+        let request = unpack(&bytes.to_vec()).expect("the page is of the same build");
         post(&answers, &answer(request));
     });
     port.set_onmessage(Some(on_message.as_ref().unchecked_ref()));

@@ -1,12 +1,11 @@
 //! Reads saved emails.
 
-use mail_parser::{MessageParser, MessagePart, MimeHeaders, PartType};
+use mail_parser::{MessageParser, MessagePart, PartFlags, PartKind};
 
 use super::{Document, extension};
 use crate::file::File;
 use crate::problem::Reason;
 
-/// The parser's result is a tree, which is dropped recursively. This bounds its depth.
 const PARTS_MAX: usize = 200;
 
 pub(crate) fn is_mail(path: &str, bytes: &[u8]) -> bool {
@@ -23,29 +22,29 @@ fn is_content_type(line: &[u8]) -> bool {
 
 /// Returns the body and the attachments.
 pub(crate) fn read(bytes: &[u8]) -> Result<(Document, Vec<File>), Reason> {
-    if bytes.split(|byte| *byte == b'\n').filter(|line| is_content_type(line.trim_ascii())).count()
-        > PARTS_MAX
-    {
+    let parser = MessageParser::new().max_parts(PARTS_MAX).max_depth(PARTS_MAX);
+    let message = parser.parse(bytes).ok_or(Reason::Damaged)?;
+    if message.parts().any(|part| part.flags().contains(PartFlags::LIMIT_REACHED)) {
         return Err(Reason::TooManyFiles(PARTS_MAX));
     }
-    let message = MessageParser::default().parse(bytes).ok_or(Reason::Damaged)?;
-    let html = message.html_bodies().filter_map(|part| match &part.body {
-        PartType::Html(html) => Some(format!("{html}<br>")),
-        _ => None,
-    });
-    let text = message.text_bodies().filter_map(|part| match &part.body {
-        PartType::Text(text) => Some(format!("{text}\n")),
-        _ => None,
-    });
-    let (html, text): (String, String) = (html.collect(), text.collect());
+    let html = message.html_body().filter(|part| matches!(part.kind(), PartKind::Html));
+    let html: String = html.filter_map(|part| part.text()).map(|html| format!("{html}<br>")).collect();
     // Prefer the HTML version, because mail programs wrap the long lines of the plain one.
     let body = if html.is_empty() {
+        let text = message.text_bodies().map(|text| format!("{text}\n")).collect::<String>();
         Document { is_autocorrected: true, ..Document::plain(text) }
     } else {
         Document::from_html(html)
     };
-    let file = |part: &MessagePart| {
-        File::from_bytes(part.attachment_name().unwrap_or("attachment").as_bytes(), part.contents())
-    };
-    Ok((body, message.attachments().map(file).collect()))
+    Ok((body, message.attachments().map(attached_file).collect()))
+}
+
+/// A text is decoded only if the mail states its encoding. Otherwise it is read like any other file.
+fn attached_file(part: MessagePart) -> File {
+    let name = part.attachment_name().unwrap_or("attachment").as_bytes();
+    let states_encoding = part.content_type().is_some_and(|it| it.attribute("charset").is_some());
+    match part.text() {
+        Some(text) if states_encoding => File::from_bytes(name, text.as_bytes()),
+        _ => File::from_bytes(name, &part.decoded()),
+    }
 }

@@ -93,8 +93,18 @@ pub(crate) fn correct_files() -> Vec<(&'static str, Vec<u8>)> {
     let hwpx = format!(
         "<hp:p><hp:t>{HEAD}<hp:lineBreak/>// half</hp:t></hp:p><hp:p>count &gt; servers / 2 }}</hp:p>"
     );
+    let cp949 = EUC_KR.encode(&commented.replace("count >", "count　＞")).0.to_vec();
+    let attached = |charset: &str| {
+        let head = format!(
+            "Content-Type: multipart/mixed; boundary=b\n\n--b\nContent-Type: text/plain{charset}\n\
+             Content-Disposition: attachment; filename=a.txt\n\n"
+        );
+        [head.as_bytes(), &cp949, b"\n--b--\n"].concat()
+    };
     let binaries = [
-        ("cp949.txt", EUC_KR.encode(&commented.replace("count >", "count　＞")).0.to_vec()),
+        ("stated-encoding.eml", attached("; charset=ks_c_5601-1987")),
+        ("unstated-encoding.eml", attached("")),
+        ("cp949.txt", cp949),
         ("utf-16-be.txt", utf16(&format!("\u{feff}{commented}"), u16::to_be_bytes)),
         (
             "indented.docx",

@@ -1,7 +1,7 @@
 //! A card of the lecturers' page: a picture, a title and one line. It is a link to its slide, and `lecturers.js` opens the
 //! share dialog instead.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use model::words::Words;
 use player::host::offer::Offer;
 
@@ -12,7 +12,7 @@ pub(super) struct Card<'a> {
     /// The retired cards whose links and places in stored lectures lead to this one.
     pub former: Vec<Former<'a>>,
     pub offer: Offer,
-    pub picture: Markup,
+    pub picture: Html,
     pub line: String,
     /// The description in the dialog.
     pub about: String,
@@ -25,7 +25,7 @@ pub(super) struct Card<'a> {
     /// Whether the page shows it only while it is in the lecture.
     pub is_listed_if_chosen: bool,
     /// Further children of the card.
-    pub more: Markup,
+    pub more: Html,
 }
 
 pub(super) struct Former<'a> {
@@ -37,7 +37,7 @@ pub(super) struct Former<'a> {
 
 impl Card<'_> {
     /// The part of the card from which a lecture's shell takes a slide's title, picture and presses.
-    pub(super) fn for_shell(self) -> Markup {
+    pub(super) fn for_shell(self) -> Html {
         html! {
             li id=(self.id) data-offer=(serde_json::json!(self.offer)) data-point=[self.point] {
                 span.thumb aria-hidden="true" { (self.picture) }
@@ -48,7 +48,7 @@ impl Card<'_> {
         }
     }
 
-    pub(super) fn markup(self, words: &Words) -> Markup {
+    pub(super) fn markup(self, words: &Words) -> Html {
         let url = self.offer.link(&format!("../{}", self.offer.page.as_deref().unwrap_or_default()));
         let (item, minutes) = self.in_lecture.unzip();
         html! {

@@ -5,7 +5,7 @@
 use anyhow::{Result, anyhow};
 use driver::Driver;
 use lessons::{Lesson, Question};
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use model::frame::Frame;
 use model::ids::ClientId;
 use model::lesson::LessonId;
@@ -115,7 +115,7 @@ pub(crate) fn place(
     words: &Words,
     site: Option<&str>,
     path: &str,
-) -> Markup {
+) -> Html {
     let slide = class_question.map(|class_question| Slide { class_question, words });
     let cheolsu = svg::still("cluster still")
         .with("viewBox", "-6 -4 104 112")
@@ -125,19 +125,19 @@ pub(crate) fn place(
         section #question aria-label=(words.text("slide.question")) {
             div #question-note .banners {}
             h2 { @if let Some(slide) = slide { (question(&slide.text("aloud"))) } }
-            (PreEscaped(svg::text(&cheolsu)))
+            (Html::from_already_escaped(svg::text(&cheolsu)))
             // `www/start.js` puts it in Cheolsu's place, unless the URL has its own question.
             @if let Some(slide) = slide { template { (slide.premise()) } }
             div #premise {}
             ol.choices { @if let Some(slide) = slide { (slide.answers()) } }
             button id="try" .big.live type="button" { (words.text("slide.try")) }
-            @if let Some(link) = join_link(site, path) { (PreEscaped(svg::text(&link))) }
+            @if let Some(link) = join_link(site, path) { (Html::from_already_escaped(svg::text(&link))) }
         }
     }
 }
 
 /// Marks up a question with line breaks between sentences, provided that each sentence fits on one line.
-fn question(text: &str) -> Markup {
+fn question(text: &str) -> Html {
     let sentences = sentences(text);
     match sentences.iter().all(|sentence| bold_width(sentence, 1.0) <= 21.0) {
         true => super::sentence_spans(&sentences),
@@ -155,7 +155,7 @@ pub(crate) fn question_list(
     words: &Words,
     lang: &str,
     site: Option<&str>,
-) -> Result<Markup> {
+) -> Result<Html> {
     Ok(html! {
         ul.cards.shelf {
             @for class_question in class_questions {
@@ -202,16 +202,16 @@ impl<'a> Slide<'a> {
         self.ordered_answers().map(|(text, _)| text)
     }
 
-    fn answers(&self) -> Markup {
+    fn answers(&self) -> Html {
         let answers = self.ordered_answers();
         html! { @for (text, is_right) in answers { li class=[is_right.then_some("right")] { (text) } } }
     }
 
     /// The situation that the question asks about.
-    fn premise(&self) -> Markup {
+    fn premise(&self) -> Html {
         let frame = &self.class_question.premise;
         let picture = question_picture::picture(frame, &question_picture::scene(frame, false), self.words);
-        PreEscaped(svg::text(&picture.class("situation")))
+        Html::from_already_escaped(svg::text(&picture.class("situation")))
     }
 
     /// The question's card on the lecturers' page, which prints as a one-page handout.
@@ -228,7 +228,7 @@ impl<'a> Slide<'a> {
                 h2 { (self.text("aloud")) }
                 ol { (self.answers()) }
                 div.slide-image hidden {
-                    @for is_answer in [false, true] { (PreEscaped(self.picture(is_answer, join_link.clone()))) }
+                    @for is_answer in [false, true] { (Html::from_already_escaped(self.picture(is_answer, join_link.clone()))) }
                 }
                 div.premise hidden { (self.premise()) }
                 div.answer {
@@ -236,7 +236,7 @@ impl<'a> Slide<'a> {
                     (stills::picture(last_frame, Form::Wide, words))
                     p { (self.text("slide.why")) }
                 }
-                @if let Some(link) = join_link { (PreEscaped(svg::text(&link))) }
+                @if let Some(link) = join_link { (Html::from_already_escaped(svg::text(&link))) }
             }
         };
         let offer = Offer {
@@ -401,9 +401,9 @@ mod tests {
         );
         let places = |site: Option<&str>| {
             let path = "en/single-server/";
-            let slide = place(asked.first(), words, site, path).0;
+            let slide = place(asked.first(), words, site, path).into_string();
             let picture = Slide { class_question: &asked[0], words }.picture(false, join_link(site, path));
-            [slide, picture, question_list(asked, words, "en", site).unwrap().0]
+            [slide, picture, question_list(asked, words, "en", site).unwrap().into_string()]
         };
         let show_url = |site| places(site).map(|place| place.contains(">/en/single-server/<"));
         assert_eq!([None, Some("https://example.org/raft")].map(show_url), [[false; 3], [true; 3]]);
@@ -418,7 +418,7 @@ mod tests {
                 class_question: asked.iter().find(|asked| asked.lesson.id == lesson).unwrap(),
                 words,
             };
-            for text in [slide.picture(false, None), slide.card(None).unwrap().more.0] {
+            for text in [slide.picture(false, None), slide.card(None).unwrap().more.into_string()] {
                 assert_eq!(text.contains("changed commit rule"), is_wrong, "{lesson}");
             }
         }

@@ -1,7 +1,7 @@
 //! Generates the two ends of the deck "The ten patterns": its problems, and the chain of problems, patterns and
 //! principles. Each screen is an image that the lecture, paper and PowerPoint share.
 
-use maud::{PreEscaped, html};
+use maud::{Html, html};
 use model::ids::ClientId;
 use model::lesson::LessonId;
 use model::words::Words;
@@ -146,7 +146,7 @@ fn card(id: &str, title: &str, outline: Outline, screens: Vec<String>) -> Card<'
             outline: Some(outline),
             ..Offer::default()
         },
-        picture: html! { span.slide-image { @for screen in &screens { (PreEscaped(screen)) } } },
+        picture: html! { span.slide-image { (Html::from_already_escaped(screens.concat())) } },
         in_lecture: Some((id.to_string(), minutes_of_slide(presses))),
         point: Some(title.to_string()),
         is_listed_if_chosen: true,

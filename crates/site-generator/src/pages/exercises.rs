@@ -1,7 +1,7 @@
 //! Generates the frame of the page "Could these logs occur?". `www/exercises.js` fills in the solver's
 //! answers.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use model::words::Words;
 use solver::practice::Question;
 
@@ -23,7 +23,7 @@ const EXAMPLES: [(&str, &str); 7] = [
     ("figure-8e", "S1: 1 2 4 leader 4 / S2: 1 2 4 / S3: 1 2 4 / S4: 1 / S5: 1 3"),
 ];
 
-pub(super) fn main(words: &Words) -> Markup {
+pub(super) fn main(words: &Words) -> Html {
     let text = |key: &str| words.text(&format!("exercises.{key}"));
     html! {
         main #exercises {
@@ -74,7 +74,7 @@ pub(super) fn main(words: &Words) -> Markup {
     }
 }
 
-fn input(words: &Words) -> Markup {
+fn input(words: &Words) -> Html {
     let text = |key: &str| words.text(&format!("exercises.{key}"));
     html! {
         div.input.checking {
@@ -91,7 +91,7 @@ fn input(words: &Words) -> Markup {
     }
 }
 
-fn actions(words: &Words) -> Markup {
+fn actions(words: &Words) -> Html {
     let text = |key: &str| words.text(&format!("exercises.{key}"));
     html! {
         div.actions.live {

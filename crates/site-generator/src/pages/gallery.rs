@@ -3,7 +3,7 @@
 
 use anyhow::Result;
 use driver::Driver;
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use model::frame::{Frame, MessageKind};
 use model::lesson::LessonId;
 use model::time::{Span, Time};
@@ -21,20 +21,24 @@ use crate::{stills, thumbnails};
 const SEED: u32 = 7;
 
 /// The home page's picture with its own buttons.
-pub(super) fn live_run(words: &Words) -> Result<Markup> {
+pub(super) fn live_run(words: &Words) -> Result<Html> {
     let picture = stills::picture(&replication(Start::lost_receipt())?, Form::Wide, words);
     Ok(card("live-run", "", "&autoplay=1", picture, words).markup(words))
 }
 
-pub(super) fn free_play(words: &Words) -> Result<Markup> {
+pub(super) fn free_play(words: &Words) -> Result<Html> {
     let frame = stills::first_frame(Start { at: Time::from_ms(5_000), ..Start::paper(SEED) })?;
-    let picture =
-        PreEscaped(ring_and_logs::thumbnail(&frame, Panels::ALL, ring_and_logs::Playback::Still, words));
+    let picture = Html::from_already_escaped(ring_and_logs::thumbnail(
+        &frame,
+        Panels::ALL,
+        ring_and_logs::Playback::Still,
+        words,
+    ));
     let parameters = format!("&{}&autoplay=1", FREE_PLAY.trim_start_matches('?'));
     Ok(card("free-play", "sandbox/", &parameters, picture, words).markup(words))
 }
 
-pub(super) fn examples(words: &Words) -> Result<Markup> {
+pub(super) fn examples(words: &Words) -> Result<Html> {
     let ring = stills::picture(&replication(Start::home(SEED))?, Form::Wide, words);
     let shop = |parameter: &str| format!("&{parameter}&seed={SEED}&purchase=1");
     let cards = [
@@ -61,7 +65,7 @@ pub(super) fn examples(words: &Words) -> Result<Markup> {
     Ok(html! { @for card in cards { (card.markup(words)) } })
 }
 
-fn card(name: &str, page: &str, parameters: &str, picture: Markup, words: &Words) -> Card<'static> {
+fn card(name: &str, page: &str, parameters: &str, picture: Html, words: &Words) -> Card<'static> {
     let key = format!("gallery.example.{name}");
     let (title, query) = (words.text(&key).to_string(), format!("embed=1{parameters}"));
     // Without its controls, nobody could clear a resumed run.

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use anyhow::Result;
-use maud::{Markup, html};
+use maud::{Html, html};
 use model::words::{CODE, Words};
 
 use crate::words::json_script;
@@ -12,7 +12,7 @@ use crate::words::json_script;
 /// The prefixes of the texts that the crate `grading` and `grading.js` use.
 const TEXTS: [&str; 6] = ["grading.", "name.", "written.", "violation.", "verdict.", "concept."];
 
-pub(super) fn drop_zone(words: &Words) -> Result<Markup> {
+pub(super) fn drop_zone(words: &Words) -> Result<Html> {
     let text = |key: &str| words.text(&format!("grading.{key}"));
     let is_used = |key: &str| key == CODE || TEXTS.iter().any(|start| key.starts_with(start));
     let texts: BTreeMap<&str, &str> = words.iter().filter(|(key, _)| is_used(key)).collect();
@@ -32,7 +32,7 @@ pub(super) fn drop_zone(words: &Words) -> Result<Markup> {
     })
 }
 
-pub(super) fn results(words: &Words) -> Markup {
+pub(super) fn results(words: &Words) -> Html {
     html! {
         div #grades hidden {
             p.quiet { (words.text("grading.legend")) }

@@ -5,7 +5,7 @@
 use anyhow::{Context, Result};
 use driver::Driver;
 use driver::counterexample;
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use model::frame::Frame;
 use model::wire::{Counterexample, ToWorker};
 use model::words::Words;
@@ -53,7 +53,7 @@ impl HomeCounterexample {
     }
 
     /// The heading, and the counterexample's actions for a visitor who cannot play it.
-    pub(crate) fn heading_and_steps(&self, words: &Words) -> Markup {
+    pub(crate) fn heading_and_steps(&self, words: &Words) -> Html {
         let steps = commands::told(self.counterexample.steps(), words);
         html! {
             div.outcome {
@@ -65,13 +65,13 @@ impl HomeCounterexample {
     }
 
     /// Still pictures of both runs at their start, as the app renders them.
-    pub(crate) fn still(&self, words: &Words) -> Result<Markup> {
+    pub(crate) fn still(&self, words: &Words) -> Result<Html> {
         let [right, wrong] = both_frames(&mut self.open(), ToWorker::State)?;
         let [before, after] = home_rule::around_word(words);
         let side = |frame: &Frame, word: Option<&WrongChoice>| {
             let picture = |form| {
                 let layout = Layout::seating(frame, &comparison::customer(&wrong), form);
-                PreEscaped(svg::svg(frame, &draw(frame, &layout), words))
+                Html::from_already_escaped(svg::svg(frame, &draw(frame, &layout), words))
             };
             html! {
                 h2 {

@@ -2,7 +2,7 @@
 //! the place to grade the submissions. In the browser, `homework.js` copies the link to the assignment.
 
 use anyhow::Result;
-use maud::{Markup, html};
+use maud::{Html, html};
 use model::decisions::Decision;
 use model::words::Words;
 use scene::text::concepts::Concept;
@@ -18,7 +18,7 @@ const DEFAULT_FUNCTIONS: [Decision; 5] = [
     Decision::GrantsVote,
 ];
 
-pub(super) fn section(words: &Words) -> Result<Markup> {
+pub(super) fn section(words: &Words) -> Result<Html> {
     Ok(html! {
         div.homework {
             div.assign {

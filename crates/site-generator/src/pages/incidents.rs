@@ -3,7 +3,7 @@
 //! reproduces it.
 
 use anyhow::{Result, bail};
-use maud::{Markup, html};
+use maud::{Html, html};
 use model::lesson::LessonId;
 use model::words::Words;
 
@@ -12,7 +12,7 @@ use crate::routes::{BUGS, Bug};
 use crate::stills;
 
 /// The page's content: a card for each incident, and a link for each bug.
-pub(super) fn cards(words: &Words) -> Markup {
+pub(super) fn cards(words: &Words) -> Html {
     let incidents = ROWS.iter().map(|row| row.id).filter(|id| LessonId::INCIDENTS.contains(id));
     html! {
         ul.incidents { @for id in incidents { (card(id, words)) } }
@@ -27,12 +27,12 @@ pub(super) fn cards(words: &Words) -> Markup {
 }
 
 /// The still picture of an incident, for the card of its question on the lecturers' page.
-pub(super) fn picture(id: LessonId, words: &Words) -> Result<Markup> {
+pub(super) fn picture(id: LessonId, words: &Words) -> Result<Html> {
     let Illustration::Still(time) = row(id).illustration else { bail!("{id} is no incident") };
     stills::of_incident(id, time, words)
 }
 
-fn card(id: LessonId, words: &Words) -> Markup {
+fn card(id: LessonId, words: &Words) -> Html {
     let text = |part: &str| words.text(&format!("{id}.{part}"));
     let source = words.get(&format!("{id}.source"));
     html! {
@@ -44,7 +44,7 @@ fn card(id: LessonId, words: &Words) -> Markup {
     }
 }
 
-pub(super) fn bug_page(bug: &Bug, words: &Words) -> Markup {
+pub(super) fn bug_page(bug: &Bug, words: &Words) -> Html {
     let text = |part: &str| words.text(&format!("{}.{part}", bug.id));
     let part = |name| html! { h2 { (words.text(&format!("happened.{name}"))) } (with_code(text(name))) };
     let run = format!("../rulebook/?rule={}&seed={}&find=1&cause=1", bug.rule, bug.seed);
@@ -59,7 +59,7 @@ pub(super) fn bug_page(bug: &Bug, words: &Words) -> Markup {
 }
 
 /// A paragraph in which text between backticks becomes `<code>`.
-fn with_code(text: &str) -> Markup {
+fn with_code(text: &str) -> Html {
     let segments = text.split('`').enumerate();
     html! { p { @for (nth, text) in segments { @if nth % 2 == 1 { code { (text) } } @else { (text) } } } }
 }

@@ -1,11 +1,11 @@
 //! "Things to try" below the sandbox. It prints as a lab sheet, with the answers on a page of their own.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use model::words::Words;
 use player::host::url_params::FREE_PLAY;
 use scene::sandbox::experiments::Experiment;
 
-pub(super) fn section(words: &Words) -> Markup {
+pub(super) fn section(words: &Words) -> Html {
     let experiments = Experiment::all(words);
     let answers = html! {
         ol { @for experiment in &experiments { li { b { (experiment.answer) } " " (experiment.reason) } } }

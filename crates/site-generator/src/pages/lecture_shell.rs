@@ -1,7 +1,7 @@
 //! Generates the page that presents a lecture. `www/lecture-shell.js` fills it with the slides of `deck`.
 
 use anyhow::Result;
-use maud::{Markup, html};
+use maud::{Html, html};
 use model::words::toml_loader::Language;
 
 use super::lecturers::outline_words;
@@ -10,7 +10,7 @@ use super::{Site, class_questions, deck_ends, noscript_note, prepared_slides, st
 use crate::routes::PageKind;
 use crate::{Files, words};
 
-pub(super) fn body(site: &Site, language: &Language) -> Result<Markup> {
+pub(super) fn body(site: &Site, language: &Language) -> Result<Html> {
     let words = &language.words;
     let text = |key: &str| words.text(&format!("lecture.{key}"));
     let mut cards = story_cards::cards(words);

@@ -2,7 +2,7 @@
 //! `lecture.js`, `lecture-outline.js` and `lecture-export.js` make it work.
 
 use anyhow::Result;
-use maud::{Markup, html};
+use maud::{Html, html};
 use model::wire::VERSION;
 use model::words::{Words, plain};
 use player::host::url_params::FREE_PLAY;
@@ -18,7 +18,7 @@ use super::{
 use crate::routes::PageKind;
 
 impl TextPage<'_> {
-    pub(super) fn lecturers(&self) -> Result<Markup> {
+    pub(super) fn lecturers(&self) -> Result<Html> {
         let words = self.words;
         let text = |key: &str| words.text(&format!("lecturers.{key}"));
         let counted = |key: &str, count: usize| words.fill(key, &args([("count", plain(count))]));
@@ -76,7 +76,7 @@ impl TextPage<'_> {
     }
 }
 
-fn ten_patterns(cards: &[Card], words: &Words) -> Markup {
+fn ten_patterns(cards: &[Card], words: &Words) -> Html {
     let text = |key: &str| words.text(&format!("lecturers.patterns.{key}"));
     let ids = lectures::ten_patterns();
     let parts = cards.iter().filter(|card| ids.contains(&card.id));
@@ -99,7 +99,7 @@ fn ten_patterns(cards: &[Card], words: &Words) -> Markup {
     }
 }
 
-fn raft_paper(slides: &[Card], words: &Words) -> Markup {
+fn raft_paper(slides: &[Card], words: &Words) -> Html {
     let text = |key: &str| words.text(&format!("lecturers.{key}"));
     let button = |lecture: &str, name: &str| {
         html! { button.btn type="button" aria-haspopup="dialog" data-lecture=(lecture) { (name) } }
@@ -119,13 +119,13 @@ fn raft_paper(slides: &[Card], words: &Words) -> Markup {
     }
 }
 
-fn picture_of(cards: &[Card], id: &str) -> Markup {
+fn picture_of(cards: &[Card], id: &str) -> Html {
     let card = cards.iter().find(|card| card.id == id).expect("a deck shows one of its cards");
     html! { span.thumb aria-hidden="true" { (card.picture) } }
 }
 
 /// The way to "Make a slide", and a template for the cards of the slides that were made there.
-fn own_slides(words: &Words) -> Markup {
+fn own_slides(words: &Words) -> Html {
     let text = |key: &str| words.text(&format!("lecturers.{key}"));
     let card = Card {
         about: text("own-kept").to_string(),
@@ -144,7 +144,7 @@ fn own_slides(words: &Words) -> Markup {
 }
 
 /// The words of a lecture's opening and summary, for `lecture-outline.js`.
-pub(super) fn outline_words(words: &Words) -> Markup {
+pub(super) fn outline_words(words: &Words) -> Html {
     let text = |key: &str| words.text(&format!("lecturers.outline.{key}"));
     let all = serde_json::json!({
         "opening": { "title": text("opening"), "lead": [text("lead"), text("lead-more")], "footer": text("keys") },
@@ -156,7 +156,7 @@ pub(super) fn outline_words(words: &Words) -> Markup {
     html! { template #outline-words data-words=(all) { span.thumb { (icon("play")) } } }
 }
 
-fn notes(words: &Words) -> Markup {
+fn notes(words: &Words) -> Html {
     let text = |key: &str| words.text(&format!("lecturers.{key}"));
     html! {
         div.small-print {
@@ -180,7 +180,7 @@ fn notes(words: &Words) -> Markup {
 }
 
 /// The left side of the dialog. `data-for` lists the kinds of offer that show an element.
-fn previews(words: &Words) -> Markup {
+fn previews(words: &Words) -> Html {
     let text = |key: &str| words.text(&format!("lecturers.{key}"));
     html! {
         div.preview data-for="page slide story question" {}
@@ -205,7 +205,7 @@ fn previews(words: &Words) -> Markup {
 }
 
 /// The bar of the lecturer's own lecture. It shows once there is one.
-fn lecture_bar(words: &Words) -> Markup {
+fn lecture_bar(words: &Words) -> Html {
     let text = |key: &str| words.text(&format!("lecturers.{key}"));
     html! {
         section.lecture.live data-replace=(text("replace")) data-count=(text("count")) data-minutes=(text("short-minutes")) data-estimate=(text("estimate")) {

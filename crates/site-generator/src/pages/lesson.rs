@@ -4,7 +4,7 @@
 use anyhow::{Result, bail};
 use driver::Driver;
 use lessons::Lesson;
-use maud::{Markup, html};
+use maud::{Html, html};
 use model::lesson::LessonId;
 use model::wire::{ExportedRun, FromWorker, ToWorker};
 use model::words::Words;
@@ -25,7 +25,7 @@ pub(crate) struct LessonArticle<'a> {
 
 impl LessonArticle<'_> {
     /// The last screen leads to the section `why`, which takes the focus then.
-    pub(crate) fn article(&self) -> Result<Markup> {
+    pub(crate) fn article(&self) -> Result<Html> {
         if LessonId::INCIDENTS.contains(&self.lesson.id) {
             return Ok(html! {
                 section #why tabindex="-1" {
@@ -58,9 +58,9 @@ impl LessonArticle<'_> {
     }
 
     /// A link for each chapter, which opens its last moment in the Raft view. That view needs a cluster.
-    fn raft_view_links(&self) -> Result<Markup> {
+    fn raft_view_links(&self) -> Result<Html> {
         if (self.lesson.game.setup)().options.servers == 0 {
-            return Ok(Markup::default());
+            return Ok(Html::default());
         }
         let chapters = Driver::play_chapters(self.lesson.id);
         Ok(html! {
@@ -71,7 +71,7 @@ impl LessonArticle<'_> {
         })
     }
 
-    fn raft_view_link(&self, mut run: Driver) -> Result<Markup> {
+    fn raft_view_link(&self, mut run: Driver) -> Result<Html> {
         let (FromWorker::Done(done), FromWorker::Shared(ExportedRun { share: Some(share), .. })) =
             (run.receive(ToWorker::State), run.receive(ToWorker::Share))
         else {
@@ -86,7 +86,7 @@ impl LessonArticle<'_> {
     }
 
     /// The lesson's technical terms, with their definitions.
-    fn terms(&self) -> Markup {
+    fn terms(&self) -> Html {
         let keys = (1..).map(|nth| format!("{}.term-{nth}", self.lesson.id));
         html! {
             dl {
@@ -98,14 +98,14 @@ impl LessonArticle<'_> {
     }
 
     /// The link to the next page of `list`, or to the list of incidents after the last one.
-    fn next_link(&self, list: &[LessonId]) -> Markup {
+    fn next_link(&self, list: &[LessonId]) -> Html {
         let next = list.iter().skip_while(|id| **id != self.lesson.id).nth(1);
         let page = next.map_or("happened", |id| id.name());
         let name = self.words.text(&format!("{page}.link"));
         html! { a.big.main href={ "../" (page) "/" } { (self.common_text("next")) ": " (name) } }
     }
 
-    fn extras(&self) -> Markup {
+    fn extras(&self) -> Html {
         html! {
             section #more {
                 h2 { (self.common_text("more")) }
@@ -131,7 +131,7 @@ impl LessonArticle<'_> {
         }
     }
 
-    fn hints(&self) -> Markup {
+    fn hints(&self) -> Html {
         html! {
             @for number in 1..=HINTS {
                 details {
@@ -142,7 +142,7 @@ impl LessonArticle<'_> {
         }
     }
 
-    fn code(&self) -> Markup {
+    fn code(&self) -> Html {
         html! {
             ul {
                 @for path in self.lesson.code {
@@ -155,11 +155,11 @@ impl LessonArticle<'_> {
         }
     }
 
-    fn sources(&self) -> Markup {
+    fn sources(&self) -> Html {
         html! { @for (title, url) in self.lesson.sources { (link_item(url, title)) } }
     }
 
-    fn section(&self, id: &str, content: Markup) -> Markup {
+    fn section(&self, id: &str, content: Html) -> Html {
         html! { section id=(id) { h3 { (self.common_text(id)) } (content) } }
     }
 
@@ -172,7 +172,7 @@ impl LessonArticle<'_> {
     }
 }
 
-fn link_item(url: &str, text: &str) -> Markup {
+fn link_item(url: &str, text: &str) -> Html {
     html! { li { a href=(url) rel="external" { (text) } } }
 }
 

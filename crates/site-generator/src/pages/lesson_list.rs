@@ -1,7 +1,7 @@
 //! Generates the home page's list of lessons, with their thumbnails.
 
 use anyhow::Result;
-use maud::{Markup, html};
+use maud::{Html, html};
 use model::lesson::LessonId;
 use model::words::Words;
 
@@ -12,7 +12,7 @@ use crate::thumbnails;
 
 /// The ordered list of lessons, under a heading with a link to the "Look inside" panels. `home` is the
 /// relative URL of the home page in this language.
-pub(crate) fn path(words: &Words, home: &str) -> Result<Markup> {
+pub(crate) fn path(words: &Words, home: &str) -> Result<Html> {
     Ok(html! {
         header {
             h2 { (words.text("path.heading")) }
@@ -24,7 +24,7 @@ pub(crate) fn path(words: &Words, home: &str) -> Result<Markup> {
 }
 
 /// One item of the lesson list. In the browser, the app marks completed lessons and the next one.
-fn item(lesson: LessonId, words: &Words, home: &str) -> Result<Markup> {
+fn item(lesson: LessonId, words: &Words, home: &str) -> Result<Html> {
     let endings: Vec<&str> = Lesson::of(lesson).endings().map(|ending| ending.name).collect();
     Ok(html! {
         li class=[(lesson.number() == 1).then_some("now")] {
@@ -41,7 +41,7 @@ fn item(lesson: LessonId, words: &Words, home: &str) -> Result<Markup> {
 
 /// The lesson's number and the name of its pattern, with Raft's name for it set apart. The boss level and
 /// the bonus levels have no number.
-fn title(lesson: LessonId, words: &Words) -> Markup {
+fn title(lesson: LessonId, words: &Words) -> Html {
     let pattern = words.text(&format!("pattern.{lesson}"));
     let (name, alias) = pattern.split_at(pattern.find('(').unwrap_or(pattern.len()));
     html! {

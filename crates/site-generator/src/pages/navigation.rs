@@ -1,7 +1,7 @@
 //! The site's navigation, grouped by task. The menus in the header of every page are popovers, so they need no
 //! script.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use model::lesson::LessonId;
 use model::words::toml_loader::Language;
 use player::host::url_params::FREE_PLAY;
@@ -48,7 +48,7 @@ pub(super) struct Navigation<'a> {
 }
 
 impl Navigation<'_> {
-    pub(super) fn header(&self, languages: &[Language]) -> Markup {
+    pub(super) fn header(&self, languages: &[Language]) -> Html {
         let label = self.text("site.pages");
         html! {
             header.site {
@@ -67,7 +67,7 @@ impl Navigation<'_> {
     }
 
     /// The link "Start lesson 1" on the home page's first screen.
-    pub(super) fn first_lesson(&self) -> Markup {
+    pub(super) fn first_lesson(&self) -> Html {
         html! {
             a.first-lesson href=(self.url(PageKind::Lesson(LessonId::ALL[0]))) {
                 (self.text("home.first-lesson")) (icon("M4 12H19M13 6L19 12L13 18"))
@@ -76,7 +76,7 @@ impl Navigation<'_> {
     }
 
     /// A button and the list that it opens. The phone's menu shows the list's heading instead of the button.
-    fn menu(&self, task: &str, links: &[Link]) -> Markup {
+    fn menu(&self, task: &str, links: &[Link]) -> Html {
         let name = self.text(&format!("navigation.{task}"));
         html! {
             @if let [only] = links {
@@ -91,7 +91,7 @@ impl Navigation<'_> {
     }
 
     /// A page's name and a few words about it.
-    fn link(&self, link: Link) -> Markup {
+    fn link(&self, link: Link) -> Html {
         let name = match link {
             (PageKind::Home, _) => "site.lessons".to_string(),
             (_, Some(part)) => format!("navigation.{part}"),
@@ -110,7 +110,7 @@ impl Navigation<'_> {
     }
 
     /// The name of a language is written in that language.
-    fn language_link(&self, other: &Language) -> Markup {
+    fn language_link(&self, other: &Language) -> Html {
         let url = format!("{}{}", self.root, Route { lang: other.lang, kind: self.page }.path());
         let name = other.words.text("site.language");
         html! { a.language href=(url) hreflang=(other.lang) lang=(other.lang) { (name) } }
@@ -135,6 +135,6 @@ impl Navigation<'_> {
 }
 
 /// The size is set in attributes, so that it also applies without styles.
-fn icon(path: &str) -> Markup {
+fn icon(path: &str) -> Html {
     html! { svg.sign aria-hidden="true" viewBox="0 0 24 24" width="24" height="24" { path d=(path) {} } }
 }

@@ -1,6 +1,6 @@
 //! Generates the list of principles that follows the home page's lessons, and ends lesson 10 and the glossary.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use model::lesson::LessonId;
 use model::words::Words;
 
@@ -23,7 +23,7 @@ pub(super) fn of_lesson(lesson: LessonId, words: &Words) -> Option<(&str, &str)>
 }
 
 /// `home` is the relative URL of the home page in this language.
-pub(super) fn section(words: &Words, home: &str) -> Markup {
+pub(super) fn section(words: &Words, home: &str) -> Html {
     html! {
         section.below {
             h2 #principles { (words.text("path.principles")) }

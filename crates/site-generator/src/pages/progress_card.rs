@@ -4,7 +4,7 @@
 
 use anyhow::Result;
 use lessons::Lesson;
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use model::lesson::LessonId;
 use model::words::Words;
 use scene::export::svg;
@@ -18,7 +18,7 @@ const SCALE: f64 = 0.8;
 const WIDTH: f64 = 1000.0;
 const HEIGHT: f64 = 600.0;
 
-pub(super) fn card(words: &Words) -> Result<Markup> {
+pub(super) fn card(words: &Words) -> Result<Html> {
     let pictures = LessonId::ALL.iter().enumerate().map(|(nth, lesson)| {
         let frame = Shape::new("rect").class("frame").with("width", 224).with("height", 136).with("rx", 18);
         let thumbnail = group("comic", thumbnails::shapes(*lesson)?).with("transform", "translate(7 5)");
@@ -42,7 +42,7 @@ pub(super) fn card(words: &Words) -> Result<Markup> {
     Ok(html! {
         section #card .path.own-card hidden {
             h2 #finale { (words.text("finale.heading")) }
-            (PreEscaped(svg::text(&picture)))
+            (Html::from_already_escaped(svg::text(&picture)))
             button #send-card .big.live type="button" { (words.text("finale.send")) }
         }
     })

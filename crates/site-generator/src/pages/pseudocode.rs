@@ -1,13 +1,13 @@
 //! Generates the pseudocode under a lesson's solution.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use model::lesson::LessonId;
 use model::words::Words;
 
 use crate::lesson_table::row;
 
 /// `None` if the lesson has no procedure.
-pub(super) fn figure(lesson: LessonId, words: &Words) -> Option<Markup> {
+pub(super) fn figure(lesson: LessonId, words: &Words) -> Option<Html> {
     let mut comments = (1..).map(|nth| words.text(&format!("{lesson}.sketch.{nth}")));
     Some(html! {
         figure.sketch {

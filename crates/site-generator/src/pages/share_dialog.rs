@@ -1,12 +1,12 @@
 //! The frame of the share dialog on a page without a stage. `www/share.js` opens it at once, and the app then puts its
 //! destinations in place of the stand-in.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use model::words::Words;
 use scene::graphics::icons;
 
 /// `left` shows what the user gets.
-pub(super) fn dialog(words: &Words, left: Markup) -> Markup {
+pub(super) fn dialog(words: &Words, left: Html) -> Html {
     // The main button with which each kind of offer opens.
     let buttons = [
         ("slide story question", "download", "powerpoint"),
@@ -39,10 +39,10 @@ pub(super) fn dialog(words: &Words, left: Markup) -> Markup {
     }
 }
 
-pub(super) fn present(words: &Words) -> Markup {
+pub(super) fn present(words: &Words) -> Html {
     html! { a.btn.present data-presents { (icon("play")) (words.text("share.present")) } }
 }
 
-pub(super) fn icon(name: &str) -> Markup {
+pub(super) fn icon(name: &str) -> Html {
     html! { svg.sign aria-hidden="true" viewBox="0 0 24 24" width="20" height="20" { path d=(icons::button(name)) {} } }
 }

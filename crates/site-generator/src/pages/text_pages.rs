@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use anyhow::{Context, Result};
-use maud::{Markup, html};
+use maud::{Html, html};
 use model::promise::PromiseId;
 use model::words::{Args, Words, grouped, plain};
 use scene::text::concepts::Concept;
@@ -35,7 +35,7 @@ pub(super) struct TextPage<'a> {
 }
 
 impl TextPage<'_> {
-    pub(super) fn main(&self, kind: PageKind) -> Result<Markup> {
+    pub(super) fn main(&self, kind: PageKind) -> Result<Html> {
         let parts = match kind {
             PageKind::Incidents => incidents::cards(self.words),
             PageKind::Bug(bug) => incidents::bug_page(bug, self.words),
@@ -52,7 +52,7 @@ impl TextPage<'_> {
     }
 
     /// The promises, the checks behind them with their figures, and the limits of these checks.
-    fn evidence(&self) -> Result<Markup> {
+    fn evidence(&self) -> Result<Html> {
         let figures: BTreeMap<String, u64> =
             toml::from_str(include_str!("../../../../docs/evidence.toml")).context("docs/evidence.toml")?;
         let figures: Args =
@@ -72,7 +72,7 @@ impl TextPage<'_> {
     }
 
     /// The standard name and the statement of each promise, in groups.
-    fn promises(&self) -> Markup {
+    fn promises(&self) -> Html {
         let promises: Vec<PromiseId> =
             Promises::default().verdicts().into_iter().map(|(name, _)| name).collect();
         html! {

@@ -2,7 +2,7 @@
 //! that write such files. `your-raft.js` accepts the files, and the app then replaces this screen.
 
 use anyhow::Result;
-use maud::{Markup, html};
+use maud::{Html, html};
 use model::wire::ToWorker;
 use model::words::Words;
 use recording::Recording;
@@ -19,7 +19,7 @@ const SNIPPETS: [(&str, &str); 4] = [
     ("Java", include_str!("../../../../docs/your-raft/watch.java")),
 ];
 
-pub(super) fn main(words: &Words) -> Result<Markup> {
+pub(super) fn main(words: &Words) -> Result<Html> {
     Ok(html! {
         main.play {
             section #lesson { h1 #heading { (words.text("your-raft.heading")) } (noscript_note(words)) }
@@ -38,7 +38,7 @@ pub(super) fn main(words: &Words) -> Result<Markup> {
 }
 
 /// The drop zone. As a preview, it shows the example recording at the time of its violation.
-fn drop_zone(words: &Words) -> Result<Markup> {
+fn drop_zone(words: &Words) -> Result<Html> {
     let mut done = Recording::example().receive(ToWorker::State).into_done();
     done.frame.packets.clear();
     let words = words.clone().with_recording_overrides();
@@ -54,7 +54,7 @@ fn drop_zone(words: &Words) -> Result<Markup> {
     })
 }
 
-fn snippets(words: &Words) -> Markup {
+fn snippets(words: &Words) -> Html {
     let text = words.text("your-raft.paste");
     let (before, after) = text.split_once("{language}").unwrap_or((text, ""));
     let (first, _) = SNIPPETS[0];

@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 
 use anyhow::{Context, Result, anyhow, ensure};
 use driver::{Driver, slide};
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use model::command::Command;
 use model::frame::Frame;
 use model::time::Time;
@@ -93,7 +93,7 @@ impl Film {
     }
 
     /// The caption of a stop, with the name of the button that leads there. Its first sentence is bold.
-    fn caption(&self, run: usize, nth: usize, words: &Words) -> Markup {
+    fn caption(&self, run: usize, nth: usize, words: &Words) -> Html {
         let picture = self.camera.describe(&self.frames[run][nth], words);
         let run = &self.scenario.runs[run];
         let stop = &run.stops[nth];
@@ -119,7 +119,7 @@ impl Film {
     }
 
     /// The stops of a run after the shared ones, beside its last picture.
-    fn branch(&self, nth: usize, words: &Words) -> Result<Markup> {
+    fn branch(&self, nth: usize, words: &Words) -> Result<Html> {
         let run = &self.scenario.runs[nth];
         let first = self.scenario.shared_stops.unwrap_or(0);
         Ok(html! {
@@ -127,14 +127,14 @@ impl Film {
                 @if let Some(choice) = &run.choice { p.branch-name { (self.text(choice, words)) } }
                 ol { @for stop in first..run.stops.len() { (self.caption(nth, stop, words)) } }
                 div.key-picture role="img" aria-label=(self.camera.describe(&self.frames[nth][run.stops.len() - 1], words)) {
-                    (PreEscaped(key_picture(self.scene_at(nth, run.stops.len() - 1), words)))
+                    (Html::from_already_escaped(key_picture(self.scene_at(nth, run.stops.len() - 1), words)))
                 }
                 a.live-run href=(self.live(run)?) { (text("live", words)) }
             }
         })
     }
 
-    fn choices(&self, words: &Words) -> Markup {
+    fn choices(&self, words: &Words) -> Html {
         html! {
             @for choice in self.scenario.runs.iter().filter_map(|run| run.choice.as_ref()) {
                 button type="button" { (self.text(choice, words)) }
@@ -160,13 +160,13 @@ pub(crate) fn file(lang: &str, words: &Words) -> Result<(String, Vec<u8>)> {
     Ok((file_name(lang), serde_json::to_vec(&(reel, takes))?))
 }
 
-pub(super) fn figure(name: &str, words: &Words) -> Result<Markup> {
+pub(super) fn figure(name: &str, words: &Words) -> Result<Html> {
     let film = Film::all()?.iter().find(|film| film.name == name);
     let film = film.with_context(|| format!("article.toml names {name}, which is no film"))?;
     let shared = film.scenario.shared_stops.unwrap_or(0);
     Ok(html! {
         figure.film id={ "film-" (name) } data-film=(name) data-starts[film.starts] {
-            div.film-picture role="img" aria-label=(film.camera.describe(&film.frames[0][0], words)) { (PreEscaped(key_picture(film.scene_at(0, 0), words))) }
+            div.film-picture role="img" aria-label=(film.camera.describe(&film.frames[0][0], words)) { (Html::from_already_escaped(key_picture(film.scene_at(0, 0), words))) }
             div.captions {
                 @if shared > 0 { ol { @for stop in 0..shared { (film.caption(0, stop, words)) } } }
                 @for run in 0..film.shots.len() { (film.branch(run, words)?) }

@@ -4,7 +4,7 @@ mod camera;
 pub(crate) mod figures;
 
 use anyhow::Result;
-use maud::{Markup, html};
+use maud::{Html, html};
 use model::lesson::LessonId::{self, *};
 use model::words::Words;
 use player::host::url_params::FREE_PLAY;
@@ -45,7 +45,7 @@ const PAPER: &str = "https://raft.github.io/raft.pdf";
 /// The summary follows this many sections, and the rest is optional.
 const ESSENTIAL: usize = 7;
 
-pub(crate) fn main(lang: &str, words: &Words) -> Result<Markup> {
+pub(crate) fn main(lang: &str, words: &Words) -> Result<Html> {
     Ok(html! {
         main.text.article data-films=(figures::file_name(lang)) data-next=(text("next", words)) data-skip=(text("skip", words))
             data-replay=(text("replay", words)) data-another=(text("another", words)) {
@@ -66,7 +66,7 @@ pub(crate) fn main(lang: &str, words: &Words) -> Result<Markup> {
 }
 
 /// The link from a lesson to its section, if it has one.
-pub(crate) fn link_from(lesson: LessonId, words: &Words) -> Markup {
+pub(crate) fn link_from(lesson: LessonId, words: &Words) -> Html {
     html! {
         @if let Some(section) = SECTIONS.iter().find(|it| it.lessons.contains(&lesson)) {
             p { a href={ "../how-raft-works/#" (section.id) } { (text("link", words)) ": " (section.text("heading", words)) } }
@@ -84,7 +84,7 @@ fn text<'a>(key: &str, words: &'a Words) -> &'a str {
     words.text(&format!("how-raft-works.{key}"))
 }
 
-fn prose(text: &str, words: &Words) -> Result<Markup> {
+fn prose(text: &str, words: &Words) -> Result<Html> {
     Ok(html! {
         @for line in text.lines() {
             @match line.strip_prefix('{').and_then(|it| it.strip_suffix('}')) {
@@ -96,7 +96,7 @@ fn prose(text: &str, words: &Words) -> Result<Markup> {
 }
 
 /// Stars mark a new word, and underscores the link to the paper.
-fn paragraph(line: &str) -> Markup {
+fn paragraph(line: &str) -> Html {
     let marked = |text: &str| {
         html! { @for (nth, part) in text.split('*').enumerate() { @if nth % 2 == 1 { dfn { (part) } } @else { (part) } } }
     };
@@ -107,7 +107,7 @@ fn paragraph(line: &str) -> Markup {
     }
 }
 
-fn animations(words: &Words) -> Result<Markup> {
+fn animations(words: &Words) -> Result<Html> {
     Ok(html! {
         h2 #step-by-step { (words.text("navigation.step-by-step")) }
         p { (text("animations", words)) }
@@ -115,7 +115,7 @@ fn animations(words: &Words) -> Result<Markup> {
     })
 }
 
-fn ways_on(words: &Words) -> Markup {
+fn ways_on(words: &Words) -> Html {
     html! {
         h2 #your-turn { (text("your-turn", words)) }
         p { a href={ "../sandbox/" (FREE_PLAY) "#things-to-try" } { (words.text("experiment.name")) } ": " (text("to-tasks", words)) }
@@ -123,7 +123,7 @@ fn ways_on(words: &Words) -> Markup {
     }
 }
 
-fn contents(words: &Words) -> Markup {
+fn contents(words: &Words) -> Html {
     html! {
         nav aria-labelledby="contents" {
             b #contents { (text("contents", words)) }
@@ -132,11 +132,11 @@ fn contents(words: &Words) -> Markup {
     }
 }
 
-fn task(page: &str, name: &str, words: &Words) -> Markup {
+fn task(page: &str, name: &str, words: &Words) -> Html {
     html! { p.to-try { (text("try", words)) " " a href={ "../" (page) } { (name) } } }
 }
 
-fn summary(words: &Words) -> Result<Markup> {
+fn summary(words: &Words) -> Result<Html> {
     Ok(html! {
         h2 #summary { (text("summary.heading", words)) }
         (prose(text("summary.text", words), words)?)

@@ -4,7 +4,7 @@
 mod targets;
 
 use anyhow::Result;
-use maud::{Markup, html};
+use maud::{Html, html};
 use model::words::Words;
 use scene::text::concepts::Concept;
 
@@ -23,7 +23,7 @@ const TOPICS: [(&str, Concept); 8] = [
     ("performance", Concept::Latency),
 ];
 
-pub(super) fn entries(words: &Words) -> Result<Markup> {
+pub(super) fn entries(words: &Words) -> Result<Html> {
     let title = |topic: &str| words.text(&format!("glossary.topic.{topic}"));
     let groups = Concept::ALL.chunk_by(|_, next| TOPICS.iter().all(|(_, first)| first != next));
     Ok(html! {
@@ -37,7 +37,7 @@ pub(super) fn entries(words: &Words) -> Result<Markup> {
     })
 }
 
-fn entry(concept: Concept, words: &Words) -> Result<Markup> {
+fn entry(concept: Concept, words: &Words) -> Result<Html> {
     Ok(html! {
         div {
             dt id=(concept.id()) { (label(concept, words)) }
@@ -52,7 +52,7 @@ fn entry(concept: Concept, words: &Words) -> Result<Markup> {
 }
 
 /// The standard name and the linked section, as the app's `ConceptLabel` renders them.
-pub(super) fn label(concept: Concept, words: &Words) -> Markup {
+pub(super) fn label(concept: Concept, words: &Words) -> Html {
     html! {
         span.concept {
             b { (concept.name(words)) }
