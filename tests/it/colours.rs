@@ -50,7 +50,7 @@ fn tokens(theme: Option<&str>, dark: bool) -> BTreeMap<String, String> {
 
 /// Resolves `light-dark(a, b)`.
 fn resolve_light_dark(value: &str, dark: bool) -> String {
-    let pair = value.strip_prefix("light-dark(").and_then(|rest| rest.strip_suffix(')'));
+    let pair = value.strip_circumfix("light-dark(", ')');
     let chosen =
         pair.and_then(|pair| pair.split_once(',')).map(|(light, night)| if dark { night } else { light });
     chosen.unwrap_or(value).trim().to_string()

@@ -254,7 +254,7 @@ fn files_of_other_programs_open() {
         if path.extension().is_none() {
             continue;
         }
-        let text = String::from_utf8_lossy(&fs::read(&path).unwrap()).into_owned();
+        let text = String::from_utf8_lossy_owned(fs::read(&path).unwrap());
         let opened = share::open(&text).unwrap_or_else(|reason| panic!("{}: {reason}", path.display()));
         assert!(!opened.start.commands.is_empty());
     }

@@ -4,7 +4,7 @@ const LIST: &str = include_str!("../../www/css/style.css");
 
 /// The name and the text of each sheet.
 fn sheets() -> Vec<(&'static str, String)> {
-    let names = LIST.lines().filter_map(|line| line.strip_prefix("@import \"")?.strip_suffix("\";"));
+    let names = LIST.lines().filter_map(|line| line.strip_circumfix("@import \"", "\";"));
     let read =
         |name| std::fs::read_to_string(format!("{}/../www/css/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap();
     let sheets: Vec<_> = names.map(|name| (name, read(name))).collect();

@@ -103,7 +103,7 @@ impl Diagnostic {
 const ENGLISH: &str = include_str!("../../../locales/en/written.toml");
 
 fn english(key: &str) -> &'static str {
-    let text = |line: &'static str| line.strip_prefix(key)?.strip_prefix(" = \"")?.strip_suffix('"');
+    let text = |line: &'static str| line.strip_prefix(key)?.strip_circumfix(" = \"", '"');
     ENGLISH.lines().find_map(text).unwrap_or_default()
 }
 

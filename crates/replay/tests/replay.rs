@@ -33,7 +33,7 @@ fn replay_in(folder: &str, arguments: &[&str]) -> (Option<i32>, String) {
     };
     let output = program.args(arguments).current_dir(folder).output();
     let output = output.expect("cargo builds the program for its tests");
-    (output.status.code(), String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned())
+    (output.status.code(), String::from_utf8_lossy_owned([output.stdout, output.stderr].concat()))
 }
 
 #[test]

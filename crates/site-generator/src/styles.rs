@@ -40,7 +40,7 @@ pub(crate) fn files() -> Result<Files> {
 /// Concatenates the style sheets that `style.css` imports, so that browsers need only one request.
 fn joined(folder: &Path, left_out: &[&str]) -> Result<String> {
     let list = read_text(&folder.join("style.css"))?;
-    let names = list.lines().filter_map(|line| line.strip_prefix("@import \"")?.strip_suffix("\";"));
+    let names = list.lines().filter_map(|line| line.strip_circumfix("@import \"", "\";"));
     let names = names.filter(|name| !left_out.contains(name));
     let sheets: String = names.map(|name| read_text(&folder.join(name))).collect::<Result<_>>()?;
     let light = only_light(&read_text(&folder.join("tokens.css"))?);

@@ -50,7 +50,7 @@ impl Line {
     /// `None` for a comment or a blank line.
     pub(super) fn read(number: usize, line: &str) -> Option<Line> {
         let text = line.split('#').next().unwrap_or_default().trim();
-        let inner = text.strip_prefix('(').and_then(|text| text.strip_suffix(')'));
+        let inner = text.strip_circumfix('(', ')');
         let (is_silent, text) = (inner.is_some(), inner.unwrap_or(text).trim().to_string());
         (!text.is_empty()).then_some(Line { number, text, is_silent, code_lines: Vec::new() })
     }

@@ -33,7 +33,7 @@ impl Names {
     /// Resolves the value of a vote field. Returns `None` for values that mean "no vote".
     pub(crate) fn candidate(&mut self, name: &str) -> Result<Option<Member>, LocalizedText> {
         // Rust implementations often print an `Option`.
-        let name = name.strip_prefix("Some(").and_then(|name| name.strip_suffix(')')).unwrap_or(name);
+        let name = name.strip_circumfix("Some(", ')').unwrap_or(name);
         let is_nobody = matches!(name.to_ascii_lowercase().as_str(), "" | "-1" | "none" | "null" | "nil");
         if is_nobody { Ok(None) } else { self.number(name).map(Some) }
     }

@@ -52,7 +52,7 @@ impl Task {
     /// its snippets.
     pub fn snippet<'a>(&self, body: &'a str) -> Option<(&'a str, usize)> {
         let [before, after] = self.surrounding_code;
-        let snippet = body.strip_prefix(before)?.strip_suffix(after)?;
+        let snippet = body.strip_circumfix(before, after)?;
         self.snippets.contains(&snippet).then_some((snippet, before.len()))
     }
 

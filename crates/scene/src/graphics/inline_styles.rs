@@ -168,7 +168,7 @@ fn declarations(own: &str, classes: &str) -> BTreeMap<&'static str, &'static str
 /// Resolves a CSS variable for the light theme, such as `var(--ink)` to `#12161d`. Other values are
 /// returned unchanged.
 fn resolve_variable(value: &str, classes: &str) -> String {
-    let Some(token) = value.strip_prefix("var(").and_then(|rest| rest.strip_suffix(')')) else {
+    let Some(token) = value.strip_circumfix("var(", ')') else {
         return value.to_string();
     };
     let term = classes.split(' ').find(|class| class.starts_with("gen-")).unwrap_or("gen-0");

@@ -65,9 +65,9 @@ impl Row<'_> {
     }
 }
 
-/// The position of `word`, which is a slice of `text`.
+/// The position of `word` in `text`.
 fn offset(text: &str, word: &str) -> usize {
-    word.as_ptr().addr() - text.as_ptr().addr()
+    text.substr_range(word).expect("the word is a slice of the text").start
 }
 
 /// Splits a line after `S1:`, `S1`, `(a)`, `1)`, `Node 2` or `leader for term 8`.

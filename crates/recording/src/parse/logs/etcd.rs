@@ -5,7 +5,7 @@
 use model::frame::{MessageKind, Role};
 
 use super::implied_roles::ImpliedRole;
-use super::{Kind, Name, ParsedLine, VoteMessage, after, duration_after, list_after, number, words};
+use super::{Kind, Name, ParsedLine, VoteMessage, after, duration_after, list_after, number, offset, words};
 use crate::event::{Hint, Symptom, SymptomKind};
 
 /// Parses lines such as `8e9e05c52164 became leader at term 2`, and tells the products apart.
@@ -70,7 +70,7 @@ pub(super) fn read(line: &str) -> Option<(Kind, ParsedLine<'_>)> {
 
 /// The value of a field such as Hyperledger Fabric's `channel=sales`. A `region` that is a word is a place.
 fn named_group<'a>(line: &'a str, words: &[&'a str]) -> Option<&'a str> {
-    let around = |word: &str| line.split_at(word.as_ptr() as usize - line.as_ptr() as usize);
+    let around = |word: &str| line.split_at(offset(line, word));
     let is_field = |word: &str| {
         let (before, rest) = around(word);
         let has_value = before.ends_with('[') && rest[word.len()..].starts_with(' ')

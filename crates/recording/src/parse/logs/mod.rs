@@ -326,9 +326,9 @@ fn words(line: &str) -> Vec<&str> {
     words.filter(|word| !word.is_empty()).collect()
 }
 
-/// The position of `word`, which is a slice of `line`.
+/// The position of `word` in `line`.
 fn offset(line: &str, word: &str) -> usize {
-    word.as_ptr().addr() - line.as_ptr().addr()
+    line.substr_range(word).expect("the word is a slice of the line").start
 }
 
 /// Whether a word of a line begins a statement, and does not continue a sentence.

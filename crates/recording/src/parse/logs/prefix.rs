@@ -1,6 +1,7 @@
 //! Finds the host, pod or container that tools write before each line when they combine the logs of several
 //! servers.
 
+use super::offset;
 use crate::parse::timestamp;
 
 const NAME_BYTES_MAX: usize = 128;
@@ -23,7 +24,7 @@ pub(super) fn of(line: &str) -> &str {
     }
     let line = without_weekday(line);
     let words: Vec<&str> = line.split_whitespace().take(8).collect();
-    let rest = |nth: usize| &line[words[nth].as_ptr() as usize - line.as_ptr() as usize..];
+    let rest = |nth: usize| &line[offset(line, words[nth])..];
     let begins_log =
         |nth: &usize| words[*nth].starts_with('{') || timestamp::begins(rest(*nth).trim_start_matches('['));
     match (0..words.len()).find(begins_log) {

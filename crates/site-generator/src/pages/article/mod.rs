@@ -87,7 +87,7 @@ fn text<'a>(key: &str, words: &'a Words) -> &'a str {
 fn prose(text: &str, words: &Words) -> Result<Html> {
     Ok(html! {
         @for line in text.lines() {
-            @match line.strip_prefix('{').and_then(|it| it.strip_suffix('}')) {
+            @match line.strip_circumfix('{', '}') {
                 Some(film) => (figures::figure(film, words)?),
                 None => p { (paragraph(line)) },
             }
