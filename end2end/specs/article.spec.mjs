@@ -1,5 +1,5 @@
 // The article "How Raft works". The site generator's tests check the runs of its films.
-import AxeBuilder from '@axe-core/playwright';
+import { accessibilityFaults } from '../support/axe.mjs';
 import { holdWasm } from '../support/network.mjs';
 import { Playground, overflow } from '../support/page.mjs';
 import { test, expect } from '../support/test.mjs';
@@ -60,7 +60,7 @@ test('the keyboard makes a wrong choice without wasm, and opens its run', async 
   await expect(figure.getByRole('status')).toContainText('The sword is gone.');
   await expect(figure.locator('.film-picture .client.harmed')).toHaveCount(1);
   release();
-  expect((await new AxeBuilder({ page }).exclude('svg').analyze()).violations.map(({ id }) => id)).toEqual([]);
+  expect(await accessibilityFaults(page, { exclude: 'svg' })).toEqual([]);
   await figure.getByRole('link', { name: 'Open in the sandbox' }).click();
   await expect(new Playground(page).servers('down').first()).toBeVisible();
 });

@@ -1,5 +1,5 @@
 // "Things to try", and the run that outlasts a reload. tests/it/experiments.rs follows the steps of each experiment.
-import AxeBuilder from '@axe-core/playwright';
+import { accessibilityFaults } from '../support/axe.mjs';
 import { Playground } from '../support/page.mjs';
 import { test, expect } from '../support/test.mjs';
 
@@ -26,7 +26,7 @@ for (const viewport of [{ width: 1280, height: 680 }, { width: 390, height: 664 
       await expect(card.getByText(text)).toBeInViewport({ ratio: 1 });
     }
     expect(await page.evaluate(() => scrollY)).toBe(0);
-    expect((await new AxeBuilder({ page }).include('.experiment').analyze()).violations).toEqual([]);
+    expect(await accessibilityFaults(page, { include: '.experiment' })).toEqual([]);
   });
 }
 

@@ -19,7 +19,7 @@ async function actions(page) {
     HTMLAnchorElement.prototype.click = () => {};
   });
   await page.getByRole('button', { name: 'Share', exact: true }).press('Enter');
-  await page.getByRole('button', { name: 'File', exact: true }).click();
+  await page.getByRole('button', { name: /^File/ }).click();
   await page.getByLabel('Save as').selectOption('script');
   await page.getByRole('button', { name: 'Download' }).click();
   const script = await (await page.waitForFunction(() => window.saved?.text())).jsonValue();

@@ -1,5 +1,5 @@
 // "It really happened": incidents that can be played, and pages for common mistakes.
-import AxeBuilder from '@axe-core/playwright';
+import { accessibilityFaults } from '../support/axe.mjs';
 import { sampleFirst } from '../support/sample.mjs';
 import { test, expect } from '../support/test.mjs';
 
@@ -28,8 +28,7 @@ for (const [lang, begin, lost, kept] of sampleFirst([
 
 test('the page of a bug plays a run with that bug', async ({ page }) => {
   await page.goto('en/happened/');
-  const { violations } = await new AxeBuilder({ page }).analyze();
-  expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(node => node.target).join()}`)).toEqual([]);
+  expect(await accessibilityFaults(page)).toEqual([]);
   await page.getByRole('link', { name: 'Elections never end' }).click();
   await page.getByRole('link', { name: 'Watch it happen' }).click();
   const back = page.getByRole('button', { name: 'To the rules' });

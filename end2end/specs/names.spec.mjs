@@ -30,7 +30,7 @@ const PAGES = [
 async function follow(page, entry) {
   const [, presses, role, name] = entry.match(/^(!?)(\w+) (.+)$/);
   if (role === 'server') return page.getByRole('button', { name: `Server ${name}, ` }).click();
-  if (role === 'message') return page.getByRole('list', { name: 'Messages in flight' }).getByRole('button', { name: `${name}, ` }).first().press('Enter');
+  if (role === 'message') return page.getByRole('list', { name: 'Messages in flight' }).getByRole('button', { name: ` ${name} ` }).first().press('Enter');
   const element = page.getByRole(role, { name, exact: true });
   await expect(element, entry).toHaveCount(1);
   if (presses) await element.click();

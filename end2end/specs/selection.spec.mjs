@@ -1,6 +1,6 @@
 // The selection, the list of messages and the network, with a mouse, a finger and the keyboard.
 // tests/it/selecting.rs checks their contents.
-import AxeBuilder from '@axe-core/playwright';
+import { accessibilityFaults } from '../support/axe.mjs';
 import { Playground } from '../support/page.mjs';
 import { test, expect } from '../support/test.mjs';
 
@@ -52,7 +52,7 @@ for (const [lang, width, height, query] of [['en', 1280, 680, {}], ['ko', 1280, 
       await scrollBack();
       await expect(page.locator(`.selection.of-${kind}`)).toBeInViewport({ ratio: 0.99 });
       expect(await page.evaluate(placesOfRingAndLogs), kind).toEqual(before);
-      if (lang === 'en' && width > 1000) expect((await new AxeBuilder({ page }).include('.stage').analyze()).violations, kind).toEqual([]);
+      if (lang === 'en' && width > 1000) expect(await accessibilityFaults(page, { include: '.stage' }), kind).toEqual([]);
     }
   });
 }
@@ -80,7 +80,7 @@ test('time waits during a menu, goes on after each way out, and plays during a c
 
 test('a moving mouse holds the list still, and a resting one does not', async ({ page }) => {
   const playground = await Playground.open(page, 'en/sandbox/', FREE_PLAY);
-  await page.mouse.move(...await middle(button(page, 'heartbeats from C, and their replies')), { steps: 40 });
+  await page.mouse.move(...await middle(page.getByRole('button', { name: 'C → all heartbeats' })), { steps: 40 });
   await expect(waits(page)).toBeVisible();
   await expect(playground.button('pause')).toBeVisible();
 });

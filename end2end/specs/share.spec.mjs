@@ -1,5 +1,5 @@
 // The dialog that hands out runs, slides, lectures and exercises.
-import AxeBuilder from '@axe-core/playwright';
+import { accessibilityFaults } from '../support/axe.mjs';
 import { holdWasm } from '../support/network.mjs';
 import { Playground } from '../support/page.mjs';
 import { pressInDialog } from '../support/slides.mjs';
@@ -49,7 +49,7 @@ test('the main button keeps its place in sight at every destination, and axe fin
       places.add(Math.round((await page.locator('.go .main').boundingBox()).y));
     }
     expect(places.size, opener).toBe(1);
-    expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations.map(({ id }) => id)).toEqual([]);
+    expect(await accessibilityFaults(page, { include: 'dialog' })).toEqual([]);
     await page.keyboard.press('Escape');
   }
 });

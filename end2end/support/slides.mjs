@@ -25,7 +25,11 @@ export async function copyCode(ids) {
  * @param {string[]} names
  */
 export async function pressInDialog(page, ...names) {
-  for (const name of names) await page.locator('dialog.share').getByRole('button', { name, exact: true }).click();
+  const dialog = page.locator('dialog.share');
+  for (const name of names) {
+    const destination = dialog.locator('.picks b').getByText(name, { exact: true });
+    await dialog.getByRole('button', { name, exact: true }).or(destination.locator('..')).click();
+  }
 }
 
 /**

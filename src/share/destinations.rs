@@ -61,15 +61,13 @@ fn choice(form: Form, destination: Destination, files: &[Export]) -> AnyView {
         Destination::Link if !site::has_public_address() => "local",
         other => other.into_str(),
     };
-    let name = form.text(&format!("share.to.{}", destination.into_str()));
     view! {
         <button
             type="button"
-            aria-label=name.clone()
             aria-pressed=move || (form.destination() == destination).to_string()
             on:click=move |_| form.choices.write().destination = Some(destination)
         >
-            <b>{name.clone()}</b>
+            <b>{form.text(&format!("share.to.{}", destination.into_str()))}</b>
             <small>{form.text(&format!("share.about.{about}"))}</small>
         </button>
     }

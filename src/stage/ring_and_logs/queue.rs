@@ -83,8 +83,7 @@ fn Item(store: Store, queue: Memo<Queue>, row_id: RowId, input: QueueInput) -> i
     let route = text(|row| &row.route);
     let status = text(|row| &row.status);
     // Nobody can listen to a running countdown. Time waits as soon as a row has the focus.
-    let description =
-        move || if store.is_moving() { None } else { row.read().as_ref().map(Row::description) };
+    let is_silent = move || store.is_moving().then_some("true");
     let fate = text(|row| row.fate.into());
     let id = Memo::new(move |_| row.read().as_ref()?.message());
     let clicks = ClickSeries::new();
@@ -115,8 +114,7 @@ fn Item(store: Store, queue: Memo<Queue>, row_id: RowId, input: QueueInput) -> i
             <button
                 type="button"
                 class="pick"
-                aria-label=text(|row| &row.name)
-                aria-description=description
+                aria-description=text(|row| &row.description)
                 aria-haspopup=move || id.get().map(|_| "dialog")
                 disabled=move || row.read().as_ref().is_some_and(|row| row.fate == Fate::Dropped)
                 tabindex=move || if input.tab_stop.get() == Some(row_id) { "0" } else { "-1" }
@@ -127,7 +125,7 @@ fn Item(store: Store, queue: Memo<Queue>, row_id: RowId, input: QueueInput) -> i
                 </svg>
                 <b prop:textContent=route></b>
                 <span prop:textContent=text(|row| &row.content)></span>
-                <small translate="no" hidden=move || status.read().is_empty()>{status}</small>
+                <small translate="no" aria-hidden=is_silent hidden=move || status.read().is_empty()>{status}</small>
             </button>
             <Show when=move || id.get().is_some() && store.abilities().act && !store.settings.read_value().only_steps && store.selected.read().is_none()>
                 {fault("button.drop", "queue.drop-this", |message| Command::Drop { message })}

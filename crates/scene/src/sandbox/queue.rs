@@ -31,8 +31,8 @@ pub enum RowId {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
     pub row_id: RowId,
-    /// Its accessible name.
-    pub name: String,
+    /// What a screen reader adds to the row's own words.
+    pub description: String,
     pub symbol: Shape,
     /// Such as "C → B", "append entry 4" and "6 ms".
     pub route: String,
@@ -42,14 +42,6 @@ pub struct Row {
 }
 
 impl Row {
-    /// The part of the row that its name leaves out, for a screen reader.
-    pub fn description(&self) -> String {
-        if self.status.is_empty() {
-            return self.content.clone();
-        }
-        format!("{}, {}", self.content, self.status)
-    }
-
     /// The message in flight that it stands for, if it is exactly one.
     pub fn message(&self) -> Option<u64> {
         match self.row_id {
@@ -103,7 +95,6 @@ impl Queue {
                 |row: &&Row| matches!(row.row_id, RowId::Message(id) if frame.dropped.contains(&id));
             let status = words.text("queue.dropped");
             rows.extend(previous.rows.iter().filter(is_dropped).map(|row| Row {
-                name: format!("{status}: {}", row.route),
                 status: status.to_string(),
                 fate: Fate::Dropped,
                 ..row.clone()
@@ -152,7 +143,7 @@ fn row(frame: &Frame, packet: &Packet, look: Look, words: &Words) -> Row {
     );
     Row {
         row_id: RowId::Message(packet.id),
-        name: labels::packet(packet, words),
+        description: labels::packet(packet, words),
         symbol: group(&packet.term.map_or("gen-none".to_string(), term_class), shapes),
         route: format!("{} → {}", labels::place(packet.from, words), labels::place(packet.to, words)),
         content: content(packet, look, words),
@@ -191,7 +182,7 @@ fn heartbeats(frame: &Frame, leader: &Server, words: &Words) -> Row {
     let server = args([("server", plain(leader.id))]);
     Row {
         row_id: RowId::Heartbeats(leader.id),
-        name: words.fill("queue.heartbeats-of", &server),
+        description: words.fill("queue.heartbeats-of", &server),
         symbol: group(&term_class(leader.term), vec![heart()]),
         route: words.fill("queue.to-all", &server),
         content: words.text("queue.heartbeats").to_string(),
