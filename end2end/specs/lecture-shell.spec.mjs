@@ -215,8 +215,8 @@ test('a long lecture is in the fragment, and a link without it says that it was 
 for (const address of ['en/PAGE?', 'playground.html?page=en/PAGE&']) {
   test(`the URL of a slide with deck, as in ${address}, opens the lecture there`, async ({ page }) => {
     const deck = 'deck=opening,two-buttons,heartbeat,boss,heartbeat,summary';
-    // The page forwards before it has loaded.
-    const at = (path, query) => page.goto(`${address.replace('PAGE', path)}${query}&${deck}`, { waitUntil: 'commit' });
+    // The page forwards at once, and in Firefox that can abort a `goto`.
+    const at = (path, query) => page.evaluate(url => location.assign(url), `${SITE}${address.replace('PAGE', path)}${query}&${deck}`);
     await at('lecturers/', 'outline=summary');
     await expect(position(page)).toHaveText('6 / 6');
     await at('', 'embed=1&autoplay=1');
