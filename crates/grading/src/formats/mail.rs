@@ -6,6 +6,7 @@ use super::{Document, extension};
 use crate::file::File;
 use crate::problem::Reason;
 
+/// The limit on the number of a mail's MIME parts, and on their nesting.
 const PARTS_MAX: usize = 200;
 
 pub(crate) fn is_mail(path: &str, bytes: &[u8]) -> bool {

@@ -31,7 +31,7 @@ pub enum RowId {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
     pub row_id: RowId,
-    /// What a screen reader adds to the row's own words.
+    /// Its `aria-description`, which a screen reader reads after the visible text.
     pub description: String,
     pub symbol: Shape,
     /// Such as "C → B", "append entry 4" and "6 ms".
