@@ -156,8 +156,7 @@ var site = (() => {
    * @param {string} page
    */
   function packedPage(page) {
-    const path = pathOf(page);
-    return originalParts.flat().filter(node => node instanceof HTMLTemplateElement).find(({ dataset }) => dataset.path === path);
+    return document.querySelector(`template[data-path="${CSS.escape(pathOf(page))}"]`);
   }
 
   function ownSource() {

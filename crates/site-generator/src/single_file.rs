@@ -57,6 +57,18 @@ pub(crate) fn file(site: &Site, pages: &[(Route, Page)], texts: &[(&str, String)
         };
         let _ = writeln!(html, "<script type=\"text/plain\" data-file=\"{name}\">{encoded}</script>");
     }
+    // The pages stand before the scripts, which thus know their page from their first line on, as on the site.
+    for (route, page) in pages {
+        let (path, title) = (route.path(), Escaped(&page.title));
+        let _ = write!(html, "<template data-path=\"{path}\" data-title=\"{title}\"");
+        for (name, value) in &page.attributes {
+            if !["data-root", "data-build"].contains(name) {
+                let _ = write!(html, " {name}=\"{}\"", Escaped(value));
+            }
+        }
+        let _ =
+            writeln!(html, ">{}</template>", gzip_base64(&path, page.body.clone().into_string().as_bytes())?);
+    }
     // A lecture's shell copies the styles and scripts into its frames, and finds them by `data-source`.
     for name in inlined {
         let _ = writeln!(html, "<script data-source=\"{name}\">{}</script>", template.text(name));
@@ -69,17 +81,6 @@ pub(crate) fn file(site: &Site, pages: &[(Route, Page)], texts: &[(&str, String)
     for language in site.languages {
         let text = Escaped(language.words.text("site.needs-scripts"));
         let _ = writeln!(html, "<p lang=\"{}\">{text}</p>", language.lang);
-    }
-    for (route, page) in pages {
-        let (path, title) = (route.path(), Escaped(&page.title));
-        let _ = write!(html, "<template data-path=\"{path}\" data-title=\"{title}\"");
-        for (name, value) in &page.attributes {
-            if !["data-root", "data-build"].contains(name) {
-                let _ = write!(html, " {name}=\"{}\"", Escaped(value));
-            }
-        }
-        let _ =
-            writeln!(html, ">{}</template>", gzip_base64(&path, page.body.clone().into_string().as_bytes())?);
     }
     html.push_str("<template id=\"end-of-page\"></template>\n</body>\n</html>\n");
     Ok(html)
