@@ -5,8 +5,10 @@
 const earlySlide = (() => {
   const html = document.documentElement;
   const { query, element } = early;
-  const count = Number(query.get('presses') ?? query.get('steps'));
-  const opening = storedPress() ?? (query.get('step') === 'last' ? count : 0);
+  const { slide } = playground;
+  const hasSteps = slide.kind === 'steps';
+  const count = slide.presses ?? 0;
+  const opening = storedPress() ?? (slide.press === 'last' ? count : 0);
 
   const picture = element('div', { className: 'first-picture', tabIndex: -1 });
   const counter = element('output', {});
@@ -35,7 +37,7 @@ const earlySlide = (() => {
 
   /** @param {Promise<void>} mayDownload */
   async function start(mayDownload) {
-    if (early.hasPresses()) {
+    if (hasSteps) {
       addEventListener('message', ({ source, data }) => {
         const isPress = data?.playground === 1 && data.cmd === 'press' && typeof data.press === 'number';
         if (source === window.parent && isPress && data.press >= 0) go(Math.min(Math.floor(data.press), count));
@@ -47,7 +49,7 @@ const earlySlide = (() => {
     const words = await loader.ownWords();
     if (!early.offer({ answer, stop })) return;
     addBar(words);
-    if (early.hasPresses()) addPicture(words);
+    if (hasSteps) addPicture(words);
     playground.atEnd(() => setTimeout(early.answerQueue));
     early.answerQueue();
   }
@@ -59,12 +61,12 @@ const earlySlide = (() => {
     for (const name of ['focus', 'blur', 'message']) addEventListener(name, updateHint);
     updateHint();
     bar.append(hint, counter);
-    if (early.hasPresses() && early.takesClicker() && query.get('controls') !== 'none') {
+    if (hasSteps && early.takesClicker() && query.get('controls') !== 'none') {
       bar.append(
         element('button', { type: 'button', id: 'step-back', textContent: '‹', ariaLabel: words['button.back'] }),
         element('button', { type: 'button', id: 'step-forward', textContent: '›', ariaLabel: words['button.step'] }));
     }
-    document.querySelector(early.isQuestion() ? 'body' : '#stage')?.append(bar);
+    document.querySelector(slide.kind === 'question' ? 'body' : '#stage')?.append(bar);
   }
 
   /** @param {Record<string, string>} words */
@@ -121,9 +123,9 @@ const earlySlide = (() => {
     // Without the app, such an input would hold up the clicker for good.
     if (!direction) return hasFailed;
     const leavesQuestion = direction < 0 && html.dataset.step === 'question';
-    if (early.isQuestion() && !hasFailed && !leavesQuestion) return false;
+    if (slide.kind === 'question' && !hasFailed && !leavesQuestion) return false;
     const wanted = (press ?? opening) + direction;
-    if (early.hasPresses() && !html.dataset.failed && wanted >= 0 && wanted <= count) go(wanted);
+    if (hasSteps && !html.dataset.failed && wanted >= 0 && wanted <= count) go(wanted);
     else if (key) earlyDeck.turn(direction);
     return true;
   }
@@ -161,7 +163,7 @@ const earlySlide = (() => {
    * @param {() => void} retry is called at each further press
    */
   async function carryOn(retry) {
-    if (!early.hasPresses()) return false;
+    if (!hasSteps) return false;
     await (loading ??= loadFilm());
     if (!recorded.length) return false;
     if (!retryApp) counter.textContent = (await loader.ownWords())['card.recorded'];

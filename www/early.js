@@ -19,6 +19,7 @@
 const early = (() => {
   const html = document.documentElement;
   const query = new URLSearchParams(playground.search);
+  const { slide } = playground;
 
   /** The keys of `src/controls/shortcuts.rs`, and those of the clicker. `crates/player/src/keys.rs` says who owns which. */
   const SHORTCUTS = /^([ bcfr1-9+=?-]|Arrow(Left|Right)|Home|End)$/i;
@@ -37,10 +38,7 @@ const early = (() => {
   let film;
   let isReplaying = false;
 
-  const isQuestion = () => html.matches('.ask');
-  const hasPresses = () => !isQuestion() && query.get('view') === 'raft' && Number(query.get('presses') ?? query.get('steps')) > 0;
-  const isCountedByDeck = () => (query.get('host') === 'deck' && html.matches('.framed')) || html.matches('.in-lecture');
-  const takesClicker = () => 'shell' in html.dataset || ((isQuestion() || hasPresses() || query.has('story')) && !isCountedByDeck());
+  const takesClicker = () => 'shell' in html.dataset || (slide.kind !== 'none' && slide.counter === 'own');
 
   /** Speaks until `src/widgets/announcer.rs` does. */
   const announcer = element('div', { className: 'unseen', ariaLive: 'polite' });
@@ -72,7 +70,7 @@ const early = (() => {
     // As in the app, a double click on these is one press.
     if (event.detail === 2 && ['button-crash-leader', 'button-retry', 'try'].includes(input.button ?? '')) return;
     // A press of a slide drops the actions before it, so those must not hold it up.
-    if (input.direction && hasPresses()) queue = queue.filter(earlier => earlier.direction);
+    if (input.direction && slide.kind === 'steps') queue = queue.filter(earlier => earlier.direction);
     queue.push(input);
     answerQueue();
   }
@@ -104,7 +102,7 @@ const early = (() => {
     const letter = /^[ -~]$/.test(name) ? undefined : /^Key(.)/.exec(code)?.[1].toLowerCase();
     const key = { key: letter ?? name, shiftKey, ctrlKey, metaKey };
     const isOnStage = isIn('#stage');
-    const direction = isQuestion() && name === 'Enter' ? 1 : CLICKER_KEYS[name];
+    const direction = slide.kind === 'question' && name === 'Enter' ? 1 : CLICKER_KEYS[name];
     const isPlain = !shiftKey && !ctrlKey && !metaKey;
     if (direction && isPlain && takesClicker()) return { key, isOnStage, direction };
     const stepsByPage = isOnStage && 'raft' in html.dataset && !query.has('host') && name.startsWith('Page');
@@ -116,7 +114,7 @@ const early = (() => {
   /** @param {string} key */
   function worksWithoutFocus(key) {
     const { top = 0, bottom = 0 } = document.getElementById('stage')?.getBoundingClientRect() ?? {};
-    return top + bottom > 0 && !html.matches('.embed') && !hasPresses() && !['Home', 'End'].includes(key);
+    return top + bottom > 0 && !html.matches('.embed') && slide.kind !== 'steps' && !['Home', 'End'].includes(key);
   }
 
   /** @param {{key: string, ctrlKey: boolean, metaKey: boolean}} key */
@@ -205,7 +203,7 @@ const early = (() => {
   }
 
   return {
-    query, element, isQuestion, hasPresses, takesClicker, isSwitchedOff, listen, offer, answerQueue,
+    query, element, takesClicker, isSwitchedOff, listen, offer, answerQueue,
     announce, takeOver, forgetQueue, isWaiting: () => queue.length > 0,
   };
 })();

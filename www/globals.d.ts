@@ -3,6 +3,7 @@
 /** From `start.js`. */
 declare const playground: {
   search: string;
+  slide: Slide;
   parsed: Promise<void>;
   hasSharedRun(url: string): boolean;
   reducesMotion(): boolean;
@@ -34,4 +35,4 @@ declare const loader: {
 declare function createProjector(picture: Element, reel: object): (take: object, time: number) => void;
 
 /** From `crates/site-generator/src/assets.rs`. */
-declare const BUILD: Record<'homeParameters' | 'topics', string[]>;
+declare const BUILD: { homeParameters: string[], topics: string[], neededStyles: string };

@@ -10,7 +10,7 @@
 //   rests                            this press has nothing left to play
 //   theme                            the user or the host has chosen this theme
 //   failed                           it shows the error card of this kind
-/* global early, lectureKeys, playground */
+/* global lectureKeys, playground */
 /* exported lectureFrame */
 const lectureFrame = (() => {
   const html = document.documentElement;
@@ -18,6 +18,9 @@ const lectureFrame = (() => {
 
   /** A slide whose run is damaged never gets its picture, and shows a notice instead. */
   const ANIMATION_FRAMES_MAX = 120;
+
+  /** @type {Record<Slide['kind'], string>} An element that exists once the app has drawn the slide. */
+  const PICTURES = { story: '.story-heading h1:not(:empty)', steps: '.stage > .presses', question: 'body', none: 'body' };
 
   /**
    * @param {string} name
@@ -61,14 +64,13 @@ const lectureFrame = (() => {
     new MutationObserver(() => tell('theme', html.dataset.theme ?? 'auto')).observe(html, { attributeFilter: ['data-theme'] });
     new MutationObserver(reportDrawn).observe(html, { attributeFilter: ['data-ready'] });
     new MutationObserver(focusStage).observe(html, { attributeFilter: ['data-step'] });
-    if (!early.hasPresses() && !early.query.has('story')) playground.parsed.then(() => tell('still'));
+    if (playground.slide.kind === 'question') playground.parsed.then(() => tell('still'));
     tell('listens');
   }
 
   async function reportDrawn() {
     const painted = () => new Promise(requestAnimationFrame);
-    const picture = early.query.has('story') ? '.story-heading h1:not(:empty)' : early.hasPresses() ? '.stage > .presses' : 'body';
-    const lacksPicture = () => !document.querySelector(picture);
+    const lacksPicture = () => !document.querySelector(PICTURES[playground.slide.kind]);
     for (let count = 0; count < ANIMATION_FRAMES_MAX && lacksPicture(); count++) await painted();
     await painted();
     focusStage();

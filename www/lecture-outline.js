@@ -1,6 +1,6 @@
 // A lecture's opening and summary, which list its other slides. They are drawn from cards, which both the
 // lecturers' page and the lecture's shell have.
-/* global loader, site */
+/* global deckItem, loader */
 /* exported lectureOutline */
 
 /**
@@ -16,7 +16,7 @@ var lectureOutline = (() => {
 
   const template = () => /** @type {HTMLTemplateElement} */ (document.getElementById('outline-words'));
   const words = () => JSON.parse(template().dataset.words ?? '');
-  const isOutline = (/** @type {string} */ item) => item === 'opening' || item === 'summary';
+  const isOutline = (/** @type {string} */ item) => deckItem.parse(item)?.kind === 'outline';
 
   /**
    * @param {string} kind `opening` or `summary`
@@ -43,8 +43,9 @@ var lectureOutline = (() => {
    * @param {string} item
    */
   function rowOf(kind, item) {
-    if (site.ownStory(item)) return rowOfOwnStory(item);
-    const own = /^\d+\./.test(item) ? site.slideParameters(item) : new URLSearchParams();
+    const parsed = deckItem.parse(item);
+    if (parsed?.kind === 'story' && deckItem.isOwn(item)) return rowOfOwnStory(item, parsed);
+    const own = parsed?.query ?? new URLSearchParams();
     // A retired topic has an element with its own words, inside its successor's card.
     const named = document.getElementById(own.get('topic') ?? item);
     const card = /** @type {HTMLElement | undefined} */ (named?.closest('li[data-point]') ?? undefined);
@@ -57,11 +58,20 @@ var lectureOutline = (() => {
   /**
    * It takes the name of its lesson, but neither that lesson's picture nor its sentence.
    * @param {string} item
+   * @param {DeckItem} parsed
    */
-  function rowOfOwnStory(item) {
-    const page = item.split('.')[1];
-    const offer = page === 'home' ? undefined : document.getElementById(`story.${page}`)?.dataset.offer;
-    return { text: offer ? JSON.parse(offer).title : words().story, poster: posterOf(item) };
+  function rowOfOwnStory(item, { page }) {
+    const lesson = page === '' ? undefined : mainStoryOf(page);
+    return { text: lesson?.title ?? words().story, poster: posterOf(item) };
+  }
+
+  /**
+   * @param {string | undefined} page such as `heartbeat/`
+   * @returns {Offer | undefined}
+   */
+  function mainStoryOf(page) {
+    const offer = document.getElementById(`story.${page?.slice(0, -1) || 'home'}`)?.dataset.offer;
+    return offer && JSON.parse(offer);
   }
 
   const titleOf = (/** @type {string} */ item) => rowOf('opening', item).text;
@@ -123,5 +133,5 @@ var lectureOutline = (() => {
     return { svg: '', text: title, heading: { ...words().heading, title, caption, is_dark: theme === 'dark' } };
   }
 
-  return Object.freeze({ screens, titleOf, posterOf, draw, forPowerPoint });
+  return Object.freeze({ screens, mainStoryOf, titleOf, posterOf, draw, forPowerPoint });
 })();

@@ -16,8 +16,8 @@
   /** A shorter wait for a slide needs no notice. */
   const NOTICE_DELAY_MS = 1_000;
 
-  /** The parameters of the shell's URL that do not apply to its slides. */
-  const OF_SHELL = /^(deck|page|position|press|slide-\d+|host|id|ctl|autosize|autoplay)$/;
+  /** The parameters of the shell's URL that do not apply to its slides. Only its item says which kind a slide is. */
+  const OF_SHELL = /^(deck|page|position|press|slide-\d+|host|id|ctl|autosize|autoplay|story|ask|presses|steps)$/;
 
   const readFragment = () => new URLSearchParams(location.hash.slice(1));
   const readParameters = () => new URLSearchParams([...readFragment(), ...new URLSearchParams(playground.search)]);

@@ -1,6 +1,6 @@
 // The lecture on the lecturers' page, which is an ordered list of cards, and the lecturer's own slides. The browser
 // remembers both.
-/* global lectureOutline, loader, site */
+/* global deckItem, lectureOutline, loader, site */
 /* exported lecture */
 
 /** @typedef {{ cards: HTMLElement[], hasEnds: boolean }} Slides Cards, perhaps between an opening and a summary. */
@@ -74,14 +74,9 @@ var lecture = (() => {
 
   const isUnsaved = () => Object.keys(unsaved).length > 0;
 
-  /** @param {unknown} item */
-  function isOwnSlide(item) {
-    return typeof item === 'string' && (/^\d+\.[\w-]+(\.[^,]*)?$/.test(item) || site.ownStory(item) !== undefined);
-  }
-
   /** @returns {OwnSlide[]} */
   function ownSlides() {
-    return (read(OWN_SLIDES) ?? []).filter(slide => isOwnSlide(slide?.item));
+    return (read(OWN_SLIDES) ?? []).filter(slide => deckItem.isOwn(slide?.item));
   }
 
   /**
@@ -103,11 +98,11 @@ var lecture = (() => {
   function addSlideFromUrl() {
     const query = new URLSearchParams(location.search);
     const item = query.get('slide');
-    if (!item || !(isOwnSlide(item) || document.getElementById(item)?.matches('li[data-minutes]'))) return;
+    if (!item || !(deckItem.isOwn(item) || document.getElementById(item)?.matches('li[data-minutes]'))) return;
     const stored = storedLecture();
     const poster = /^#poster=([\w-]+)$/.exec(location.hash)?.[1];
     if (poster) location.replace('#own-slides');
-    if (isOwnSlide(item) && ownSlides().every(slide => slide.item !== item)) addOwnSlide({ item, title: query.get('title') ?? '', poster });
+    if (deckItem.isOwn(item) && ownSlides().every(slide => slide.item !== item)) addOwnSlide({ item, title: query.get('title') ?? '', poster });
     storeLecture({ ...stored, ids: [...new Set([...stored.ids, item])] });
   }
 
@@ -125,7 +120,7 @@ var lecture = (() => {
    * @returns {boolean} Whether it is now the lecture.
    */
   function choose(ids, hasOwnEnds) {
-    const own = order.filter(isOwnSlide);
+    const own = order.filter(deckItem.isOwn);
     const ready = [...document.querySelectorAll('[data-lecture]')].map(button => button.getAttribute('data-lecture')?.split(' ') ?? []);
     const isHandmade = [[], ...ready].every(cards => [...cards, ...own].join() !== order.join());
     if (isHandmade && !confirm(find('.lecture').dataset.replace)) return false;
@@ -172,18 +167,15 @@ var lecture = (() => {
     show();
   }
 
-  /**
-   * `item` has a form that `crates/scene/src/slide/mod.rs` or `story_slide/mod.rs` describes.
-   * @param {OwnSlide} slide
-   */
+  /** @param {OwnSlide} slide */
   function ownCard({ item, title: name, poster }) {
     const template = /** @type {HTMLTemplateElement} */ (find('#own-slide'));
     const card = /** @type {HTMLElement} */ (template.content.children[0].cloneNode(true));
     const title = String(name || template.dataset.untitled);
-    const story = site.ownStory(item);
-    const { page, query, presses } = story ?? { page: 'sandbox/', query: String(site.slideParameters(item)), presses: parseInt(item) };
+    const { kind, page, query, presses = 0 } = /** @type {DeckItem} */ (deckItem.parse(item));
+    const ofKind = kind === 'story' ? { kind, story: item } : { kind: 'slide' };
     Object.assign(card, { id: item, className: 'own' });
-    card.dataset.offer = JSON.stringify({ kind: story ? 'story' : 'slide', story: story && item, title, page, query, presses, poster });
+    card.dataset.offer = JSON.stringify({ ...ofKind, title, page, query: String(query), presses, poster });
     card.dataset.minutes = String(Math.ceil((presses + 1) / 2));
     find('a', card).setAttribute('href', `../${page}?${query}`);
     find('b', card).textContent = title;

@@ -55,31 +55,6 @@ var site = (() => {
   const language = () => pathOf().split('/')[0];
 
   /**
-   * The query of the sandbox that shows a slide.
-   * @param {string} item as `crates/scene/src/slide/mod.rs` writes it
-   */
-  function slideParameters(item) {
-    const [presses, s, stride = 'line', topic, panels, stops, title, point] =
-      item.split('.').map(part => part.replace(/~([012])/g, (_, nth) => '~.,'[nth]));
-    const moves = stride === 'line' ? { steps: presses } : { presses, stride, topic, stops, title, point };
-    const values = Object.entries({ embed: '1', present: '1', view: 'raft', panels, ...moves, s });
-    return new URLSearchParams(values.flatMap(([name, value]) => value ? [[name, value]] : []));
-  }
-
-  /**
-   * The page and the query that play an own run as a story.
-   * @param {string} item as `crates/scene/src/story_slide/mod.rs` writes it
-   * @returns {{ page: string, query: string, presses: number } | undefined} Nothing for any other item.
-   */
-  function ownStory(item) {
-    const [, name, stops, s, chapter] = /^story\.([a-z0-9-]+)\.([\w-]+)\.([\w-]+)(?:\.(\d+))?$/.exec(item) ?? [];
-    if (!name) return undefined;
-    const presses = stops.split('-').length - 1;
-    const query = new URLSearchParams({ story: stops, presses: String(presses), ...chapter && { chapter }, s });
-    return { page: name === 'home' ? '' : `${name}/`, query: String(query), presses };
-  }
-
-  /**
    * The URL of a page in the copy of the site that is open.
    * @param {string} [page]
    */
@@ -175,5 +150,5 @@ var site = (() => {
     return URL.createObjectURL(new Blob([await readFile(name)], { type: 'text/plain; charset=utf-8' }));
   }
 
-  return Object.freeze({ pathOf, language, slideParameters, ownStory, ownUrl, link, hasPublicAddress, isLocalCopy, embedding, deckFiles, readFile, unpack, packedPage, embeddedUrl });
+  return Object.freeze({ pathOf, language, ownUrl, link, hasPublicAddress, isLocalCopy, embedding, deckFiles, readFile, unpack, packedPage, embeddedUrl });
 })();

@@ -2,6 +2,7 @@
 // this element tells its frame which press to show. The build appends this file to `embed.js`.
 //
 // The element's text is what the audience sees if this script or the frame's page is missing.
+/* global slideUrl */
 (() => {
   'use strict';
   // Every pasted slide brings its own <script>, and server-side rendering imports the file too.
@@ -24,6 +25,9 @@
 
   /** In a frame with this name, `start.js` sends a message at once. Browsers tell nobody that a frame's file is missing. */
   const FRAME_NAME = 'consensus-slide';
+
+  /** Only the frame knows its page, so the URL is read as on a page that can show any kind of slide. */
+  const ANY_PAGE = { page: 'lesson', hasQuestion: '' };
 
   // reveal.js scales a box that is smaller than the deck, and the slide should fill the deck. No wrapper around the
   // element may become its containing block.
@@ -186,7 +190,8 @@
       const isPrinted = this.#isMarpExport || this.matches(':is(.print-pdf, .print-slide-container, html.print) *');
       url.searchParams.set('host', 'deck');
       if (isPrinted) url.searchParams.set('motion', 'reduce');
-      if (isPrinted && !url.searchParams.has('ask')) this.#showPicture(url.href);
+      const { kind } = slideUrl.read(url.searchParams, ANY_PAGE, true);
+      if (isPrinted && kind !== 'question') this.#showPicture(url.href);
       else if (isPrinted || this.#isNear) this.#showFrame(url.href);
       else this.#frame.remove();
       this.#showFallback(!foundPages.has(pageOf(url.href)) && performance.now() > this.#loadingSince + SILENCE_MS);

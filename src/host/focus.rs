@@ -11,6 +11,7 @@ use super::escape;
 use crate::slides::clicker::{self, must_keep_focus};
 use crate::store::Store;
 use crate::widgets::keys;
+use player::host::slide_params::Counter;
 use player::keys::{Control, Focus, Owner, is_forward};
 
 /// The user's most recent input in the iframe.
@@ -96,7 +97,9 @@ impl Keyboard {
             }
             ("Escape", LastInput::ClosingEscape) => forward_key(event.key_code()),
             // Such a deck owns the keyboard, and is about to take the focus back.
-            ("Escape", _) if self.store.settings.read_value().deck_counts => forward_key(event.key_code()),
+            ("Escape", _) if self.store.settings.read_value().counter == Counter::Deck => {
+                forward_key(event.key_code())
+            }
             _ => {}
         }
     }

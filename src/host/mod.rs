@@ -103,7 +103,7 @@ fn on_object(store: Store, message: &JsValue) {
 
 fn handle_message(store: Store, message: &Fields) {
     if is_finish_of_lecture(store, message) {
-        return store.dispatch(Action::FinishAnswer);
+        return store.dispatch(Action::FinishPress);
     }
     let reference = incoming::reference(message);
     match incoming::parse(message) {

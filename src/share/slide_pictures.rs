@@ -171,7 +171,7 @@ async fn draw_shown(store: Store) -> Result<Vec<Picture>, JsValue> {
     if let Some((story, page)) = shown_story.zip(super::story::page_of(store)) {
         let all = screens(&send, &story).await?;
         let player = store.player.read_value();
-        let presses = 0..=player.story_presses().unwrap_or(0);
+        let presses = 0..=player.last_press().unwrap_or(0);
         let shown = Vec::from_iter(
             presses.filter_map(|press| all.get(usize::from(player.screen_of(press))).cloned()),
         );

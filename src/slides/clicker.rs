@@ -27,8 +27,8 @@ pub fn listen(store: Store) {
 
 /// Shows the next or the previous press, or first the screen that a story is playing to. Returns false if there is none.
 pub fn go(store: Store, is_forward: bool) -> bool {
-    if is_forward && store.player.read_value().has_answer_to_finish() {
-        store.dispatch(Action::FinishAnswer);
+    if is_forward && store.player.read_value().has_press_to_finish() {
+        store.dispatch(Action::FinishPress);
         return true;
     }
     let Some(press) = store.player.read_value().adjacent_press(is_forward) else { return false };

@@ -6,13 +6,14 @@ use super::clicker;
 use crate::browser::start_script::tell_lecture;
 use crate::store::Store;
 use crate::widgets::clock_memo;
+use player::host::slide_params::Counter;
 
 pub fn is_in_lecture(store: Store) -> bool {
     store.player.read_value().is_in_lecture()
 }
 
 pub fn has_next_slide(store: Store) -> bool {
-    store.settings.read_value().lecture.is_some_and(|lecture| lecture.has_next)
+    matches!(store.settings.read_value().counter, Counter::Lecture { has_next: true, .. })
 }
 
 /// A press of one of the slide's own buttons. In a lecture it goes through the shell, which keeps the count.
@@ -33,7 +34,7 @@ pub fn report_rests(store: Store) {
         store.press.track();
         store.playing.track();
         let player = store.player.read_value();
-        if player.has_answer_to_finish() { None } else { player.coming_press() }
+        if player.has_press_to_finish() { None } else { player.coming_press() }
     });
     Effect::new(move |_| {
         if let Some(press) = resting_press.get() {

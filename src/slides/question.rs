@@ -103,7 +103,7 @@ pub fn CorrectAnswer(store: Store) -> impl IntoView {
     let Question { right, answer, fix, .. } = shown(store);
     let has_ended = frame_memo(store, move |frame| {
         // A prepared run opens at its end, and is then rewound.
-        let is_over = is_replay_over(frame) && !store.player.read_value().has_answer_to_finish();
+        let is_over = is_replay_over(frame) && !store.player.read_value().has_press_to_finish();
         frame.game.is_none() || answer.is_none() || is_over
     });
     let right = StoredValue::new(right);

@@ -35,7 +35,7 @@ pub(super) fn make_way_for(store: Store, action: &Action) {
         Action::Host(_, request) if request.moves_run() => end_choice(store),
         Action::MakeMove(_)
         | Action::ShowPress(_)
-        | Action::FinishAnswer
+        | Action::FinishPress
         | Action::Signal(_)
         | Action::ShowCause => close(store),
         _ => {}

@@ -16,12 +16,12 @@ const ANSWER: u16 = 2;
 fn a_forward_press_finishes_each_answer_and_leaves_no_question_open() {
     for (lesson, _) in Lesson::with_questions() {
         let mut screen = Screen::at(&format!("{}?ask=1&in-lecture=", lesson.id));
-        assert!(!screen.player.has_answer_to_finish());
+        assert!(!screen.player.has_press_to_finish());
         screen.press(Action::ShowPress(ANSWER));
-        assert!(screen.player.has_answer_to_finish(), "{}", lesson.id);
+        assert!(screen.player.has_press_to_finish(), "{}", lesson.id);
 
-        screen.press(Action::FinishAnswer);
-        assert!(is_replay_over(&screen.frame) && !screen.player.has_answer_to_finish(), "{}", lesson.id);
+        screen.press(Action::FinishPress);
+        assert!(is_replay_over(&screen.frame) && !screen.player.has_press_to_finish(), "{}", lesson.id);
         assert_eq!(screen.player.press(), Some(ANSWER));
 
         let replay = Some(Replay::Answer(String::new()));
@@ -37,7 +37,7 @@ fn a_forward_press_finishes_each_answer_and_leaves_no_question_open() {
 fn a_single_question_has_no_answer_to_finish() {
     let mut screen = Screen::at("heartbeat?ask=1");
     screen.press(Action::ShowPress(ANSWER));
-    assert!(screen.player.is_playing() && !screen.player.has_answer_to_finish());
+    assert!(screen.player.is_playing() && !screen.player.has_press_to_finish());
 }
 
 #[test]
@@ -49,11 +49,11 @@ fn one_press_finishes_an_answer_however_late_the_worker_replies() {
         for _ in 0..replies_before_press {
             screen.reply();
         }
-        assert!(screen.player.has_answer_to_finish(), "after {replies_before_press} replies");
+        assert!(screen.player.has_press_to_finish(), "after {replies_before_press} replies");
 
-        screen.input(Input::Action(Action::FinishAnswer));
+        screen.input(Input::Action(Action::FinishPress));
         loop {
-            assert!(!screen.player.has_answer_to_finish(), "the next press would be lost");
+            assert!(!screen.player.has_press_to_finish(), "the next press would be lost");
             if !screen.reply() {
                 break;
             }

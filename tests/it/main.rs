@@ -56,6 +56,7 @@ mod selecting;
 mod sentences;
 mod share;
 mod shrink;
+mod slides;
 mod spoken;
 mod stories;
 mod story_moments;

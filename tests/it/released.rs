@@ -169,7 +169,7 @@ fn presses_of(url: &str) -> Presses {
     };
     let (settings, warnings) = url_params::read(&parameters(url), &context);
     assert_eq!(warnings, Vec::<String>::new(), "{url}");
-    settings.presses.expect("a slide")
+    settings.steps().expect("a slide").clone()
 }
 
 /// The first picture of a slide, and the one after each press.

@@ -22,7 +22,7 @@ fn captions(edit: impl Fn(&mut Start, &mut Presses)) -> Vec<Vec<String>> {
     assert!(stored.engine < ENGINE);
     let mut visit = visit(&link());
     let mut run = stored.start;
-    let mut presses = visit.settings.presses.clone().unwrap();
+    let mut presses = visit.settings.steps().unwrap().clone();
     let count = presses.count;
     edit(&mut run, &mut presses);
     let fingerprint = presses.fingerprint(&run);

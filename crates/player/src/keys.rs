@@ -2,6 +2,7 @@
 //! In a lecture, `www/lecture-keys.js` has taken its keys before. `docs/reference/keys.md` describes the result.
 
 use crate::Player;
+use crate::host::slide_params::Counter;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Owner {
@@ -133,7 +134,8 @@ impl Player {
         KeyContext {
             is_slide: self.press().is_some(),
             has_presses: settings.has_presses(),
-            is_only_stepped: settings.story.is_some() || (settings.presses.is_some() && settings.only_steps),
+            is_only_stepped: settings.story().is_some()
+                || (settings.steps().is_some() && settings.only_steps),
             is_in_deck,
             keeps_arrows: has_server_menu || self.must_keep_focus(),
         }
@@ -141,7 +143,7 @@ impl Player {
 
     /// Whether the page is a slide that counts its presses itself. With `host=deck` the deck does, and in a lecture the shell.
     pub fn has_clicker(&self) -> bool {
-        self.press().is_some() && !self.visit.settings.deck_counts && !self.is_in_lecture()
+        self.press().is_some() && self.visit.settings.counter == Counter::Own
     }
 
     /// Whether this iframe must keep the focus to receive the clicker's keys. A deck that reports its slides

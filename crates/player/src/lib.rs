@@ -34,6 +34,7 @@ pub mod rule_note;
 mod situation;
 mod slide;
 pub mod steady_playback;
+mod steps;
 pub mod story;
 mod task;
 mod worker;
@@ -62,7 +63,7 @@ pub use page::{Animation, ClassQuestion, Early, EarlyButton, PageData, Session, 
 pub use question::{Question, QuestionStep};
 use replacing::Leaving;
 pub use situation::Situation;
-pub use slide::press_request;
+pub use steps::press_request;
 use task::Task;
 use worker::WorkerState;
 

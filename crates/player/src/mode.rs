@@ -152,7 +152,7 @@ impl Player {
 
     /// The steps at which "Step forward" and the clicker stop.
     pub fn stride(&self) -> Stride {
-        self.visit.settings.presses.as_ref().map_or_else(|| self.view_stride(), |presses| presses.stride)
+        self.visit.settings.steps().map_or_else(|| self.view_stride(), |presses| presses.stride)
     }
 
     /// The steps that the view tells.

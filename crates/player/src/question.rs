@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
 use crate::host::incoming::Request;
-use crate::host::url_params::Page;
+use crate::host::slide_params::{Counter, SlideKind};
 use crate::task::Task;
 use crate::worker::Purpose;
 use crate::{Action, Mode, Player, Source, Visit};
@@ -60,9 +60,11 @@ impl Question {
 impl Visit {
     /// `None` if the page is no question slide.
     pub fn question(&self) -> Option<Question> {
-        let can_ask = matches!(self.data.page, Page::Home | Page::Sandbox | Page::Lesson(_))
-            && self.data.wrong_word.is_none();
-        let (ask, of_lesson) = (self.settings.ask.as_ref().filter(|_| can_ask)?, self.data.question.as_ref());
+        let Some(SlideKind::Question(ask)) = &self.settings.slide else { return None };
+        if !self.data.page.has_shop() || self.data.wrong_word.is_some() {
+            return None;
+        }
+        let of_lesson = self.data.question.as_ref();
         let runs = of_lesson.filter(|_| self.link.is_none());
         let fix = runs.and_then(|it| it.fix.clone());
         Some(Question {
@@ -94,7 +96,7 @@ impl Visit {
 impl Player {
     /// Whether the page is a frame of a lecture's shell, which has the clicker and counts the presses.
     pub fn is_in_lecture(&self) -> bool {
-        self.visit.settings.lecture.is_some()
+        matches!(self.visit.settings.counter, Counter::Lecture { .. })
     }
 
     /// The answer is open behind the question, and a prepared run opens at its end before it is rewound.
@@ -108,19 +110,16 @@ impl Player {
 
     pub(crate) fn postpones_note(&self) -> bool {
         let Visit { settings, data, .. } = &self.visit;
-        let is_lessons_own =
-            settings.ask.as_ref().is_some_and(|ask| ask.text.is_none()) && settings.rules.is_empty();
+        let Some(SlideKind::Question(ask)) = &settings.slide else { return false };
+        let is_lessons_own = ask.text.is_none() && settings.rules.is_empty();
         self.question_step() == Some(QuestionStep::Question)
-            && settings.lecture.is_some_and(|lecture| lecture.has_opening)
+            && matches!(settings.counter, Counter::Lecture { has_opening: true, .. })
             && is_lessons_own
             && data.question.as_ref().is_some_and(|question| question.states_change)
     }
 
-    /// Whether a lecture's next press must show the end of the answer or a story's screen, which the class would otherwise never see.
-    pub fn has_answer_to_finish(&self) -> bool {
-        if self.is_story() {
-            return self.has_screen_to_finish();
-        }
+    /// Whether a lecture's next press must show the end of the answer, which the class would otherwise never see.
+    pub(crate) fn has_answer_to_finish(&self) -> bool {
         if !self.is_in_lecture() {
             return false;
         }
@@ -133,7 +132,7 @@ impl Player {
         // The frame does not show the effect of presses that still wait for their turn, or for the worker.
         let of_waiting_press = self.actions.iter().rev().find_map(|action| match action {
             Action::Host(_, Request::Press(_)) => Some(true),
-            Action::FinishAnswer => Some(false),
+            Action::FinishPress => Some(false),
             _ => None,
         });
         let is_opening = self.tasks.iter().any(|task| matches!(task, Task::Do(Action::Play)));
@@ -142,15 +141,18 @@ impl Player {
     }
 
     pub(crate) fn finish_answer(&mut self) {
-        if self.is_story() {
-            return self.finish_screen();
-        }
         self.pause();
         self.then_send(ToWorker::Seek { at: self.frame.end }, Purpose::FinishAnswer);
     }
 
     pub(crate) fn source_of(&self, step: QuestionStep) -> Source {
         self.visit.answer_link(step).map_or_else(|| self.visit.source(), Source::Link)
+    }
+
+    pub(crate) fn show_question_press(&mut self, press: u16) {
+        if let Some(question) = self.visit.question() {
+            self.show_step(question.step(press));
+        }
     }
 
     pub(crate) fn show_step(&mut self, step: QuestionStep) {
@@ -172,7 +174,7 @@ impl Player {
         if is_prepared && step.is_replay() {
             // The host gets the end of the answer. To print it, `embed.js` asks for reduced motion.
             self.then(Task::Answer);
-            if self.visit.settings.deck_counts && self.visit.settings.reduced_motion {
+            if self.visit.settings.counter == Counter::Deck && self.visit.settings.reduced_motion {
                 return;
             }
             self.then_move(ToWorker::Seek { at: Time::ZERO });

@@ -1,23 +1,11 @@
-//! Slides that a presenter steps through (`?view=raft&presses=N`). Showing a press loads the slide's run again, so
-//! an action of the presenter never gets the slide's words.
+//! The presses of a slide. Each kind has its own file: `question.rs`, `steps.rs` and `story/`.
 //!
-//! The picture thus depends only on the number of presses, so the deck can do the counting: `www/slide-element.js`
-//! counts its fragments and sends the command `press`. `src/share/slide_pictures.rs` draws the same presses for PowerPoint
-//! and paper.
-
-use model::wire::{Start, ToWorker};
-use scene::slide::presses::Presses;
-use scene::text::slide::Caption;
+//! A slide's picture depends only on the number of its press, so a deck can do the counting: `www/slide-element.js`
+//! counts its fragments and sends the command `press`.
 
 use crate::host::incoming::Request;
-use crate::task::Task;
-use crate::{Action, Hold, Mode, Player};
-
-/// The request for the frame of a press. `start` is the run at the slide's first picture.
-pub fn press_request(start: &Start, presses: &Presses, press: u16) -> ToWorker {
-    let shown = (1..=presses.count).map(|press| presses.step(press)).collect();
-    ToWorker::LoadStep { start: start.clone(), stride: presses.stride, steps: presses.step(press), shown }
-}
+use crate::host::slide_params::SlideKind;
+use crate::{Action, Mode, Player};
 
 impl Player {
     /// The press of a slide or the step of a question that was shown last.
@@ -45,59 +33,55 @@ impl Player {
     }
 
     pub(crate) fn beside(&self, press: Option<u16>, is_forward: bool) -> Option<u16> {
-        let last = match &self.visit.settings.presses {
-            Some(presses) => presses.count,
-            None if self.is_story() => self.story_presses()?,
-            None => self.visit.question()?.last_step() as u16,
-        };
+        let last = self.last_press()?;
         press?.checked_add_signed(if is_forward { 1 } else { -1 }).filter(|press| *press <= last)
+    }
+
+    /// `None` unless the page is a slide, and while a story has yet to count its screens.
+    pub fn last_press(&self) -> Option<u16> {
+        match self.visit.settings.slide.as_ref()? {
+            SlideKind::Question(_) => Some(self.visit.question()?.last_step() as u16),
+            SlideKind::Steps(presses) => Some(presses.count),
+            SlideKind::Story(story) => {
+                story.presses.or(self.story_place().map(|place| place.last.saturating_sub(story.first)))
+            }
+        }
     }
 
     /// Plays up to the next press, and jumps to any other. A press beyond the last shows the last, because Slidev
     /// counts on when it leaves a slide.
     pub(crate) fn show_press(&mut self, press: u16) {
-        if let Some(question) = self.visit.question() {
-            return self.show_step(question.step(press));
+        match self.visit.settings.slide {
+            Some(SlideKind::Question(_)) => self.show_question_press(press),
+            Some(SlideKind::Steps(_)) => self.show_steps_press(press),
+            Some(SlideKind::Story(_)) => self.show_story_press(press),
+            None => {}
         }
-        if self.is_story() {
-            return self.show_story_press(press);
-        }
-        let is_next =
-            matches!(self.hold, Some(Hold::Press(_))) && self.beside(self.press(), true) == Some(press);
-        if let Some(presses) = self.visit.settings.presses.as_ref().filter(|_| is_next) {
-            self.then(Task::Glide(presses.step(press) - presses.step(press - 1)));
-        }
-        self.jump_to_press(press);
     }
 
-    /// Does nothing unless the page is a slide.
+    /// Shows a press at rest, when a run has opened. A question opens at its step by itself.
     pub(crate) fn jump_to_press(&mut self, press: u16) {
-        if self.is_story() {
-            return self.jump_to_story_press(press);
+        match self.visit.settings.slide {
+            Some(SlideKind::Steps(_)) => self.jump_to_steps_press(press),
+            Some(SlideKind::Story(_)) => self.jump_to_story_press(press),
+            Some(SlideKind::Question(_)) | None => {}
         }
-        let Some(presses) = &self.visit.settings.presses else { return };
-        let press = press.min(presses.count);
-        self.mode = Mode::Slide { press };
-        self.is_what_if = false;
-        let request = press_request(&self.opening, presses, press);
-        self.pause();
-        self.then_move(request);
-        self.then(Task::HoldPress);
     }
 
-    /// The presses of the page's slide. They have their topic's remarks if the slide is still the prepared one.
-    pub fn presses(&self) -> Option<Presses> {
-        let mut presses = self.visit.settings.presses.clone()?;
-        let prepared = self.visit.data.animations.iter().find(|it| presses.topic.as_ref() == Some(&it.topic));
-        presses.has_remarks = prepared.is_some_and(|it| it.fingerprint == presses.fingerprint(&self.opening));
-        Some(presses)
+    /// Whether the next press must first show the end of this one.
+    pub fn has_press_to_finish(&self) -> bool {
+        match self.visit.settings.slide {
+            Some(SlideKind::Question(_)) => self.has_answer_to_finish(),
+            Some(SlideKind::Story(_)) => self.has_screen_to_finish(),
+            Some(SlideKind::Steps(_)) | None => false,
+        }
     }
 
-    /// The slide's title, remarks and point belong to its own run.
-    pub(crate) fn caption(&self) -> Option<Caption> {
-        Some(match self.source == self.visit.source() {
-            true => Caption::of_press(&self.presses()?, self.press()?, &self.frame, &self.words),
-            false => Caption::of_frame(&self.frame, &self.words),
-        })
+    pub(crate) fn finish_press(&mut self) {
+        match self.visit.settings.slide {
+            Some(SlideKind::Question(_)) => self.finish_answer(),
+            Some(SlideKind::Story(_)) => self.finish_screen(),
+            Some(SlideKind::Steps(_)) | None => {}
+        }
     }
 }

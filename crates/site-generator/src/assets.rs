@@ -40,7 +40,7 @@ pub(crate) enum LoadedBy {
 pub(crate) const SCRIPTS: [Script; 14] = [
     Script {
         name: "start.js",
-        uses: &["site.js", "theme.js", "lecture-link.js"],
+        uses: &["site.js", "theme.js", "slide-url.js", "deck-item.js", "lecture-link.js"],
         loaded_by: LoadedBy::EveryPage,
     },
     Script {
@@ -100,11 +100,12 @@ impl Script {
     }
 }
 
-/// The lists that the scripts must share with the Rust code.
+/// The values that the scripts must share with the Rust code.
 fn build_facts() -> serde_json::Value {
     serde_json::json!({
         "homeParameters": HOME_PARAMETERS,
         "topics": prepared_slides::topics(),
+        "neededStyles": styles::REQUIRED_CSS_FEATURES,
     })
 }
 
@@ -126,7 +127,8 @@ pub(crate) fn handed_out(is_release: bool) -> Result<[(&'static str, String); 2]
         notices::generate(&["page", "worker", "exercise-workers"], "wasm32-unknown-unknown")
     });
     let notices = NOTICES.as_ref().map_err(|why| anyhow!("{why:#}"))?;
-    let mut script = joined(&["embed.js", "slide-element.js"])?;
+    // Each pasted slide loads this script again, so its constants must stay inside a block.
+    let mut script = format!("{{\n{}}}\n", joined(&["slide-url.js", "embed.js", "slide-element.js"])?);
     if is_release {
         script = String::from_utf8(minify(script.as_bytes(), "js")?)?;
     }

@@ -11,7 +11,8 @@ pub(crate) const STAGE_STYLES: &str = "stage.css";
 
 /// The `@supports` condition around all styles. Older browsers get no styles, because partial styling
 /// would be worse than plain text. `launch.js` shows their users a notice.
-const REQUIRED_CSS_FEATURES: &str = "selector(&) and selector(:has(a)) and (grid-template-rows: subgrid)";
+pub(crate) const REQUIRED_CSS_FEATURES: &str =
+    "selector(&) and selector(:has(a)) and (grid-template-rows: subgrid)";
 
 /// The style sheets that home, the lessons and the sandbox do without.
 const NOT_FOR_STAGES: [&str; 12] = [

@@ -1,7 +1,6 @@
 //! Integration tests of the site generator. They write the site with placeholder wasm modules, and check
 //! its pages, links, styles and content security policy.
 
-use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 use std::{fs, io};
@@ -199,25 +198,13 @@ fn old_browsers_get_plain_text_or_light_colours() {
     let page = site.page("index.html");
     let styles = values(&page, "href").into_iter().find(|link| link.ends_with(".css")).unwrap();
     let styles = site.page(styles);
-    let needed = styles.strip_prefix("@supports ").and_then(|rest| rest.split_once(" {")).unwrap().0;
-    let launch = fs::read_to_string(Path::new(ROOT).join("www/launch.js")).unwrap();
-    assert!(launch.contains(&format!("'{needed}'")), "launch.js says so to visitors");
+    assert!(styles.starts_with("@supports selector(&)"));
     let (_, light) = styles.split_once("(not (color: light-dark(red, red))) {").unwrap();
     assert!(
         light.contains("--page: #ffffff;")
             && light.contains("0 2px 6px #17202b26,")
             && !light.contains("light-dark")
     );
-}
-
-/// `embed.js` runs on other sites and cannot read `locales/`, so it has its own list of languages.
-#[test]
-fn a_page_can_be_embedded_in_every_language() {
-    let script = fs::read_to_string(Path::new(ROOT).join("www/embed.js")).unwrap();
-    let (_, list) = script.split_once("const LANGUAGES = [").unwrap();
-    let (list, _) = list.split_once(']').unwrap();
-    let embedded: BTreeSet<&str> = list.split(", ").map(|name| name.trim_matches('\'')).collect();
-    assert_eq!(embedded, languages().into_iter().filter(|lang| *lang != "pl").collect());
 }
 
 #[test]

@@ -11,6 +11,7 @@ use model::rules::Rule;
 use model::wire::{Counterexample, HuntStatus, Start, ToWorker};
 use model::words::Words;
 use player::host::commands::Answer;
+use player::host::slide_params::SlideKind;
 use player::host::url_params::{self, Page, PageContext};
 use player::{
     Action, ClassQuestion, Effect, Input, Notice, PageData, Player, Session, Situation, Source, Visit,
@@ -45,6 +46,10 @@ pub fn visit(url: &str) -> Visit {
 }
 
 pub fn visit_with_warnings(url: &str) -> (Visit, Vec<String>) {
+    visit_in(url, false)
+}
+
+pub fn visit_in(url: &str, framed: bool) -> (Visit, Vec<String>) {
     let (name, query) = url.split_once('?').unwrap_or((url, ""));
     let page = match name {
         "home" | "one-of-five" => Page::Home,
@@ -57,13 +62,14 @@ pub fn visit_with_warnings(url: &str) -> (Visit, Vec<String>) {
     let context = PageContext {
         lang: "en".into(),
         page,
-        framed: false,
+        framed,
         shared: link.is_some(),
         prefers_reduced_motion: false,
     };
     let (settings, warnings) = url_params::read(&super::parameters(&format!("?{query}")), &context);
-    let question = Lesson::with_questions()
-        .find(|(lesson, _)| page == Page::Lesson(lesson.id) && settings.ask.is_some());
+    let question = Lesson::with_questions().find(|(lesson, _)| {
+        page == Page::Lesson(lesson.id) && matches!(settings.slide, Some(SlideKind::Question(_)))
+    });
     let question = question.map(|(lesson, question)| ClassQuestion {
         text: "Why?".into(),
         right: (1, "Because.".into()),

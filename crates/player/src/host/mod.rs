@@ -9,5 +9,6 @@ pub mod incoming;
 pub mod offer;
 pub mod outgoing;
 mod set_up;
+pub mod slide_params;
 pub(crate) mod supplied_code;
 pub mod url_params;

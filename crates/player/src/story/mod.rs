@@ -13,23 +13,13 @@ use model::wire::{FrameReply, Start, ToWorker};
 pub use caption::{StillScreen, caption, caption_on_the_way, name, notes, still, title};
 
 use crate::Player;
+use crate::host::slide_params::Counter;
 use crate::mode::{Hold, Mode};
 use crate::notice::Notice;
 use crate::worker::Purpose;
 
 /// How long a screen stays if its press has been followed by another.
 const PASSING_MS: f64 = 1_000.0;
-
-/// The URL parameters of a story slide.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct StorySettings {
-    pub path: Path,
-    pub chapter: u8,
-    /// The number of presses that the deck counts. Without it, each screen has one.
-    pub presses: Option<u16>,
-    /// The screen from which the presses count. The slide plays up to it by itself.
-    pub first: u16,
-}
 
 #[derive(Default)]
 pub(crate) struct StoryState {
@@ -54,7 +44,7 @@ enum Motion {
 impl Player {
     /// `None` unless the page is a story slide.
     pub fn story(&self) -> Option<Story> {
-        let settings = self.visit.settings.story.as_ref()?;
+        let settings = self.visit.settings.story()?;
         let start = match settings.path {
             Path::Main => self.visit.start(),
             Path::Own(_) => Start { chapter: settings.chapter, ..self.opening.clone() },
@@ -63,7 +53,7 @@ impl Player {
     }
 
     pub fn is_story(&self) -> bool {
-        self.visit.settings.story.is_some()
+        self.visit.settings.story().is_some()
     }
 
     pub fn story_place(&self) -> Option<&Place> {
@@ -79,16 +69,10 @@ impl Player {
         self.story.motion != Motion::Rests
     }
 
-    /// The last press. `None` as long as that is unknown.
-    pub fn story_presses(&self) -> Option<u16> {
-        let settings = self.visit.settings.story.as_ref()?;
-        settings.presses.or(self.story_place().map(|place| place.last.saturating_sub(settings.first)))
-    }
-
     pub fn screen_of(&self, press: u16) -> u16 {
-        let first = self.visit.settings.story.as_ref().map_or(0, |settings| settings.first);
+        let first = self.visit.settings.story().map_or(0, |settings| settings.first);
         let last = self.story_place().map_or(u16::MAX, |place| place.last);
-        let presses = self.story_presses().unwrap_or(u16::MAX);
+        let presses = self.last_press().unwrap_or(u16::MAX);
         screen_of_press(press.saturating_add(first), presses.saturating_add(first), last)
     }
 
@@ -97,7 +81,7 @@ impl Player {
     }
 
     pub(crate) fn show_story_press(&mut self, press: u16) {
-        let press = press.min(self.story_presses().unwrap_or(u16::MAX));
+        let press = press.min(self.last_press().unwrap_or(u16::MAX));
         let before = self.press().unwrap_or(0);
         if press == before && self.is_story_moving() {
             return;
@@ -122,7 +106,7 @@ impl Player {
     pub(crate) fn has_screen_to_finish(&self) -> bool {
         let is_loading = self.worker.pending.iter().any(|purpose| matches!(purpose, Purpose::Screen));
         let is_waiting = self.coming_press() != self.press();
-        !self.visit.settings.deck_counts
+        self.visit.settings.counter != Counter::Deck
             && (self.is_story_moving() || is_waiting || (is_loading && self.is_in_lecture()))
     }
 
@@ -150,7 +134,7 @@ impl Player {
         let nth = place.nth;
         self.story.place = Some(place);
         self.is_what_if = false;
-        self.mode = Mode::Slide { press: self.press().min(self.story_presses()).unwrap_or(0) };
+        self.mode = Mode::Slide { press: self.press().min(self.last_press()).unwrap_or(0) };
         self.show_move(FrameReply { refused: None, hash: String::new(), frame });
         self.hold = (!summary.is_empty()).then(|| Hold::Summary(summary.into()));
         self.story.motion = match until {

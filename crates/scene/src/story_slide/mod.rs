@@ -13,6 +13,7 @@ pub use still::{HEADING_BOTTOM, Still, still};
 
 use crate::cluster::layout::{Form, Layout, seated_customers};
 use crate::rulebook::note::RuleNote;
+use crate::slide::parse_share;
 
 const TWO_BUTTONS: &str = "two-buttons";
 
@@ -115,7 +116,7 @@ impl StoryItem {
         let mut parts = item.strip_prefix("story.")?.split('.');
         let page = StoryPage::parse(parts.next()?)?;
         let Some(stops) = parts.next() else { return Some(StoryItem::main(page)) };
-        let share = Some(parts.next()?.to_string());
+        let share = Some(parse_share(parts.next()?)?);
         Some(StoryItem {
             page,
             path: Path::parse(stops),
