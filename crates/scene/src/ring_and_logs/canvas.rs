@@ -11,6 +11,7 @@ use model::words::{Words, plain};
 use super::columns::Columns;
 use super::layout::RaftLayout;
 use super::slide;
+use super::slide::choice::Marks;
 use crate::cluster::partition;
 use crate::graphics::geometry::{Point, Rect};
 use crate::selection::Selection;
@@ -59,7 +60,8 @@ pub(super) struct Canvas<'a> {
     /// The cited values, and the places in the logs that they point to.
     pub pins: Vec<Pin>,
     pub cited_positions: Vec<LogPosition>,
-    pub marks: ProgressMarks,
+    pub marks: Marks,
+    pub progress_marks: ProgressMarks,
     /// The servers that a partition has cut off.
     pub cut_off: Vec<ServerId>,
     pub columns: Columns,
@@ -89,14 +91,14 @@ impl<'a> Canvas<'a> {
         if is_slide {
             pins.retain(|pin| slide::citations::is_drawn(*pin, layout.panels));
         }
-        let marks = progress_marks(layout, focus, &pins);
+        let progress_marks = progress_marks(layout, focus, &pins);
 
         let columns = if focus.is_story {
             Columns::of_orders(frame, layout)
         } else if layout.panels.logs {
             let cited = cited_indexes(frame, &pins, &cited_positions);
             let planned = if is_slide { Columns::of_plan(frame, layout, plan) } else { None };
-            planned.unwrap_or_else(|| Columns::of_entries(frame, layout, &cited, marks))
+            planned.unwrap_or_else(|| Columns::of_entries(frame, layout, &cited, progress_marks))
         } else {
             Columns::default()
         };
@@ -110,20 +112,12 @@ impl<'a> Canvas<'a> {
             deciding_leader,
             pins,
             cited_positions,
-            marks,
+            marks: Marks::choose(layout, focus),
+            progress_marks,
             cut_off: partition::cut_off(frame),
             columns,
             plan,
         }
-    }
-
-    pub(super) fn is_slide(&self) -> bool {
-        self.layout.playback.is_slide()
-    }
-
-    /// Whether the picture leaves out the step, as on a slide's title and closing screens.
-    pub(super) fn shows_only_state(&self) -> bool {
-        self.is_slide() && !self.focus.is_explained
     }
 
     /// The text `raft.<name>`.
@@ -173,7 +167,7 @@ impl<'a> Canvas<'a> {
     }
 
     pub(super) fn cache_hit(&self, server: ServerId) -> Option<CacheHit> {
-        if self.shows_only_state() {
+        if !self.marks.step {
             return None;
         }
         self.frame.changes(server).find_map(|change| match *change {

@@ -34,7 +34,7 @@ fn labels(canvas: &Canvas) -> Vec<Label> {
         labels.push(Label::new(&past.heading, past.x, y).faint());
     }
 
-    let counted = if canvas.is_slide() { None } else { counts::counted_index(canvas) };
+    let counted = if canvas.marks.tallies { None } else { counts::counted_index(canvas) };
     for &column in &columns.all {
         let Some(text) = text(canvas, column) else { continue };
         let at = Point::new(columns.x(column.first), y);
@@ -52,7 +52,7 @@ fn labels(canvas: &Canvas) -> Vec<Label> {
 fn text(canvas: &Canvas, column: Column) -> Option<String> {
     let Column { first, last } = column;
     // A slide has the columns of its later presses from the start.
-    if canvas.is_slide() && canvas.frame.servers.iter().all(|server| server.last_index < first) {
+    if !canvas.marks.empty_indexes && canvas.frame.servers.iter().all(|server| server.last_index < first) {
         return None;
     }
     if !canvas.focus.is_story {

@@ -33,7 +33,7 @@ pub(super) fn draw(canvas: &Canvas) -> Vec<Shape> {
 /// A cache hit changes nothing in the log, so it is highlighted even without an explanation.
 fn acting_area(canvas: &Canvas) -> Option<Rect> {
     let id = canvas.acting?.id;
-    if canvas.is_slide() || (!canvas.focus.is_explained && canvas.cache_hit(id).is_none()) {
+    if !canvas.marks.acting_row || (!canvas.focus.is_explained && canvas.cache_hit(id).is_none()) {
         return None;
     }
     row_area(canvas, id)

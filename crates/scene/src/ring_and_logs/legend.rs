@@ -118,7 +118,7 @@ fn progress_parts(canvas: &Canvas) -> Vec<String> {
         return Vec::new();
     };
     let owner = canvas.fill("marks-of", leader.id);
-    match canvas.marks {
+    match canvas.progress_marks {
         ProgressMarks::BOTH => vec![format!("{owner} {MATCH_INDEX}"), NEXT_INDEX.to_string()],
         ProgressMarks { match_index: true, .. } => vec![format!("{owner} {MATCH_INDEX}")],
         ProgressMarks { next_index: true, .. } => vec![format!("{owner} {NEXT_INDEX}")],

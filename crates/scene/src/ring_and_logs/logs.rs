@@ -84,7 +84,7 @@ fn lay_out(canvas: &Canvas, server: &Server) -> Row {
 
 fn cells(canvas: &Canvas, server: &Server, notes: &Notes) -> Vec<Cell> {
     let note_areas = notes.areas();
-    let has_free_slots = canvas.layout.playback.is_live() || canvas.marks.next_index;
+    let has_free_slots = canvas.layout.playback.is_live() || canvas.progress_marks.next_index;
 
     let mut cells = Vec::new();
     for &column in &canvas.columns.all {
@@ -120,7 +120,9 @@ fn is_in_snapshot(server: &Server, column: Column) -> bool {
 
 /// Whether an append in flight would extend the server's log to this index.
 fn is_awaited(canvas: &Canvas, server: &Server, index: u64) -> bool {
-    if canvas.is_slide() || (canvas.focus.is_story && entries::order_number(canvas.frame, index).is_none()) {
+    if !canvas.marks.awaited
+        || (canvas.focus.is_story && entries::order_number(canvas.frame, index).is_none())
+    {
         return false;
     }
     canvas.frame.packets.iter().any(|packet| {

@@ -44,15 +44,14 @@ pub(super) fn draw(canvas: &Canvas, server: &Server) -> Vec<Shape> {
     if let Some(progress) = canvas.marked_progress(server.id) {
         shapes.extend(paint_progress(canvas, lay_out_progress(canvas, progress)));
     }
-    // A slide has no legend, so `notes.rs` writes the name at the mark.
-    if canvas.is_slide()
+    // `notes.rs` writes the name at the mark.
+    if canvas.marks.named_next_index
         && let Some(progress) = canvas.cited_next_index(server.id)
     {
         let layout = lay_out_progress(canvas, progress);
         shapes.push(path_shape("next-index", layout.symbols.triangle_path).at(layout.triangle));
     }
-    // On a slide, the ring's wall is enough.
-    if canvas.cut_off.contains(&server.id) && !(canvas.is_slide() && canvas.layout.panels.ring) {
+    if canvas.marks.cut_off_bars && canvas.cut_off.contains(&server.id) {
         shapes.push(path_shape("cut-off", &line(&bar_ends(canvas, server))));
     }
     shapes
@@ -85,10 +84,10 @@ fn lay_out_progress(canvas: &Canvas, progress: &Progress) -> ProgressLayout {
 
 fn paint_progress(canvas: &Canvas, layout: ProgressLayout) -> Vec<Shape> {
     let mut shapes = Vec::new();
-    if canvas.marks.next_index {
+    if canvas.progress_marks.next_index {
         shapes.push(path_shape("next-index", layout.symbols.triangle_path).at(layout.triangle));
     }
-    if canvas.marks.match_index {
+    if canvas.progress_marks.match_index {
         shapes.push(circle("match-index", layout.symbols.dot_radius).at(layout.dot));
         shapes.extend(layout.line.map(|ends| path_shape("matched", &line(&ends))));
     }

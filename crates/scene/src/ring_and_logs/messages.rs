@@ -22,7 +22,7 @@ const TRAILS_MAX: usize = 10;
 const DELAY_LABEL_RISE: f64 = message::RADIUS + 11.0;
 
 pub(super) fn packets(canvas: &Canvas, links: &[LinkShape]) -> Vec<PacketShape> {
-    if canvas.is_slide() && !canvas.focus.is_moving {
+    if !canvas.marks.messages {
         return Vec::new();
     }
 

@@ -95,7 +95,7 @@ pub fn draw(frame: &Frame, layout: &RaftLayout, focus: Focus, words: &Words) -> 
     let network = Network::new(canvas);
     let packets = twins::lined_up(messages::packets(canvas, &network.links));
 
-    let arrows = if canvas.is_slide() {
+    let arrows = if layout.playback.is_slide() {
         slide::arrows::of_step(canvas, &network.links)
     } else {
         arrows::of_step(canvas)
@@ -104,7 +104,7 @@ pub fn draw(frame: &Frame, layout: &RaftLayout, focus: Focus, words: &Words) -> 
     let mut paths = messages::trails(canvas, &packets);
     paths.extend(arrows.iter().flat_map(NamedArrow::paint));
 
-    let counts = if canvas.is_slide() { slide::tallies::draw(canvas) } else { counts_and_legend(canvas) };
+    let counts = if canvas.marks.tallies { slide::tallies::draw(canvas) } else { counts_and_legend(canvas) };
     let caches = if layout.has_balances { balances::draw(canvas) } else { reply_caches::draw(canvas) };
 
     // Later groups cover earlier ones.

@@ -94,7 +94,7 @@ pub(super) fn draw(canvas: &Canvas, arrows: &[NamedArrow], packets: &[PacketShap
         let Some(place) = find_place(canvas, arrow, arrows, &obstacles) else { continue };
         match &place {
             Place::Slanted(slanted) | Place::Plate(slanted) => {
-                let margin = if canvas.is_slide() { PLATE_HEIGHT } else { LINE };
+                let margin = if canvas.marks.name_plates { PLATE_HEIGHT } else { LINE };
                 obstacles.zones.extend(slanted.points().map(|at| zone_around(at, margin)));
             }
             Place::Stacked(lines) => obstacles.stacked.extend(lines.iter().map(Label::rect)),
@@ -115,7 +115,7 @@ impl Obstacles {
         }
         for named in arrows {
             let path = &named.arrow.path;
-            if canvas.is_slide() {
+            if canvas.marks.name_plates {
                 let margin = PLATE_HEIGHT / 2.0 + ARROW_END_ROOM;
                 zones.extend([0.0, 1.0].map(|end| zone_around(along(path, end), margin)));
                 zones.extend(named.cargo.map(|_| zone_around(along(path, 0.5), margin)));
@@ -141,7 +141,7 @@ impl Obstacles {
 fn fixed_zones(canvas: &Canvas) -> Vec<Zone> {
     let Canvas { frame, layout, .. } = canvas;
     let mut areas = layout.count_corners.clone();
-    if canvas.is_slide() {
+    if canvas.marks.tallies {
         areas.extend(tallies::areas(canvas));
     }
     areas.extend(layout.footer);
@@ -211,7 +211,7 @@ fn find_place<'a>(
         return beside_arc(canvas, name, path, obstacles);
     }
 
-    if canvas.is_slide() {
+    if canvas.marks.name_plates {
         return on_plate(name, named, all, obstacles);
     }
 

@@ -40,10 +40,12 @@ impl Network {
         bands.extend(links.iter().filter_map(|link| wire(canvas, link)));
 
         let mut floors = floors(canvas, wall.as_ref());
-        if canvas.is_slide() {
+        if !canvas.marks.floor_terms {
             for floor in &mut floors {
                 floor.term = None;
             }
+        }
+        if canvas.marks.short_wall {
             for link in links.iter_mut().filter(|link| link.kind == LinkKind::Wall) {
                 link.route = clear_of_texts(canvas, link.route);
             }

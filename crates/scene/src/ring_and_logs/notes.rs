@@ -50,8 +50,9 @@ pub(super) struct UnusedSlot {
 
 impl Notes {
     pub(super) fn of_row(canvas: &Canvas, server: &Server) -> Notes {
-        if canvas.is_slide() {
-            return Notes { unused_slot: None, variables: at_next_index(canvas, server) };
+        if !canvas.marks.variables {
+            let variables = if canvas.marks.named_next_index { at_next_index(canvas, server) } else { None };
+            return Notes { unused_slot: None, variables };
         }
 
         let mut texts: Vec<String> =
@@ -160,8 +161,12 @@ fn below_log(canvas: &Canvas, server: &Server, texts: &[String], log_end: f64) -
     }
 
     let x = match canvas.marked_progress(server.id) {
-        Some(progress) if canvas.marks.next_index => canvas.columns.x(progress.next) + GAP_AFTER_MARK,
-        Some(progress) if canvas.marks.match_index => canvas.columns.x(progress.matched) + GAP_AFTER_MARK,
+        Some(progress) if canvas.progress_marks.next_index => {
+            canvas.columns.x(progress.next) + GAP_AFTER_MARK
+        }
+        Some(progress) if canvas.progress_marks.match_index => {
+            canvas.columns.x(progress.matched) + GAP_AFTER_MARK
+        }
         _ => {
             // Right-align with the log's end. At the left, "not on disk" would seem to describe the first entry.
             let right = log_end.min(log.right()) - PADDING;
@@ -226,7 +231,8 @@ fn voted_for(canvas: &Canvas, server: &Server) -> String {
 /// The ring alone has no rows, so a cited vote stands in its lower right corner, unless a server is there.
 pub(super) fn beside_ring(canvas: &Canvas) -> Option<Shape> {
     let voter = canvas.acting?;
-    if canvas.layout.panels.has_rows() || !canvas.is_cited(Pin::VotedFor(voter.id)) || canvas.is_slide() {
+    if !canvas.marks.variables || canvas.layout.panels.has_rows() || !canvas.is_cited(Pin::VotedFor(voter.id))
+    {
         return None;
     }
 

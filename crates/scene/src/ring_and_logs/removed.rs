@@ -28,7 +28,7 @@ struct Tag {
 
 /// The removed entries that get a tag. A fold has no place for one, and the Story view shows no terms.
 pub(super) fn tagged<'a>(canvas: &'a Canvas, server: &Server) -> impl Iterator<Item = &'a Entry> + use<'a> {
-    let has_tags = !canvas.focus.is_story && !canvas.shows_only_state();
+    let has_tags = !canvas.focus.is_story && canvas.marks.step;
     entries::truncated(canvas.frame, server)
         .filter(move |entry| has_tags && canvas.columns.has_own(entry.index))
 }
@@ -47,7 +47,7 @@ fn lay_out(canvas: &Canvas, server: &Server, entry: &Entry) -> Tag {
     };
 
     if let Some(item) = entry.item
-        && canvas.is_slide()
+        && canvas.marks.removed_items
     {
         let side = ITEM_SIZE + TAG_PADDING;
         let paper = Rect::around(Point::default(), side, side);

@@ -36,8 +36,7 @@ pub(super) fn shapes(canvas: &Canvas) -> Vec<ServerShape> {
         }
     }
 
-    // Beside logs, a slide is about those, and not about time.
-    if canvas.is_slide() && layout.panels.has_rows() {
+    if !canvas.marks.timers {
         for shape in &mut shapes {
             shape.timer = None;
         }

@@ -79,7 +79,7 @@ impl TileLayout {
         let mut paper =
             Rect::around(Point::default(), canvas.columns.tile_width(), canvas.layout.table.tile_height);
         let parts = if let Some(entry) = only_entry
-            && canvas.is_slide()
+            && !canvas.marks.entry_kinds
             && matches!(entry.kind, EntryKind::Empty | EntryKind::Open)
         {
             if canvas.plan.customer.is_some() {

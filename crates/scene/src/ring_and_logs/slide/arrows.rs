@@ -19,7 +19,7 @@ const LENGTH_FOR_CARGO: f64 = 48.0;
 
 pub(in crate::ring_and_logs) fn of_step(canvas: &Canvas, links: &[LinkShape]) -> Vec<NamedArrow> {
     let Some(step) = &canvas.frame.step else { return Vec::new() };
-    if canvas.shows_only_state() {
+    if !canvas.marks.step {
         return Vec::new();
     }
 

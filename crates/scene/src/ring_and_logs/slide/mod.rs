@@ -3,6 +3,7 @@
 //! screens have none.
 
 pub(super) mod arrows;
+pub(super) mod choice;
 pub(super) mod citations;
 mod names;
 pub(super) mod tallies;

@@ -55,7 +55,7 @@ pub(in crate::ring_and_logs) fn areas(canvas: &Canvas) -> Vec<Rect> {
 fn chosen(canvas: &Canvas) -> Vec<Majority> {
     let step = canvas.frame.step.as_ref();
     // The votes stay in sight between two presses of an election.
-    if canvas.shows_only_state() {
+    if !canvas.marks.step {
         return if canvas.focus.is_moving { votes(canvas, None) } else { Vec::new() };
     }
 
