@@ -28,7 +28,7 @@ const early = (() => {
   /** @type {Record<string, number>} */
   const CLICKER_BUTTONS = { 'step-forward': 1, 'step-back': -1 };
 
-  const BUTTONS = '#stage button:not(.poster), button.live, .early-presses button';
+  const BUTTONS = '#stage button:not(.load-button), button.live, .early-presses button';
 
   /** @type {EarlyInput[]} */
   let queue = [];

@@ -10,8 +10,8 @@ use web_sys::{
 };
 
 use model::escape::Escaped;
+use scene::export::captioned::Captioned;
 use scene::export::palette_png;
-use scene::export::poster::Poster;
 use scene::graphics::qr;
 
 /// Inherited properties. They are written only where an element differs from its parent.
@@ -40,9 +40,9 @@ const OMITTED: &str = ".reach, .target, .canvas, .line-number, .everywhere";
 /// Pixels of the PNG per unit of the picture.
 const PNG_SCALE: f64 = 2.0;
 
-/// Builds an SVG poster from the first displayed picture that matches `selector`, with a caption, the
+/// Builds an SVG document from the first displayed picture that matches `selector`, with a caption, the
 /// link and a QR code. Returns it with its size, or `None` if no such picture is displayed.
-pub fn poster(selector: &str, caption: Vec<String>, link: Option<&str>) -> Option<(String, (f64, f64))> {
+pub fn captioned(selector: &str, caption: Vec<String>, link: Option<&str>) -> Option<(String, (f64, f64))> {
     let all = document().query_selector_all(selector).ok()?;
     let live = (0..all.length())
         .filter_map(|nth| all.item(nth)?.dyn_into::<Element>().ok())
@@ -54,7 +54,7 @@ pub fn poster(selector: &str, caption: Vec<String>, link: Option<&str>) -> Optio
     let page = window().get_computed_style(&ground).ok()??;
     let style = |name: &str| page.get_property_value(name).unwrap_or_default();
     let (ground, ink, font) = (style("background-color"), style("color"), style("font-family"));
-    let poster = Poster {
+    let captioned = Captioned {
         picture: &picture,
         size: view_box(&live)?,
         caption,
@@ -64,7 +64,7 @@ pub fn poster(selector: &str, caption: Vec<String>, link: Option<&str>) -> Optio
         text_colour: &ink,
         font: &font,
     };
-    Some((poster.svg(), poster.extent()))
+    Some((captioned.svg(), captioned.extent()))
 }
 
 /// Exports an SVG element without a caption, and returns it with its size.

@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 
 use super::form::Form;
-use super::{animation, copying};
+use super::{copying, gif};
 use crate::browser::site;
 use crate::widgets::Icon;
 use model::words::plain;
@@ -33,7 +33,7 @@ pub fn Destinations(
         let Parts { details, buttons } = untrack(|| match chosen {
             Destination::Present => present(form),
             Destination::PowerPoint => powerpoint(form),
-            Destination::Animation => animation::parts(form),
+            Destination::Gif => gif::parts(form),
             Destination::Code => copying::code(form),
             Destination::Link => copying::link(form),
             Destination::Print => print(form),

@@ -51,7 +51,7 @@ pub fn LiveRun(store: Store, shared: ExportedRun, choices: RwSignal<Choices>) ->
     });
     let form =
         Form::new(store.words, offer.into(), choices, move |form, what| export(store, &shared, form, what));
-    let moment = image_export::poster(STAGE_PICTURE, Vec::new(), None).map(|(svg, _)| svg);
+    let moment = image_export::captioned(STAGE_PICTURE, Vec::new(), None).map(|(svg, _)| svg);
     let has_timeline = store.timeline.read_untracked().is_some();
     let files = [
         moment.is_some().then_some([Export::Png, Export::Svg]),
@@ -142,7 +142,7 @@ fn Preview(
         Destination::Code | Destination::Link => {
             view! { <div inner_html=start_script::still_picture()></div> }.into_any()
         }
-        _ => image(picture::poster(form, STAGE_PICTURE, poster_caption(store)).map(|(svg, _)| svg)),
+        _ => image(picture::captioned(form, STAGE_PICTURE, picture_caption(store)).map(|(svg, _)| svg)),
     }
 }
 
@@ -175,7 +175,7 @@ fn export(store: Store, shared: &ExportedRun, form: Form, export: Export) -> Wor
         _ => {
             return picture::export(
                 export,
-                picture::poster(form, STAGE_PICTURE, poster_caption(store)),
+                picture::captioned(form, STAGE_PICTURE, picture_caption(store)),
                 &name,
             );
         }
@@ -191,7 +191,7 @@ fn file_name(store: Store) -> String {
 }
 
 /// The caption of the exported image: the page title and the simulated time, after the Raft view's rule line.
-fn poster_caption(store: Store) -> Vec<String> {
+fn picture_caption(store: Store) -> Vec<String> {
     let frame = store.frame.read_untracked();
     let words = store.words();
     let note = note(&frame, &words).map(|note| note.text);

@@ -13,12 +13,12 @@ pub type Picture = (String, (f64, f64));
 pub const PREVIEW: &str = "dialog.share .preview svg.cluster";
 
 /// The picture on the screen that matches `selector`, above its caption, the form's link and its QR code.
-pub fn poster(form: Form, selector: &str, mut caption: Vec<String>) -> Option<Picture> {
+pub fn captioned(form: Form, selector: &str, mut caption: Vec<String>) -> Option<Picture> {
     let link = form.link();
     if link.is_some() && !site::has_public_address() {
         caption.push(form.text("share.local-link"));
     }
-    image_export::poster(selector, caption, link.as_deref())
+    image_export::captioned(selector, caption, link.as_deref())
 }
 
 /// `name` is the file's name without its extension.

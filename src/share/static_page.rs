@@ -76,7 +76,7 @@ fn export(form: Form, export: Export, subject: &Subject) -> Work {
         }
         Kind::Page => {
             let title = form.offer.get().title;
-            picture::export(export, picture::poster(form, picture::PREVIEW, vec![title.clone()]), &title)
+            picture::export(export, picture::captioned(form, picture::PREVIEW, vec![title.clone()]), &title)
         }
         _ => {
             let (subject, theme) = (subject.clone(), form.theme());

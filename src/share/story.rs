@@ -166,7 +166,7 @@ fn steps_button(store: Store, to_steps: Callback<()>) -> impl IntoView {
 fn export(made: &Made, form: Form, export: Export) -> Work {
     let title = form.offer.get().title;
     if export != Export::Pptx {
-        return picture::export(export, picture::poster(form, picture::PREVIEW, vec![title]), "slide");
+        return picture::export(export, picture::captioned(form, picture::PREVIEW, vec![title]), "slide");
     }
     let pictures =
         draw_story(&made.story, made.item.page, &made.screens, Some(form.theme()), &form.words.read_value());

@@ -27,8 +27,8 @@ pub fn ExportButtons(store: Store) -> impl IntoView {
     let save_text = move |format| drop(save(store, format, |key| store.notify(store.text(key))));
     let save_picture = move |_| {
         let titles = vec![recording_headline(store), document().title()];
-        let poster = image_export::poster(".long svg.cluster", titles, None);
-        let saved = poster.and_then(|(svg, _)| files::text_blob(&svg, "image/svg+xml").ok());
+        let captioned = image_export::captioned(".long svg.cluster", titles, None);
+        let saved = captioned.and_then(|(svg, _)| files::text_blob(&svg, "image/svg+xml").ok());
         saved.into_iter().for_each(|blob| drop(files::download("run.svg", &blob)));
     };
     view! {

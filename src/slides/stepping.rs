@@ -9,7 +9,7 @@ use crate::widgets::guarded_link::GuardedLink;
 use model::words::plain;
 use scene::text::labels::args;
 
-/// After the last press of a prepared animation, links lead to the list of all of them, and to the next one.
+/// After the last press of a prepared slide, links lead to the list of all of them, and to the next one.
 #[component]
 pub fn Stepper(store: Store) -> impl IntoView {
     let is_finished = move || {
@@ -23,19 +23,19 @@ pub fn Stepper(store: Store) -> impl IntoView {
             <Show when=is_finished>
                 <p class="further">
                     <a href="../how-raft-works/#step-by-step">{store.text("raft.all-animations")}</a>
-                    {next_animation(store)}
+                    {next_slide(store)}
                 </p>
             </Show>
         </div>
     }
 }
 
-fn next_animation(store: Store) -> Option<impl IntoView> {
+fn next_slide(store: Store) -> Option<impl IntoView> {
     if !store.settings.read_value().has_links {
         return None;
     }
     let topic = store.presses()?.topic?;
-    let next = store.player.read_value().visit().data.animation_after(&topic)?.clone();
+    let next = store.player.read_value().visit().data.prepared_slide_after(&topic)?.clone();
     let title = store.text(&format!("topic.{}.title", next.topic));
     let label = store.fill("raft.next-animation", &args([("title", plain(title))]));
     Some(view! { <GuardedLink class="next-animation" href=next.url>{label}</GuardedLink> })

@@ -23,7 +23,7 @@ pub fn is_shown(store: Store) -> Memo<bool> {
         let Some(episode) = &frame.episode else { return false };
         let is_answered = episode.takeaway.is_some() && episode.question != Question::Arrival;
         let is_free_play = matches!(store.page(), Page::Home | Page::Sandbox) && !has_own_words;
-        let stride = if store.shows_raft() { Stride::Raft } else { Stride::Story };
+        let stride = if store.shows_raft() { Stride::Raft } else { Stride::StoryView };
         let mut steps = frame.step.iter().chain(frame.passed_steps.iter().map(|passed| &passed.step));
         let is_at_step = !store.playing.get() && steps.any(|step| step.line.stride <= stride);
         is_answered && is_free_play && !is_at_step

@@ -111,7 +111,7 @@ fn the_election_challenge_is_solved_by_its_hints_at_any_moment_and_keeps_its_hea
 /// Steps, as the → key does, until the step's line is of this kind.
 fn step_to(world: &mut World, kind: EventKind) {
     let is_there = |_: &u8| {
-        let frame = world.ask(ToWorker::Step(Stride::Story)).frame;
+        let frame = world.ask(ToWorker::Step(Stride::StoryView)).frame;
         frame.step.is_some_and(|step| step.line.kind == kind)
     };
     assert!((0..20).find(is_there).is_some(), "no step stops at {kind:?}");

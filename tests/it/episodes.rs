@@ -117,7 +117,7 @@ fn the_three_ordinary_episodes_keep_their_pace_and_their_steps() {
 
     let end = screen.frame.event_count;
     let mut world = World::of(screen.driver);
-    let steps = [Stride::Episode, Stride::Story, Stride::Raft, Stride::Line].map(|stride| {
+    let steps = [Stride::Episode, Stride::StoryView, Stride::Raft, Stride::Line].map(|stride| {
         world.ask(ToWorker::Seek { at: Start::HOME_AT });
         (0..).take_while(|_| world.ask(ToWorker::Step(stride)).frame.event_count < end).count()
     });
@@ -872,7 +872,7 @@ fn check_lines(runs: u32, lessons: &[LessonId]) -> BTreeSet<&'static str> {
             }
             assert!(answers_its_question(&episode), "seed {seed}: {:?}", texts(episode));
             assert!(!texts(korean).concat().contains(|it: char| it == '{' || it.is_control()), "seed {seed}");
-            let stepped = episode.clone().with_step(frame, Stride::Story, &languages[0]);
+            let stepped = episode.clone().with_step(frame, Stride::StoryView, &languages[0]);
             let sentences = texts(stepped)
                 .into_iter()
                 .chain(headline(frame, &languages[0]).into_iter().flat_map(Wording::into_texts));

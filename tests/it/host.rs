@@ -211,7 +211,7 @@ fn the_text_of_an_entry_is_in_the_language_of_the_page() {
 
 fn line(kind: EventKind) -> Line {
     Line {
-        stride: model::frame::Stride::Story,
+        stride: model::frame::Stride::StoryView,
         event_number: 5,
         at: Time::from_us(3_000_400),
         kind,

@@ -149,7 +149,7 @@ fn digest_of_steps(lesson: LessonId, walkthrough: &str) -> u64 {
     let share = world.share();
     let start = Start { at: Time::ZERO, ..world.open(share) };
     let mut steps = Vec::new();
-    for stride in [Stride::Story, Stride::Raft] {
+    for stride in [Stride::StoryView, Stride::Raft] {
         world.ask(ToWorker::LoadStep { start: start.clone(), stride, steps: 0, shown: Vec::new() });
         let next = |_| Some(world.ask(ToWorker::Step(stride)).frame).filter(|frame| frame.at < end);
         let frames = (0..200).map_while(next);

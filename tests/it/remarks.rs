@@ -2,7 +2,7 @@
 
 use model::time::Span;
 use model::wire::Start;
-use player::{Action, Animation, Hold};
+use player::{Action, Hold, PreparedSlide};
 use scene::slide::presses::Presses;
 use simulation::share;
 use simulation::sim::ENGINE;
@@ -26,7 +26,8 @@ fn captions(edit: impl Fn(&mut Start, &mut Presses)) -> Vec<Vec<String>> {
     let count = presses.count;
     edit(&mut run, &mut presses);
     let fingerprint = presses.fingerprint(&run);
-    visit.data.animations = vec![Animation { topic: "roles".into(), url: String::new(), fingerprint }];
+    visit.data.prepared_slides =
+        vec![PreparedSlide { topic: "roles".into(), url: String::new(), fingerprint }];
 
     let mut screen = Screen::new(visit);
     screen.settle();

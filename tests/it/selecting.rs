@@ -130,10 +130,15 @@ fn the_list_equals_the_network() {
 fn no_selection_moves_a_server_a_heading_or_a_tile() {
     play_at_random(|Screen { frame, .. }, rng| {
         let layout = RaftLayout::new(frame, pick(rng, &[LAPTOP, PHONE]));
-        let is_story = rng.below(2) == 0;
+        let is_story_view = rng.below(2) == 0;
         let places = |selected| {
-            let focus =
-                Focus { selected, is_story, is_explained: !is_story, can_act: true, ..Focus::default() };
+            let focus = Focus {
+                selected,
+                is_story_view,
+                is_explained: !is_story_view,
+                can_act: true,
+                ..Focus::default()
+            };
             let scene = draw(frame, &layout, focus, &WORDS);
             let fixed = ["headings", "tile", "requesters", "cache"]
                 .map(|class| format!("{:?}", with_class(&scene.overlay, class)));

@@ -164,9 +164,9 @@ impl Player {
     }
 
     fn viewer(&self) -> Viewer {
-        let is_story = self.view_stride() == Stride::Story;
+        let is_story_view = self.view_stride() == Stride::StoryView;
         // A lesson in a frame shows the newest line of its episode.
-        let follows_episode = is_story
+        let follows_episode = is_story_view
             && (self.frame.game.is_some()
                 || self.frame.comparison.is_some()
                 || self.shows_episode()

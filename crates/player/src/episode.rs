@@ -47,7 +47,7 @@ pub fn shown(frame: &Frame, situation: Situation, words: &Words) -> EpisodeView 
     if situation.is_playing || is_prompted || situation.page == Page::Home {
         return episode;
     }
-    episode.with_step(frame, Stride::Story, words)
+    episode.with_step(frame, Stride::StoryView, words)
 }
 
 /// While a line is chosen, the run is back at its moment, but the whole episode stays.

@@ -59,7 +59,7 @@ use host::url_params::StageView;
 pub use mode::{ChangedWord, ChosenLine, Hold, Mode};
 pub use notice::{Notice, NoticeKind};
 pub use opening::{Source, TextFile};
-pub use page::{Animation, ClassQuestion, Early, EarlyButton, PageData, Session, Visit};
+pub use page::{ClassQuestion, Early, EarlyButton, PageData, PreparedSlide, Session, Visit};
 pub use question::{Question, QuestionStep};
 use replacing::Leaving;
 pub use situation::Situation;

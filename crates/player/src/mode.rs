@@ -160,7 +160,7 @@ impl Player {
         match self.shows_raft() {
             true => Stride::Raft,
             false if self.shows_episode() && self.page() == Page::Home => Stride::Episode,
-            false => Stride::Story,
+            false => Stride::StoryView,
         }
     }
 }

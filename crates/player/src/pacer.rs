@@ -330,7 +330,7 @@ mod tests {
     #[test]
     fn a_chosen_speed_is_obeyed_and_does_not_catch_up_after_gaps() {
         let (mut pacer, frame) = (Pacer::default(), Frame::default());
-        let viewer = Viewer { stride: Stride::Story, speed: Some(2.0), goal: None };
+        let viewer = Viewer { stride: Stride::StoryView, speed: Some(2.0), goal: None };
         let mut advance = |now_ms| pacer.tick(now_ms, &frame, [Time::ZERO; 2], viewer).ms();
         assert_eq!(advance(1_000.0), 0, "the first animation frame starts the count");
         assert_eq!(advance(1_016.0), 32);

@@ -38,7 +38,8 @@ impl Player {
     /// The presses of the page's slide. They have their topic's remarks if the slide is still the prepared one.
     pub fn presses(&self) -> Option<Presses> {
         let mut presses = self.visit.settings.steps()?.clone();
-        let prepared = self.visit.data.animations.iter().find(|it| presses.topic.as_ref() == Some(&it.topic));
+        let prepared =
+            self.visit.data.prepared_slides.iter().find(|it| presses.topic.as_ref() == Some(&it.topic));
         presses.has_remarks = prepared.is_some_and(|it| it.fingerprint == presses.fingerprint(&self.opening));
         Some(presses)
     }

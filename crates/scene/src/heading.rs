@@ -98,7 +98,7 @@ fn of_game(frame: &Frame, context: &Context, words: &Words) -> Option<Wording> {
     let newest_line = || {
         let episode = EpisodeView::of(frame, words)?;
         let episode =
-            if context.is_paused { episode.with_step(frame, Stride::Story, words) } else { episode };
+            if context.is_paused { episode.with_step(frame, Stride::StoryView, words) } else { episode };
         episode.lines.last().map(LineView::text)
     };
     // While a lesson plays, the newest line explains its question. The Raft view tells each step instead.

@@ -24,7 +24,7 @@
 //! | | [`lesson_prompt`] | What a lesson asks and answers |
 //! | | [`heading`] | The one sentence above or below a picture |
 //! | | `state_machines` | The paper's Figure 1: each server's orders, and the state that follows from them |
-//! | 6 | [`export`] | Files: SVG pictures, posters, PowerPoint and zip |
+//! | 6 | [`export`] | Files: SVG pictures, GIF, PowerPoint and zip |
 //! | | [`editor`] | The tasks, annotations and search results of "Write it yourself" |
 //! | | [`rulebook`] | The protocol as sentences, in which changing a word changes a rule |
 //! | | [`sandbox`] | The list of messages, "Your actions", "Things to try", the conditions and the latency |

@@ -25,7 +25,11 @@ fn poster(draft: &Draft, theme: Theme, words: &Words) -> Option<String> {
 pub fn export(draft: &Draft, form: Form, export: Export) -> Work {
     let (name, words) = (form.offer.get().title, form.words.read_value());
     if export != Export::Pptx {
-        return picture::export(export, picture::poster(form, picture::PREVIEW, vec![name.clone()]), "slide");
+        return picture::export(
+            export,
+            picture::captioned(form, picture::PREVIEW, vec![name.clone()]),
+            "slide",
+        );
     }
     let pictures =
         draw(&draft.frames(&words), &draft.slide(&words).presses, draft.panels, Some(form.theme()), &words);

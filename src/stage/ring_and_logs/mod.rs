@@ -46,16 +46,16 @@ pub fn RingAndLogs(store: Store) -> impl IntoView {
     let reduced_motion = store.settings.with_value(|settings| settings.reduced_motion);
     let selected = Memo::new(move |_| store.outlined());
     let scene = Memo::new(move |previous: Option<&Scene>| {
-        let is_story = !store.shows_raft();
+        let is_story_view = !store.shows_raft();
         let subject = store.slide_caption().map(|caption| caption.subject);
-        let is_explained = !is_story
+        let is_explained = !is_story_view
             && is_explained.get()
             && !shows_result.get()
             && subject.is_none_or(|subject| subject == Subject::Step);
         let is_what_if = store.situation.get().is_what_if;
         let focus = Focus {
             is_explained,
-            is_story,
+            is_story_view,
             shows_result: shows_result.get(),
             is_moving: subject == Some(Subject::Motion) || is_what_if || store.playing.get(),
             can_act: store.has_menus(),

@@ -208,8 +208,12 @@ fn a_customer_with_several_swords_has_their_count() {
 
     for size in [Point::new(878.0, 532.0), WIDE, TALL, PHONE] {
         let layout = slide_layout(&frame, size, "ring-logs-caches");
-        let scene =
-            ring_and_logs::draw(&frame, &layout, Focus { is_story: true, ..Focus::default() }, &LANGUAGES[0]);
+        let scene = ring_and_logs::draw(
+            &frame,
+            &layout,
+            Focus { is_story_view: true, ..Focus::default() },
+            &LANGUAGES[0],
+        );
         let customers = [with_class(&scene.overlay, "requesters")[0].clone()];
         let has_count = texts_of(&customers).iter().any(|text| text.content == "×2");
         assert_eq!(has_count, !with_class(&customers, "goods").is_empty(), "{size:?}");

@@ -168,7 +168,7 @@ fn rival_leaders_show_their_terms_within_their_bodies() {
         for words in LANGUAGES.iter() {
             let mut pictures = vec![look(&frame, Screen::Story(Form::Narrow), words)];
             if servers == 5 {
-                let focus = Focus { is_story: true, ..Focus::default() };
+                let focus = Focus { is_story_view: true, ..Focus::default() };
                 let scene = ring_and_logs::draw(&frame, &sandbox, focus, words);
                 let texts = texts_of(&scene::paint::picture(&scene, words));
                 pictures.push((scene, texts));

@@ -78,7 +78,7 @@ pub fn visit_in(url: &str, framed: bool) -> (Visit, Vec<String>) {
         states_change: lesson.id == LessonId::LeaderAndFollowers,
     });
     let wrong_word = (name == "one-of-five").then(|| (name.to_string(), ONE_OF_FIVE.clone()));
-    let data = PageData { page, first: Vec::new(), question, wrong_word, animations: Vec::new() };
+    let data = PageData { page, first: Vec::new(), question, wrong_word, prepared_slides: Vec::new() };
     let code = (page == Page::Write).then(|| Rule::written(&majority(">=")));
     let early = player::Early::default();
     let visit = Visit {

@@ -9,14 +9,15 @@ use crate::ids::{ClientId, Endpoint, ServerId};
 use crate::time::Time;
 
 /// The lines of the event list at which a viewer stops. Later strides stop more often. `Episode` also depends on the
-/// last press, so it need not include the stops of `Story`.
+/// last press, so it need not include the stops of `StoryView`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, IntoStaticStr)]
 #[strum(serialize_all = "kebab-case", const_into_str)]
 pub enum Stride {
     /// The action `recap`, which ends each term of a history that the solver has found.
     Term,
     /// The steps that the Story view tells.
-    Story,
+    #[strum(serialize = "story")]
+    StoryView,
     /// The lines and the takeaway of an episode.
     Episode,
     /// Every step: each action, each fault and each decision of a server.

@@ -117,7 +117,7 @@ impl Steps {
 
     /// The number of the event that brought the sentence of this stride.
     pub fn since(&self, stride: Stride) -> u64 {
-        if stride == Stride::Story { self.headline_since } else { self.step_since }
+        if stride == Stride::StoryView { self.headline_since } else { self.step_since }
     }
 
     /// Call this after every event, with its fact if the Story view stops there. Returns the
@@ -192,7 +192,7 @@ impl Steps {
         report.line.stride = if report.line.kind == EventKind::Recap {
             Stride::Term
         } else if fact.is_some() {
-            Stride::Story
+            Stride::StoryView
         } else {
             Stride::Raft
         };
@@ -231,7 +231,7 @@ impl Steps {
     fn describe_state(&mut self, sim: &Sim, event: &TraceEvent) {
         // For a step without a decision, the Raft view shows the headline. Such a step ends with its headline.
         if let Some(step) = &self.step
-            && step.line.stride <= Stride::Story
+            && step.line.stride <= Stride::StoryView
             && step.decided.is_none()
         {
             self.step = None;

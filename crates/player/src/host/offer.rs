@@ -33,7 +33,7 @@ pub enum Kind {
 pub enum Destination {
     Present,
     PowerPoint,
-    Animation,
+    Gif,
     Code,
     Link,
     Print,
@@ -64,7 +64,7 @@ impl Kind {
         use Destination::*;
         match self {
             Kind::Lecture => &[Present, PowerPoint, Code, Print, File],
-            Kind::Story => &[PowerPoint, Animation, Code, Link, File],
+            Kind::Story => &[PowerPoint, Gif, Code, Link, File],
             _ => &[PowerPoint, Code, Link, File],
         }
     }

@@ -4,7 +4,7 @@
 //! Playing always ends by loading the screen, so the picture depends only on the number of presses.
 
 mod caption;
-pub mod film;
+pub mod gif;
 
 use model::story::{Path, Place, Screen, Story, screen_of_press};
 use model::time::Time;

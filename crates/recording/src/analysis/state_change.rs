@@ -122,7 +122,7 @@ impl Change {
             text,
             args,
             key: self.is_key(),
-            stride: Stride::Story,
+            stride: Stride::StoryView,
         }
     }
 

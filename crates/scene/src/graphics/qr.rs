@@ -1,4 +1,4 @@
-//! Encodes links as QR codes and draws them as SVG shapes, for the share dialog, posters, slides and
+//! Encodes links as QR codes and draws them as SVG shapes, for the share dialog, exported pictures, slides and
 //! printed pages.
 
 use qrcodegen::{QrCode, QrCodeEcc};

@@ -23,7 +23,7 @@ pub struct Focus {
     /// The rule line gives the step's reasons, so the picture marks the values that they cite.
     pub is_explained: bool,
     /// The sandbox's Story view has faces and purchases instead of terms, indexes and marks.
-    pub is_story: bool,
+    pub is_story_view: bool,
     /// The words give the result of an episode, so a cache hit that has decided it stays marked.
     pub shows_result: bool,
     /// A slide is on its way to the next press, or the presenter has left its run. Only then are messages seen in flight.
@@ -93,7 +93,7 @@ impl<'a> Canvas<'a> {
         }
         let progress_marks = progress_marks(layout, focus, &pins);
 
-        let columns = if focus.is_story {
+        let columns = if focus.is_story_view {
             Columns::of_orders(frame, layout)
         } else if layout.panels.logs {
             let cited = cited_indexes(frame, &pins, &cited_positions);
@@ -229,7 +229,7 @@ pub(super) fn progress_of(leader: &Server, follower: ServerId) -> Option<&Progre
 
 fn progress_marks(layout: &RaftLayout, focus: Focus, pins: &[Pin]) -> ProgressMarks {
     // No mark is drawn without its key, which stands in the footer.
-    if focus.is_story || !layout.panels.logs || layout.footer.is_none() {
+    if focus.is_story_view || !layout.panels.logs || layout.footer.is_none() {
         return ProgressMarks::default();
     }
     // A phone's only row of legend explains the tiles, unless a step cites a mark.

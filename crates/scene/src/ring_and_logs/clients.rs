@@ -90,7 +90,7 @@ fn lay_out(canvas: &Canvas, id: ClientId, seat: Seat) -> Portrait {
     }
 
     let items = match client {
-        Some(client) if canvas.focus.is_story => owned_items(client, seat),
+        Some(client) if canvas.focus.is_story_view => owned_items(client, seat),
         _ => Vec::new(),
     };
     Portrait { id, mood, corner, scale, labels, items }
@@ -136,7 +136,7 @@ fn paint(portrait: Portrait) -> Shape {
 /// The most useful status that fits into this width.
 fn fitting_status(canvas: &Canvas, client: &Client, width: f64) -> Option<String> {
     let mut candidates = Vec::new();
-    if canvas.focus.is_story {
+    if canvas.focus.is_story_view {
         candidates.push(labels::money(client.account.money, canvas.words));
     }
     if let Some(newest) = client.requests.first() {

@@ -26,7 +26,7 @@ fn labels(canvas: &Canvas) -> Vec<Label> {
 
     let mut labels = Vec::new();
     if layout.panels.logs {
-        let title = canvas.text(if canvas.focus.is_story { "order" } else { "index" });
+        let title = canvas.text(if canvas.focus.is_story_view { "order" } else { "index" });
         labels.push(Label::new(title, layout.table.badge_x(), y).faint());
     }
 
@@ -55,7 +55,7 @@ fn text(canvas: &Canvas, column: Column) -> Option<String> {
     if !canvas.marks.empty_indexes && canvas.frame.servers.iter().all(|server| server.last_index < first) {
         return None;
     }
-    if !canvas.focus.is_story {
+    if !canvas.focus.is_story_view {
         return Some(if column.is_single() { first.to_string() } else { format!("{first}–{last}") });
     }
 

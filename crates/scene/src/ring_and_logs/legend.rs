@@ -141,7 +141,7 @@ fn red_wordings(canvas: &Canvas) -> Vec<String> {
 fn tile_wordings(canvas: &Canvas) -> Vec<String> {
     if !canvas.layout.panels.logs {
         Vec::new()
-    } else if canvas.focus.is_story {
+    } else if canvas.focus.is_story_view {
         vec![canvas.text("story-legend")]
     } else {
         vec![canvas.text("legend"), canvas.text("medium-legend"), canvas.text("short-legend")]

@@ -121,7 +121,7 @@ fn is_in_snapshot(server: &Server, column: Column) -> bool {
 /// Whether an append in flight would extend the server's log to this index.
 fn is_awaited(canvas: &Canvas, server: &Server, index: u64) -> bool {
     if !canvas.marks.awaited
-        || (canvas.focus.is_story && entries::order_number(canvas.frame, index).is_none())
+        || (canvas.focus.is_story_view && entries::order_number(canvas.frame, index).is_none())
     {
         return false;
     }
@@ -141,7 +141,7 @@ fn is_outlined(canvas: &Canvas, server: &Server, index: u64) -> bool {
 
     let is_sender_or_receiver = [packet.from, packet.to].contains(&Endpoint::Server(server.id));
     let is_previous_entry = packet.rpc.prev.is_some_and(|prev| prev.index == index);
-    is_sender_or_receiver && is_previous_entry && !canvas.focus.is_story
+    is_sender_or_receiver && is_previous_entry && !canvas.focus.is_story_view
 }
 
 fn selected_message<'a>(canvas: &Canvas<'a>) -> Option<&'a Packet> {

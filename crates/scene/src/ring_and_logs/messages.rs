@@ -26,7 +26,7 @@ pub(super) fn packets(canvas: &Canvas, links: &[LinkShape]) -> Vec<PacketShape> 
         return Vec::new();
     }
 
-    let is_drawn = |packet: &&Packet| !canvas.focus.is_story || message::is_in_story(packet);
+    let is_drawn = |packet: &&Packet| !canvas.focus.is_story_view || message::is_in_story(packet);
     let in_flight = canvas.frame.packets.iter().filter(is_drawn);
     if canvas.layout.panels.ring {
         return in_flight.filter_map(|packet| on_ring(canvas, links, packet)).collect();
@@ -42,7 +42,7 @@ pub(super) fn packets(canvas: &Canvas, links: &[LinkShape]) -> Vec<PacketShape> 
 }
 
 fn look(canvas: &Canvas) -> Look {
-    if canvas.focus.is_story { Look::Items } else { Look::Numbers }
+    if canvas.focus.is_story_view { Look::Items } else { Look::Numbers }
 }
 
 fn on_ring(canvas: &Canvas, links: &[LinkShape], packet: &Packet) -> Option<PacketShape> {

@@ -129,7 +129,7 @@ fn unused_slot(canvas: &Canvas, server: &Server) -> Option<UnusedSlot> {
     // The Story view draws only the entries that are orders.
     let last_order = server.log.iter().rfind(|entry| entry.item.is_some());
     let last_drawn = match last_order {
-        Some(order) if canvas.focus.is_story => order.index,
+        Some(order) if canvas.focus.is_story_view => order.index,
         _ => server.last_index,
     };
     let left = canvas.columns.x_after(last_drawn) + BOX_INSET;

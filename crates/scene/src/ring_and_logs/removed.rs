@@ -28,7 +28,7 @@ struct Tag {
 
 /// The removed entries that get a tag. A fold has no place for one, and the Story view shows no terms.
 pub(super) fn tagged<'a>(canvas: &'a Canvas, server: &Server) -> impl Iterator<Item = &'a Entry> + use<'a> {
-    let has_tags = !canvas.focus.is_story && canvas.marks.step;
+    let has_tags = !canvas.focus.is_story_view && canvas.marks.step;
     entries::truncated(canvas.frame, server)
         .filter(move |entry| has_tags && canvas.columns.has_own(entry.index))
 }

@@ -28,7 +28,7 @@ pub(super) fn shapes(canvas: &Canvas) -> Vec<ServerShape> {
     for server in &frame.servers {
         if !layout.panels.ring {
             shapes.push(ServerShape { is_isolated: is_isolated(frame, server.id), ..in_row(canvas, server) });
-        } else if canvas.focus.is_story {
+        } else if canvas.focus.is_story_view {
             let shape = ServerShape::with_eyes(frame, server, &layout.stage);
             shapes.extend(shape.map(|shape| term_tag::fitted(shape, frame, &layout.stage, true)));
         } else {

@@ -57,7 +57,7 @@ fn picture_in(area: Rect, frame: &Frame, panels: Panels, focus: Focus, words: &W
 /// The picture alone.
 pub fn picture(frame: &Frame, viewport: Viewport, focus: Focus, words: &Words) -> String {
     let scene = draw(frame, &RaftLayout::new(frame, viewport), focus, words);
-    let element = svg::still(if focus.is_story { "cluster still orders" } else { "cluster still raft" })
+    let element = svg::still(if focus.is_story_view { "cluster still orders" } else { "cluster still raft" })
         .with("viewBox", view_box(scene.width, scene.height))
         .with("role", "img")
         .with("aria-label", description(frame, viewport.panels, words).join(" "));

@@ -86,7 +86,7 @@ impl TileLayout {
                 paper = Rect::around(paper.center(), paper.width, low_height(paper.height));
             }
             vec![only_term(canvas, entry, paper)]
-        } else if !canvas.focus.is_story {
+        } else if !canvas.focus.is_story_view {
             term_and_command(canvas, server, paper, term, only_entry)
         } else if let Some(entry) = only_entry {
             let item = entries::order(canvas.frame, server, entry.index)?.item?;

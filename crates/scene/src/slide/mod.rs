@@ -77,7 +77,7 @@ pub(crate) fn parse_share(value: &str) -> Option<String> {
 }
 
 pub fn parse_stride(value: &str) -> Option<Stride> {
-    [Stride::Term, Stride::Story, Stride::Raft].into_iter().find(|stride| stride.into_str() == value)
+    [Stride::Term, Stride::StoryView, Stride::Raft].into_iter().find(|stride| stride.into_str() == value)
 }
 
 #[cfg(test)]

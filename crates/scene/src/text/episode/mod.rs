@@ -91,7 +91,7 @@ impl LineView {
             (Some(it), _) if stride == Stride::Raft => {
                 words.fill(&it.decision, &with_letters(&it.args, marked))
             }
-            (_, Some(fact)) if step.line.stride <= Stride::Story => wording(fact, marked, words).sentence,
+            (_, Some(fact)) if step.line.stride <= Stride::StoryView => wording(fact, marked, words).sentence,
             _ => wording(&Fact::Event(Box::new(step.line.clone())), marked, words).sentence,
         };
         LineView {
@@ -224,7 +224,7 @@ impl EpisodeView {
     pub fn with_step(mut self, frame: &Frame, stride: Stride, words: &Words) -> EpisodeView {
         // Until its first line, an incident's heading tells what has been prepared.
         let is_incident = frame.game.as_ref().is_some_and(|game| LessonId::INCIDENTS.contains(&game.lesson));
-        if is_incident && stride == Stride::Story && self.lines.is_empty() {
+        if is_incident && stride == Stride::StoryView && self.lines.is_empty() {
             return self;
         }
         for line in LineView::of_passed_steps(frame, stride, words) {

@@ -59,7 +59,7 @@ pub(crate) fn main(lang: &str, words: &Words) -> Result<Html> {
                 (task(section.task, section.text("try", words), words))
                 @if number == ESSENTIAL { (summary(words)?) }
             }
-            (animations(words)?)
+            (step_by_step(words)?)
             (ways_on(words))
         }
     })
@@ -107,7 +107,7 @@ fn paragraph(line: &str) -> Html {
     }
 }
 
-fn animations(words: &Words) -> Result<Html> {
+fn step_by_step(words: &Words) -> Result<Html> {
     Ok(html! {
         h2 #step-by-step { (words.text("navigation.step-by-step")) }
         p { (text("animations", words)) }

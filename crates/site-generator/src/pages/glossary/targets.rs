@@ -1,4 +1,4 @@
-//! The animation, figure or page that teaches each term of the glossary.
+//! The prepared slide, figure or page that teaches each term of the glossary.
 
 use anyhow::Result;
 use model::words::Words;

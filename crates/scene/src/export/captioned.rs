@@ -21,10 +21,10 @@ const LINK_LEADING: f64 = 13.0;
 /// The width of a character in the link, which is set in a monospaced font.
 const LINK_CHARACTER: f64 = 6.1;
 
-/// The contents of a poster.
+/// The contents of that document.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Poster<'a> {
-    /// An `<svg>` element with all styles inline, because the poster has no style sheet.
+pub struct Captioned<'a> {
+    /// An `<svg>` element with all styles inline, because the document has no style sheet.
     pub picture: &'a str,
     /// The width and height of the picture's view box.
     pub size: (f64, f64),
@@ -41,8 +41,8 @@ pub struct Poster<'a> {
     pub font: &'a str,
 }
 
-impl Poster<'_> {
-    /// The width and height of the whole poster.
+impl Captioned<'_> {
+    /// The width and height of the whole document.
     pub fn extent(&self) -> (f64, f64) {
         let text = LEADING * self.caption.len() as f64 + LINK_LEADING * self.link_lines().len() as f64;
         (self.width() + 2.0 * MARGIN, self.size.1 + text.max(self.code_width()) + 3.0 * MARGIN)
@@ -64,7 +64,7 @@ impl Poster<'_> {
         characters.chunks((width / LINK_CHARACTER) as usize).map(|line| line.iter().collect()).collect()
     }
 
-    /// The poster as a complete SVG document.
+    /// The document as a complete SVG document.
     pub fn svg(&self) -> String {
         let ((width, height), below) = (self.extent(), self.size.1 + 2.0 * MARGIN);
         let mut svg = format!(
@@ -115,8 +115,8 @@ mod tests {
     use super::*;
     use crate::graphics::qr;
 
-    fn poster<'a>(link: &'a str, code: Option<&'a Code>) -> Poster<'a> {
-        Poster {
+    fn captioned<'a>(link: &'a str, code: Option<&'a Code>) -> Captioned<'a> {
+        Captioned {
             picture: "<svg viewBox=\"0 0 800 470\"></svg>",
             size: (800.0, 470.0),
             caption: vec!["Lesson <5>".to_string(), "3.000 s".to_string()],
@@ -132,24 +132,27 @@ mod tests {
     fn whole_link_fits_beside_the_qr_code() {
         let link = format!("https://example.org/en/#s=v1{}", "aB3_-".repeat(80));
         let code = qr::code(&link).unwrap();
-        let poster = poster(&link, Some(&code));
-        assert_eq!(poster.link_lines().concat(), link);
-        let widest = poster.link_lines().iter().map(|line| line.len()).max().unwrap();
-        assert!(widest as f64 * LINK_CHARACTER <= 800.0 - poster.code_width(), "text and code do not touch");
-        let (_, height) = poster.extent();
-        assert!(height >= 470.0 + poster.code_width() + 2.0 * MARGIN, "the code lies on the poster");
-        let svg = poster.svg();
+        let captioned = captioned(&link, Some(&code));
+        assert_eq!(captioned.link_lines().concat(), link);
+        let widest = captioned.link_lines().iter().map(|line| line.len()).max().unwrap();
         assert!(
-            poster.link_lines().iter().all(|line| svg.contains(line.as_str())) && svg.contains(&code.path)
+            widest as f64 * LINK_CHARACTER <= 800.0 - captioned.code_width(),
+            "text and code do not touch"
         );
-        let narrow = Poster { size: (196.0, 900.0), ..poster };
+        let (_, height) = captioned.extent();
+        assert!(height >= 470.0 + captioned.code_width() + 2.0 * MARGIN, "the code lies on the document");
+        let svg = captioned.svg();
+        assert!(
+            captioned.link_lines().iter().all(|line| svg.contains(line.as_str())) && svg.contains(&code.path)
+        );
+        let narrow = Captioned { size: (196.0, 900.0), ..captioned };
         assert_eq!(narrow.link_lines().concat(), link);
-        assert!(narrow.extent().0 > 196.0 + 2.0 * MARGIN, "the poster is wider than its picture");
+        assert!(narrow.extent().0 > 196.0 + 2.0 * MARGIN, "the document is wider than its picture");
     }
 
     #[test]
-    fn poster_text_is_escaped() {
-        let svg = poster("https://example.org/", None).svg();
+    fn the_text_is_escaped() {
+        let svg = captioned("https://example.org/", None).svg();
         assert!(svg.contains("Lesson &lt;5&gt;") && svg.contains("&quot;A&quot;"));
     }
 }

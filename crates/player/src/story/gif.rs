@@ -1,4 +1,4 @@
-//! Records a story as the pictures of an animation: each screen at rest, and the way from one to the next.
+//! Records a story as the pictures of a GIF: each screen at rest, and the way from one to the next.
 
 use std::rc::Rc;
 
@@ -20,7 +20,7 @@ const REST_MS: u32 = 3_000;
 const TICK_MS: u32 = 20;
 const TICKS_PER_SHOT: u32 = 4;
 
-/// A program that shows no animation shows the first frame, so the film begins with a glimpse of its last screen.
+/// A program that plays no GIF shows its first frame, so it begins with a glimpse of its last screen.
 const GLIMPSE_MS: u32 = 20;
 
 pub struct Shot {
@@ -50,7 +50,7 @@ impl Shot {
     }
 }
 
-/// `ask` reaches a simulation that nothing else uses meanwhile. `None` if the film would have over [`SHOTS_MAX`] shots.
+/// `ask` reaches a simulation that nothing else uses meanwhile. `None` if the GIF would have over [`SHOTS_MAX`] shots.
 pub async fn record(
     story: &Story,
     screens: Vec<Screen>,

@@ -1,12 +1,12 @@
-//! The destination "Animation": a story as a GIF.
+//! The destination "Animation (GIF)": a story as a GIF.
 
 use std::cell::OnceCell;
 use std::rc::Rc;
 
 use leptos::prelude::*;
 use model::words::plain;
-use player::story::film::{self, SHOTS_MAX, Shot};
-use scene::export::animation::Animation;
+use player::story::gif::{self, SHOTS_MAX, Shot};
+use scene::export::gif::GifEncoder;
 use scene::export::palette::ColorCounts;
 use scene::story_slide::StoryItem;
 use scene::text::labels::args;
@@ -26,7 +26,7 @@ const HEIGHT: u16 = 720;
 /// The palette is chosen for the screens at rest, and for this many of the other shots.
 const MOVING_SAMPLES: usize = 8;
 
-const UNENCODED: &str = "the animation cannot be encoded";
+const UNENCODED: &str = "the GIF cannot be encoded";
 
 pub fn parts(form: Form) -> Parts {
     // Closing the dialog or choosing another destination disposes of it, which cancels too.
@@ -47,7 +47,7 @@ pub fn parts(form: Form) -> Parts {
     let label = move || form.text(if is_running.get() { "share.cancel" } else { "share.save-gif" });
     let icon = move || view! { <Icon name=if is_running.get() { "close" } else { "download" }/> };
     Parts {
-        details: view! { <p>{form.text("share.gets.animation")}</p> {form.options(().into_any())} }.into_any(),
+        details: view! { <p>{form.text("share.gets.gif")}</p> {form.options(().into_any())} }.into_any(),
         buttons: view! { <button type="button" class="btn main large" on:click=press>{icon}<span prop:textContent=label></span></button> }
             .into_any(),
     }
@@ -62,7 +62,7 @@ async fn save(form: Form, is_wanted: impl Fn() -> bool) -> Result<(), JsValue> {
     let story = open_story(&send, &item).await?;
     let screens = screens(&send, &story).await?.split_off(item.first.into());
     let ask = async |request| reply(&send, request).await.expect("the worker answers each request");
-    let Some(shots) = film::record(&story, screens, ask).await else {
+    let Some(shots) = gif::record(&story, screens, ask).await else {
         form.status.try_set(words.fill("share.gif-too-long", &args([("frames", plain(SHOTS_MAX))])));
         return Ok(());
     };
@@ -77,15 +77,15 @@ async fn save(form: Form, is_wanted: impl Fn() -> bool) -> Result<(), JsValue> {
     for shot in shots.iter().filter(|shot| shot.is_at_rest()).chain(moving) {
         counts.add(&pixels(shot).await?);
     }
-    let mut animation = Animation::new(WIDTH, HEIGHT, counts).map_err(|_| UNENCODED)?;
+    let mut encoder = GifEncoder::new(WIDTH, HEIGHT, counts).map_err(|_| UNENCODED)?;
     for (nth, shot) in shots.iter().enumerate() {
         if !is_wanted() {
             return Ok(());
         }
         form.progress.try_set(Some(nth as f64 / shots.len() as f64));
-        animation.add(pixels(shot).await?, shot.ms).map_err(|_| UNENCODED)?;
+        encoder.add(pixels(shot).await?, shot.ms).map_err(|_| UNENCODED)?;
     }
-    download(&file_name(&offer.title, "gif"), &animation.finish().map_err(|_| UNENCODED)?)?;
+    download(&file_name(&offer.title, "gif"), &encoder.finish().map_err(|_| UNENCODED)?)?;
     form.report("share.saved");
     Ok(())
 }

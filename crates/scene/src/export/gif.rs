@@ -6,7 +6,7 @@ use gif::{DisposalMethod, Encoder, EncodingError, Frame, Repeat};
 
 use super::palette::{ColorCounts, Palette, Pixel};
 
-pub struct Animation {
+pub struct GifEncoder {
     encoder: Encoder<Vec<u8>>,
     palette: Palette,
     width: usize,
@@ -15,13 +15,13 @@ pub struct Animation {
     pending: Option<Frame<'static>>,
 }
 
-impl Animation {
+impl GifEncoder {
     /// The palette is chosen for the counted colors.
-    pub fn new(width: u16, height: u16, counts: ColorCounts) -> Result<Animation, EncodingError> {
+    pub fn new(width: u16, height: u16, counts: ColorCounts) -> Result<GifEncoder, EncodingError> {
         let palette = counts.palette();
         let mut encoder = Encoder::new(Vec::new(), width, height, palette.colors.as_flattened())?;
         encoder.set_repeat(Repeat::Infinite)?;
-        Ok(Animation { encoder, palette, width: width.into(), previous: Vec::new(), pending: None })
+        Ok(GifEncoder { encoder, palette, width: width.into(), previous: Vec::new(), pending: None })
     }
 
     /// `rgba` has the rows of an opaque picture, as a canvas returns them.
@@ -92,11 +92,11 @@ mod tests {
         let (first, moved) = (picture(&[(10, RED)]), picture(&[(21, [190, 45, 45, 255])]));
         let mut counts = ColorCounts::default();
         counts.add(&first);
-        let mut animation = Animation::new(8, 4, counts).unwrap();
+        let mut encoder = GifEncoder::new(8, 4, counts).unwrap();
         for (rgba, ms) in [(first.clone(), 3_000), (first.clone(), 80), (moved, 80)] {
-            animation.add(rgba, ms).unwrap();
+            encoder.add(rgba, ms).unwrap();
         }
-        let file = animation.finish().unwrap();
+        let file = encoder.finish().unwrap();
 
         let mut options = gif::DecodeOptions::new();
         options.set_color_output(gif::ColorOutput::RGBA);
