@@ -63,6 +63,25 @@ fn one_press_finishes_an_answer_however_late_the_worker_replies() {
 }
 
 #[test]
+fn an_answer_is_finished_by_playing_to_its_end_and_not_by_the_runs_of_earlier_presses() {
+    let mut screen = Screen::at("heartbeat?ask=1&in-lecture=");
+    for press in [ANSWER, 1, ANSWER] {
+        screen.input(Input::Action(Action::ShowPress(press)));
+    }
+    while screen.reply() {
+        assert!(screen.player.has_press_to_finish());
+    }
+    screen.frame_ms = 100.0;
+    while screen.player.has_press_to_finish() {
+        assert!(screen.now_ms < 1e6, "it never ends");
+        // The page resumes an answer at each decision of its game.
+        screen.press(Action::Play);
+        screen.tick();
+    }
+    assert!(is_replay_over(&screen.frame));
+}
+
+#[test]
 fn a_question_hides_its_answer_from_a_screen_reader_until_a_step_has_opened() {
     let mut screen = Screen::at("leader-and-followers?ask=1");
     for press in [1, ANSWER] {

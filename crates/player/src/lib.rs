@@ -60,6 +60,7 @@ pub use mode::{ChangedWord, ChosenLine, Hold, Mode};
 pub use notice::{Notice, NoticeKind};
 pub use opening::{Source, TextFile};
 pub use page::{ClassQuestion, Early, EarlyButton, PageData, PreparedSlide, Session, Visit};
+use question::AnswerMotion;
 pub use question::{Question, QuestionStep};
 use replacing::Leaving;
 pub use situation::Situation;
@@ -143,6 +144,7 @@ pub struct Player {
     /// The newest frame. It is empty until the first run is open.
     frame: Frame,
     story: story::StoryState,
+    answer_motion: AnswerMotion,
     clock: Clock,
     worker: WorkerState,
     host: HostState,
@@ -171,6 +173,7 @@ impl Player {
             is_what_if: false,
             frame: Frame::default(),
             story: story::StoryState::default(),
+            answer_motion: AnswerMotion::Rests,
             clock: Clock::new(visit.settings.speed),
             worker: WorkerState::default(),
             host: HostState::default(),
@@ -202,6 +205,7 @@ impl Player {
             self.come_to_rest();
             self.work();
         }
+        self.note_end_of_answer();
         std::mem::take(&mut self.effects)
     }
 

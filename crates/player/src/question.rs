@@ -6,10 +6,8 @@ use model::wire::ToWorker;
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
-use crate::host::incoming::Request;
 use crate::host::slide_params::{Counter, SlideKind};
 use crate::task::Task;
-use crate::worker::Purpose;
 use crate::{Action, Mode, Player, Source, Visit};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, Serialize, Deserialize)]
@@ -29,6 +27,17 @@ impl QuestionStep {
     pub const fn is_replay(self) -> bool {
         matches!(self, QuestionStep::Answer | QuestionStep::Fix)
     }
+}
+
+/// How far the prepared run of the newest press has come. That press may still wait for its turn.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) enum AnswerMotion {
+    /// It has reached its end or is about to jump there, or the step has no prepared run.
+    #[default]
+    Rests,
+    /// The run opens at its end, and is then rewound.
+    Opens,
+    Plays,
 }
 
 /// The lesson's question, with whatever the lecturer has replaced in the URL. `www/start.js` shows it.
@@ -120,29 +129,32 @@ impl Player {
 
     /// Whether a lecture's next press must show the end of the answer, which the class would otherwise never see.
     pub(crate) fn has_answer_to_finish(&self) -> bool {
-        if !self.is_in_lecture() {
-            return false;
-        }
-        let Some((question, press)) = self.visit.question().zip(self.coming_press()) else { return false };
-        let step = question.step(press);
-        if !step.is_replay() || self.visit.answer_link(step).is_none() {
-            return false;
-        }
+        self.is_in_lecture() && self.answer_motion != AnswerMotion::Rests
+    }
 
-        // The frame does not show the effect of presses that still wait for their turn, or for the worker.
-        let of_waiting_press = self.actions.iter().rev().find_map(|action| match action {
-            Action::Host(_, Request::Press(_)) => Some(true),
-            Action::FinishPress => Some(false),
-            _ => None,
-        });
-        let is_opening = self.tasks.iter().any(|task| matches!(task, Task::Do(Action::Play)));
-        let is_finishing = self.worker.pending.iter().any(|purpose| matches!(purpose, Purpose::FinishAnswer));
-        of_waiting_press.unwrap_or(is_opening || (!is_finishing && self.frame.at < self.frame.end))
+    /// Call this as soon as a press is asked for, because the frame shows its effect only later.
+    pub(crate) fn expect_answer(&mut self, press: u16) {
+        let Some(step) = self.visit.question().map(|question| question.step(press)) else { return };
+        let plays = step.is_replay() && self.visit.answer_link(step).is_some();
+        self.answer_motion = if plays { AnswerMotion::Opens } else { AnswerMotion::Rests };
+    }
+
+    /// The prepared run has been rewound. If another press waits, the motion is already that of its run.
+    pub(crate) fn begin_answer(&mut self) {
+        if self.answer_motion == AnswerMotion::Opens && self.waiting_press().is_none() {
+            self.answer_motion = AnswerMotion::Plays;
+        }
+    }
+
+    /// Call this whenever the run has moved.
+    pub(crate) fn note_end_of_answer(&mut self) {
+        if self.answer_motion == AnswerMotion::Plays && self.frame.at >= self.frame.end {
+            self.answer_motion = AnswerMotion::Rests;
+        }
     }
 
     pub(crate) fn finish_answer(&mut self) {
-        self.pause();
-        self.then_send(ToWorker::Seek { at: self.frame.end }, Purpose::FinishAnswer);
+        self.pause_and_move(ToWorker::Seek { at: self.frame.end });
     }
 
     pub(crate) fn source_of(&self, step: QuestionStep) -> Source {
@@ -155,7 +167,13 @@ impl Player {
         }
     }
 
-    pub(crate) fn show_step(&mut self, step: QuestionStep) {
+    /// Shows a step for which no press has asked.
+    pub(crate) fn restart_step(&mut self, step: QuestionStep) {
+        self.expect_answer(step as u16);
+        self.show_step(step);
+    }
+
+    fn show_step(&mut self, step: QuestionStep) {
         let before = std::mem::replace(&mut self.mode, Mode::Question(step));
         let (source, is_prepared) = (self.source_of(step), self.visit.answer_link(step).is_some());
         self.pause();
@@ -178,6 +196,7 @@ impl Player {
                 return;
             }
             self.then_move(ToWorker::Seek { at: Time::ZERO });
+            self.then(Task::BeginAnswer);
         }
         self.then(play);
     }

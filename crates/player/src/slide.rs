@@ -3,7 +3,6 @@
 //! A slide's picture depends only on the number of its press, so a deck can do the counting: `www/slide-element.js`
 //! counts its fragments and sends the command `press`.
 
-use crate::host::incoming::Request;
 use crate::host::slide_params::SlideKind;
 use crate::{Action, Mode, Player};
 
@@ -19,12 +18,11 @@ impl Player {
 
     /// The same, once the presses that are still waiting have been shown.
     pub fn coming_press(&self) -> Option<u16> {
-        let waiting = self.actions.iter().rev().find_map(|action| match action {
-            Action::ShowPress(press) => Some(*press),
-            Action::Host(_, Request::Press(press)) => (*press).try_into().ok(),
-            _ => None,
-        });
-        waiting.or(self.press())
+        self.waiting_press().or(self.press())
+    }
+
+    pub(crate) fn waiting_press(&self) -> Option<u16> {
+        self.actions.iter().rev().find_map(Action::press)
     }
 
     /// Where the clicker leads. `None` at either end.

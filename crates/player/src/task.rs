@@ -20,6 +20,8 @@ pub(crate) enum Task {
     ChooseLine(u64),
     /// Holds the slide's press, with the words for the current frame.
     HoldPress,
+    /// A question's prepared run stands at its beginning.
+    BeginAnswer,
     PlayUnlessWaiting,
     /// Says why a command was refused, or else shows its effect.
     FollowCommand {
@@ -82,6 +84,7 @@ impl Player {
                 self.choose_line(event_number, EpisodeView::of(&self.frame, &self.words).unwrap_or_default())
             }
             Task::HoldPress => self.hold = self.caption().map(Hold::Press),
+            Task::BeginAnswer => self.begin_answer(),
             Task::PlayUnlessWaiting => self.play_unless_waiting(),
             Task::FollowCommand { plays } => self.follow_command(plays),
             Task::Notify(notice) => self.notify(notice),
