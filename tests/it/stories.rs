@@ -1,11 +1,14 @@
 //! Story slides: a lesson's or a run's own screens, one for each press.
 
+use driver::Driver;
 use model::command::Command;
 use model::frame::{Frame, Role};
 use model::lesson::LessonId;
 use model::story::{Path, Story};
+use model::time::Time;
 use model::wire::{FromWorker, ToWorker};
 use player::host::incoming::Request;
+use player::story::still;
 use player::{Action, Hold};
 use scene::story_slide::{StoryItem, StoryPage};
 use tests::CHEOLSU;
@@ -212,6 +215,28 @@ fn a_lesson_gives_its_main_path_unless_the_user_has_left_it() {
         Vec::from_iter(screens(&url).iter().map(words)),
         [opening, seen(&mut screen)].each_ref().map(words)
     );
+}
+
+#[test]
+fn each_screen_of_an_incident_has_a_headline_and_a_sentence() {
+    for incident in LessonId::INCIDENTS {
+        let page = StoryPage::Lesson(*incident);
+        let story = Story { start: page.main_start(), path: Path::Main };
+        for screen in Driver::new().screens(story.clone()) {
+            let caption = still(&story, page, &screen, &WORDS).caption;
+            assert!(!caption.headline.is_empty() && !caption.sentence.is_empty(), "{incident}: {caption:?}");
+        }
+    }
+}
+
+#[test]
+fn a_screen_without_a_sentence_has_only_numbers_as_coordinates() {
+    let mut screen = Screen::at("sandbox?seed=1");
+    screen.press(Action::Seek(Time::from_ms(10_000)));
+    let (story, _) = made(&mut screen, StoryPage::Sandbox);
+    let first = still(&story, StoryPage::Sandbox, &screen.driver.screens(story.clone())[0], &WORDS);
+    assert_eq!(first.caption.sentence, "");
+    assert!(!first.svg.contains("\"--"), "{}", first.svg);
 }
 
 #[test]

@@ -108,9 +108,20 @@ pub fn hint<'a>(frame: &Frame, words: &'a Words) -> Option<&'a str> {
 
 /// The question that stands above a lesson's lines while it plays. An incident begins with its opening.
 pub fn question(frame: &Frame, words: &Words) -> Option<String> {
+    match incident_opening(frame, words) {
+        Some(opening) => Some(opening.explanation),
+        None => Some(words.fill(&frame.game.as_ref()?.text_key("question"), &values(frame, words))),
+    }
+}
+
+/// The question of an incident in which nothing has happened yet, and the situation.
+pub fn incident_opening(frame: &Frame, words: &Words) -> Option<Wording> {
     let game = frame.game.as_ref()?;
-    let is_opening = !has_begun(frame) && LessonId::INCIDENTS.contains(&game.lesson);
-    Some(words.fill(&game.text_key(if is_opening { "opening" } else { "question" }), &values(frame, words)))
+    if has_begun(frame) || !LessonId::INCIDENTS.contains(&game.lesson) {
+        return None;
+    }
+    let text = |part| words.fill(&game.text_key(part), &values(frame, words));
+    Some(Wording { sentence: text("question"), explanation: text("opening") })
 }
 
 fn has_begun(frame: &Frame) -> bool {

@@ -40,7 +40,7 @@ pub fn caption(
     let next = next_action(story, place, frame, words);
     let next =
         next.map(|action| words.fill("story.next", &args([("action", plain(action))]))).unwrap_or_default();
-    match lesson_prompt::prompt(frame, words) {
+    match lesson_prompt::incident_opening(frame, words).or_else(|| lesson_prompt::prompt(frame, words)) {
         // It would ask for the button "Try again".
         Some(_) if frame.game.as_ref().is_some_and(|game| game.is_off_course) => Caption { next, ..passing },
         Some(prompt) => Caption { headline: prompt.sentence, sentence: prompt.explanation, next, ..passing },
@@ -62,8 +62,12 @@ pub fn caption_on_the_way(story: &Story, place: &Place, frame: &Frame, words: &W
         newest
     };
     let question = lesson_prompt::question(frame, words).or(episode.question);
+    let (headline, sentence) = match lesson_prompt::incident_opening(frame, words) {
+        Some(opening) => (opening.sentence, opening.explanation),
+        None => (question.unwrap_or_else(|| words.text("story.opening").to_string()), sentence),
+    };
     Caption {
-        headline: question.unwrap_or_else(|| words.text("story.opening").to_string()),
+        headline,
         sentence,
         is_answer,
         // A correct variant is no news to a class.

@@ -121,7 +121,8 @@ impl Label {
 
 /// Estimates the width of a text in a typical sans-serif font.
 pub fn regular_width(text: &str, size: f64) -> f64 {
-    text.chars().map(character_width).sum::<f64>() * size
+    // The `sum` of no floats is -0.0, and a type size that is divided by that would be -∞.
+    text.chars().map(character_width).fold(0.0, |width, more| width + more) * size
 }
 
 pub fn bold_width(text: &str, size: f64) -> f64 {
