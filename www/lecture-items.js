@@ -79,11 +79,11 @@ const lectureItems = (() => {
 
   /**
    * Unknown items are skipped. They are cut off, or come from a later release.
-   * @param {string} deck
+   * @param {string[]} deck
    * @returns {(LectureSlide & { item: string, inDeck: number })[]} `inDeck` also counts the skipped items.
    */
   function read(deck) {
-    const known = deck.split(',').flatMap((item, inDeck) => {
+    const known = deck.flatMap((item, inDeck) => {
       const named = deckItem.parse(item);
       if (named && isKnown(item, named)) return { item, inDeck, named };
       if (item) console.info(`deck=${item.slice(0, 40)} is not known and has no effect`);

@@ -36,6 +36,9 @@
 
   /** @type {'no' | 'failed' | 'pressed'} Whether a file of the current slide has failed, and the user has pressed since. */
   let stuck = 'no';
+  /** Whether the link has items that cannot be shown, and whether the notice says so now. */
+  let isIncomplete = false;
+  let saysIncomplete = false;
   let retryTimer = 0;
   let neighborsTimer = 0;
 
@@ -53,7 +56,10 @@
 
   async function start() {
     words = await loader.ownWords();
-    slides = lectureItems.read(parameters.get('deck') ?? '');
+    const items = (parameters.get('deck') ?? '').split(',');
+    slides = lectureItems.read(items);
+    isIncomplete = slides.length < items.length;
+    saysIncomplete = isIncomplete;
     if (!slides.length) return document.getElementById('no-deck')?.removeAttribute('hidden');
 
     lectureBar.start(slides.map(({ title }) => title), run, jump);
@@ -90,6 +96,7 @@
   function run(command) {
     if (earlyCommands) return void earlyCommands.push(command);
     lectureRoom.keepAwake();
+    if (command === 'next' || command === 'back') saysIncomplete = false;
     if (command === 'blank' || lectureRoom.isBlank()) lectureRoom.toggleBlank();
     else if (command === 'full-screen') lectureRoom.toggleFullScreen();
     else if (command === 'next' && current().isPlaying && !current().failure && stuck === 'no') current().finish();
@@ -108,6 +115,8 @@
     } else if (slides[position + direction]) {
       go(position + direction, direction > 0 ? 0 : slides[position - 1].last);
     } else {
+      // The slides that a cut has taken would come now.
+      saysIncomplete = isIncomplete && direction > 0;
       loader.turnDeck(direction);
     }
   }
@@ -124,7 +133,8 @@
 
   /** @param {number} there */
   function jump(there) {
-    if (there !== position) go(there, 0);
+    saysIncomplete = false;
+    go(there, 0);
   }
 
   /**
@@ -261,6 +271,7 @@
   function showNotice(view) {
     if (stuck !== 'no') lectureRoom.say(words['lecture.offline']);
     else if (view.failure) lectureRoom.say(slides[position + 1] ? words['lecture.stopped'] : '');
+    else if (saysIncomplete) lectureRoom.say(words['lecture.incomplete']);
     else lectureRoom.say(shown && !view.isLoaded() ? words['card.loading'] : '', NOTICE_DELAY_MS);
   }
 

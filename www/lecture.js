@@ -98,7 +98,11 @@ var lecture = (() => {
   function addSlideFromUrl() {
     const query = new URLSearchParams(location.search);
     const item = query.get('slide');
-    if (!item || !(deckItem.isOwn(item) || document.getElementById(item)?.matches('li[data-minutes]'))) return;
+    if (!item) return;
+    if (!deckItem.isOwn(item) && !document.getElementById(item)?.matches('li[data-minutes]')) {
+      find('#not-added').hidden = false;
+      return;
+    }
     const stored = storedLecture();
     const poster = /^#poster=([\w-]+)$/.exec(location.hash)?.[1];
     if (poster) location.replace('#own-slides');

@@ -213,6 +213,7 @@ fn lecture_bar(words: &Words) -> Html {
                 span { (text("not-stored")) }
                 button.btn type="button" { (text("save-file")) }
             }
+            p #not-added role="alert" hidden { span { (text("not-added")) } }
             p #removed role="status" hidden {
                 span { (text("removed")) " " q {} }
                 button.btn type="button" { (words.text("button.undo")) }

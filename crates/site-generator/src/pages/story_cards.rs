@@ -1,4 +1,4 @@
-//! Generates a card for the main path of home and of each lesson. Its presses are counted by playing it.
+//! Generates a card for the main path of home, of each lesson and of each incident. Its presses are counted by playing it.
 
 use std::sync::LazyLock;
 
@@ -17,10 +17,14 @@ use super::card::Card;
 use super::lectures::minutes_of_slide;
 use crate::stills;
 
-/// Home's story, and then those of the lessons.
+/// Every page for which "Make a slide" offers a main path. A lecture can hold it only if it has a card.
+fn pages() -> impl Iterator<Item = StoryPage> {
+    let lessons = LessonId::ALL.iter().chain(LessonId::INCIDENTS).copied().map(StoryPage::Lesson);
+    [StoryPage::Home].into_iter().chain(lessons)
+}
+
 pub(super) fn cards(words: &Words) -> Vec<Card<'static>> {
-    let pages = [StoryPage::Home].into_iter().chain(LessonId::ALL.iter().copied().map(StoryPage::Lesson));
-    pages.map(|page| card(&StoryItem::main(page), words)).collect()
+    pages().map(|page| card(&StoryItem::main(page), words)).collect()
 }
 
 /// Home's story from the lost reply on, with which a lecture on Raft opens.
@@ -72,14 +76,8 @@ fn main_story(page: StoryPage) -> Story {
 
 /// Several pages in each language have the cards, so each story is played only once.
 fn screens(page: StoryPage) -> &'static [Screen] {
-    fn play(page: StoryPage) -> Vec<Screen> {
-        Driver::new().screens(main_story(page))
-    }
-    static HOME: LazyLock<Vec<Screen>> = LazyLock::new(|| play(StoryPage::Home));
-    static LESSONS: LazyLock<Vec<Vec<Screen>>> =
-        LazyLock::new(|| LessonId::ALL.iter().map(|lesson| play(StoryPage::Lesson(*lesson))).collect());
-    match page {
-        StoryPage::Lesson(lesson) => &LESSONS[usize::from(lesson.number()) - 1],
-        _ => &HOME,
-    }
+    static PLAYED: LazyLock<Vec<(StoryPage, Vec<Screen>)>> =
+        LazyLock::new(|| pages().map(|page| (page, Driver::new().screens(main_story(page)))).collect());
+    let (_, screens) = PLAYED.iter().find(|(played, _)| *played == page).expect("the page has a main path");
+    screens
 }
