@@ -11,7 +11,7 @@ use player::story::{still, title};
 use scene::story_slide::{StoryItem, StoryPage};
 
 use super::destinations::Destinations;
-use super::dialog::{Pager, PresentLink};
+use super::dialog::{Pager, PresentLink, refusal, too_long};
 use super::form::{Form, Work};
 use super::slide_pictures::{draw_story, encode_poster, save_powerpoint};
 use super::{add_to_lecture, picture};
@@ -41,26 +41,25 @@ pub fn page_of(store: Store) -> Option<StoryPage> {
     }
 }
 
-/// `to_steps` opens the editor of Raft steps instead.
+/// `other_kind` is the button that makes a slide of Raft steps instead.
 #[component]
 pub fn StoryTab(
     store: Store,
     page: StoryPage,
     choices: RwSignal<Choices>,
-    to_steps: Callback<()>,
+    other_kind: ViewFn,
 ) -> impl IntoView {
+    // The story, or the reason why there is none.
     let made = RwSignal::new(None);
-    let is_too_long = RwSignal::new(false);
     let make = move |story: Story, share: Option<String>| {
         let item =
             StoryItem { page, path: story.path.clone(), share, chapter: story.start.chapter, first: 0 };
-        if item.path != Path::Main && item.share.is_none() {
-            is_too_long.try_set(true);
-            return;
-        }
         store.ask(ToWorker::Screens(story.clone()), move |reply| {
             let FromWorker::Screens(screens) = reply else { panic!("Screens is answered by Screens") };
-            made.try_set(Some(Arc::new(Made { story, item, screens })));
+            made.try_set(Some(match screens.len() {
+                0 | 1 => Err(store.text("make-slide.no-steps")),
+                _ => Ok(Arc::new(Made { story, item, screens })),
+            }));
         });
     };
     let whole_lesson = match page {
@@ -74,23 +73,19 @@ pub fn StoryTab(
         make_whole.run(());
     } else {
         let opened_at = store.player.read_value().beginning();
-        store.ask(ToWorker::StorySoFar { opened_at }, move |reply| {
-            let FromWorker::Story { story, share } = reply else { panic!("StorySoFar is answered by Story") };
-            make(story, share);
+        store.ask(ToWorker::StorySoFar { opened_at }, move |reply| match reply {
+            FromWorker::Story { story, share } => make(story, share),
+            FromWorker::TooLongForSlide { actions } => _ = made.try_set(Some(Err(too_long(store, actions)))),
+            _ => panic!("the reply does not fit StorySoFar"),
         });
     }
-    let refusal = move |key| {
-        view! { <div class="what"><p>{store.text(key)}</p><div class="preview-bar">{steps_button(store, to_steps)}</div></div> }
-    };
     move || {
-        if is_too_long.get() {
-            return Some(refusal("share.too-much").into_any());
-        }
-        let made = made.get()?;
-        if made.screens.len() < 2 {
-            return Some(refusal("make-slide.no-steps").into_any());
-        }
-        Some(view! { <NewStory store made choices whole_lesson to_steps/> }.into_any())
+        Some(match made.get()? {
+            Ok(made) => {
+                view! { <NewStory store made choices whole_lesson other_kind=other_kind.clone()/> }.into_any()
+            }
+            Err(why) => refusal(why, &other_kind),
+        })
     }
 }
 
@@ -100,7 +95,7 @@ fn NewStory(
     made: Arc<Made>,
     choices: RwSignal<Choices>,
     whole_lesson: Option<Callback<()>>,
-    to_steps: Callback<()>,
+    other_kind: ViewFn,
 ) -> impl IntoView {
     let count = made.screens.len();
     let title = title(&made.story, &made.screens, &store.words());
@@ -135,7 +130,7 @@ fn NewStory(
             <div class="preview-bar">
                 <Pager store position can_turn turn/>
                 {whole_lesson}
-                {steps_button(store, to_steps)}
+                {other_kind.run()}
                 <a class="btn plain adds" hidden=move || lecture.read().is_none() href=lecture target="_blank"><Icon name="new"/>{store.text("make-slide.add")}</a>
                 <PresentLink form/>
             </div>
@@ -152,15 +147,6 @@ fn poster(made: &Made, form: Form) -> Option<String> {
     let words = form.words.read_value();
     let pictures = draw_story(&made.story, made.item.page, &made.screens[..1], Some(form.theme()), &words);
     encode_poster(pictures.ok()?.first()?)
-}
-
-fn steps_button(store: Store, to_steps: Callback<()>) -> impl IntoView {
-    let has_cluster = store.frame.read_untracked().has_cluster();
-    view! {
-        <button type="button" class="btn edit" hidden=!has_cluster on:click=move |_| to_steps.run(())>
-            {store.text("story.steps-instead")}
-        </button>
-    }
 }
 
 fn export(made: &Made, form: Form, export: Export) -> Work {

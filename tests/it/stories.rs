@@ -240,6 +240,21 @@ fn a_screen_without_a_sentence_has_only_numbers_as_coordinates() {
 }
 
 #[test]
+fn a_run_that_is_too_long_says_how_many_actions_fit() {
+    let story_of = |purchases: usize| {
+        let mut screen = Screen::at("sandbox");
+        for _ in 0..purchases {
+            screen.press(BUY);
+            screen.press(Action::Ask(ToWorker::FinishEpisode));
+        }
+        screen.driver.receive(ToWorker::StorySoFar { opened_at: screen.player.beginning() })
+    };
+    let FromWorker::TooLongForSlide { actions } = story_of(250) else { panic!("it fits") };
+    assert!(matches!(story_of(actions), FromWorker::Story { share: Some(_), .. }), "{actions}");
+    assert!(matches!(story_of(actions + 1), FromWorker::TooLongForSlide { .. }), "{actions}");
+}
+
+#[test]
 fn a_damaged_story_says_so() {
     let mut screen = Screen::at("home?motion=reduce");
     screen.press(CRASH);

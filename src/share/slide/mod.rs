@@ -10,7 +10,7 @@ use leptos::prelude::*;
 
 use super::add_to_lecture;
 use super::destinations::Destinations;
-use super::dialog::{Pager, PresentLink};
+use super::dialog::{Pager, PresentLink, refusal, too_long};
 use super::form::Form;
 use crate::store::Store;
 use crate::widgets::Icon;
@@ -20,24 +20,44 @@ use player::host::offer::{Choices, Export, Offer};
 use scene::panels::slide_draft::Draft;
 
 #[component]
-pub fn SlideTab(store: Store, shared: ExportedRun, choices: RwSignal<Choices>) -> impl IntoView {
-    store.slide_steps.set(None);
+pub fn SlideTab(
+    store: Store,
+    shared: ExportedRun,
+    choices: RwSignal<Choices>,
+    other_kind: ViewFn,
+) -> impl IntoView {
+    // The draft, or the reason why there is none.
+    let listed = RwSignal::new(None);
+    let list_steps = move |file| {
+        let opened_at = store.player.read_value().opening().at;
+        let request = ToWorker::SlideSteps { file, opened_at, stride: stride_of_new_slide(store) };
+        store.ask(request, move |reply| _ = listed.try_set(Some(first_draft(store, reply))));
+    };
     // A counterexample is listed whole, however far it has played.
     match store.counterexample.get_untracked() {
-        Some(found) => store.ask(ToWorker::ShareCounterexample(found), move |reply| {
-            list_steps(store, reply.into_shared().so_far)
-        }),
-        None => list_steps(store, shared.so_far),
+        Some(found) => store
+            .ask(ToWorker::ShareCounterexample(found), move |reply| list_steps(reply.into_shared().so_far)),
+        None => list_steps(shared.so_far),
     }
-    let refusal = if shared.share.is_some() { "make-slide.no-steps" } else { "share.too-much" };
-    let (panels, lesson) = store.settings.with_value(|settings| (settings.panels, settings.lesson));
     move || {
-        let draft = Draft::new(store.slide_steps.get()?, stride_of_new_slide(store), panels, lesson);
-        Some(match draft {
-            Some(draft) => view! { <NewSlide store draft=kept(draft, shared.identity) choices/> }.into_any(),
-            None => view! { <p>{store.text(refusal)}</p> }.into_any(),
+        Some(match listed.get()? {
+            Ok(draft) => {
+                view! { <NewSlide store draft=kept(draft, shared.identity) choices other_kind=other_kind.clone()/> }.into_any()
+            }
+            Err(why) => refusal(why, &other_kind),
         })
     }
+}
+
+fn first_draft(store: Store, reply: FromWorker) -> Result<Draft, String> {
+    let steps = match reply {
+        FromWorker::SlideSteps(steps) => steps,
+        FromWorker::TooLongForSlide { actions } => return Err(too_long(store, actions)),
+        _ => panic!("the reply does not fit SlideSteps"),
+    };
+    let (panels, lesson) = store.settings.with_value(|settings| (settings.panels, settings.lesson));
+    Draft::new(steps.into(), stride_of_new_slide(store), panels, lesson)
+        .ok_or_else(|| store.text("make-slide.no-steps"))
 }
 
 /// Gives a draft the earlier edits of this run, and keeps each further one.
@@ -51,21 +71,18 @@ fn kept(mut draft: Draft, run: u64) -> RwSignal<Draft> {
     draft
 }
 
-fn list_steps(store: Store, file: String) {
-    let opened_at = store.player.read_value().opening().at;
-    store.ask(ToWorker::SlideSteps { file, opened_at, stride: stride_of_new_slide(store) }, move |reply| {
-        let FromWorker::SlideSteps(steps) = reply else { panic!("SlideSteps is answered by SlideSteps") };
-        store.slide_steps.set(Some(steps.into()));
-    });
-}
-
 /// A history that is shown a term at a time stays so.
 fn stride_of_new_slide(store: Store) -> Stride {
     if store.player.read_value().stride() == Stride::Term { Stride::Term } else { Stride::Raft }
 }
 
 #[component]
-fn NewSlide(store: Store, draft: RwSignal<Draft>, choices: RwSignal<Choices>) -> impl IntoView {
+fn NewSlide(
+    store: Store,
+    draft: RwSignal<Draft>,
+    choices: RwSignal<Choices>,
+    other_kind: ViewFn,
+) -> impl IntoView {
     let is_editing = RwSignal::new(false);
     // A poster takes too long to draw for every key, so the offer waits for "Done".
     let offer = Memo::new(move |before: Option<&Offer>| match before.filter(|_| is_editing.get()) {
@@ -98,6 +115,7 @@ fn NewSlide(store: Store, draft: RwSignal<Draft>, choices: RwSignal<Choices>) ->
                     {store.text("make-slide.edit")}
                 </button>
                 <Show when=move || !is_editing.get() fallback=move || view! { <editor::PictureControls store draft/> }>
+                    {other_kind.run()}
                     <a class="btn plain adds" href=lecture target="_blank" hidden=move || lecture().is_none()><Icon name="new"/>{store.text("make-slide.add")}</a>
                     <PresentLink form/>
                 </Show>

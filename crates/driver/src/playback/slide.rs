@@ -41,9 +41,30 @@ pub fn share(start: Start) -> Option<String> {
     share::encode(&SharedRun { engine: ENGINE, start })
 }
 
+/// How many of a run's first commands fit into a link.
+pub(super) fn commands_in_link(start: &Start) -> usize {
+    let fits = |count: &usize| {
+        let commands = start.commands[..*count].to_vec();
+        // The last of them may play until the next one.
+        let at = start.commands.get(*count).map_or(start.at, |next| next.at);
+        share(Start { commands, at, ..start.clone() }).is_some()
+    };
+    Vec::from_iter(1..=start.commands.len()).partition_point(fits)
+}
+
+/// The answer to [`ToWorker::SlideSteps`].
+pub(super) fn list(start: &Start, opened_at: Time, stride: Stride) -> FromWorker {
+    let listed = steps(start, opened_at, stride);
+    if !listed.steps.is_empty() || share(start.clone()).is_some() {
+        return FromWorker::SlideSteps(listed);
+    }
+    let of_opening = start.commands.partition_point(|timed| timed.at < opened_at);
+    FromWorker::TooLongForSlide { actions: commands_in_link(start).saturating_sub(of_opening) }
+}
+
 /// The newest steps of a shared run. A counterexample has the steps of its chain ticked. Any other run has those
 /// from the first action since `opened_at` to the moment of sharing, or all if it has not been played yet.
-pub(crate) fn steps(start: &Start, opened_at: Time, stride: Stride) -> SlideSteps {
+fn steps(start: &Start, opened_at: Time, stride: Stride) -> SlideSteps {
     let acted_at = start.commands.last().map_or(Time::ZERO, |timed| timed.at);
     let is_played = start.at >= acted_at;
     let mut driver = Driver::new();

@@ -5,10 +5,8 @@ use model::story::{Path, Stop, Story};
 use model::time::{Span, Time};
 use model::wire::{FromWorker, PRESSES_MAX, Start};
 use narration::episode::Episodes;
-use simulation::share::{self, SharedRun};
-use simulation::sim::ENGINE;
 
-use super::Driver;
+use super::{Driver, slide};
 
 impl Driver {
     pub(super) fn story_so_far(&self, opened_at: Time) -> FromWorker {
@@ -18,9 +16,13 @@ impl Driver {
         let commands = self.commands[..self.run.commands_done].to_vec();
         let start = Start { commands, at: self.run.sim.now(), ..self.start.clone() };
         let stops = self.stops_so_far(opened_at);
-        let fits = stops.len() <= usize::from(PRESSES_MAX) + 1;
-        let share = share::encode(&SharedRun { engine: ENGINE, start: start.clone() }).filter(|_| fits);
-        FromWorker::Story { story: Story { start, path: Path::Own(stops) }, share }
+        let surplus_stop = stops.get(usize::from(PRESSES_MAX) + 1);
+        if let (None, Some(share)) = (surplus_stop, slide::share(start.clone())) {
+            return FromWorker::Story { story: Story { start, path: Path::Own(stops) }, share: Some(share) };
+        }
+        let with_screens = surplus_stop.map_or(usize::MAX, |stop| stop.actions.saturating_sub(1));
+        let fitting = slide::commands_in_link(&start).min(with_screens);
+        FromWorker::TooLongForSlide { actions: fitting.saturating_sub(stops[0].actions) }
     }
 
     /// `None` if the user has acted on home, or has left a lesson's main path.
