@@ -25,10 +25,18 @@ const earlySlide = (() => {
   /** @type {(() => void) | undefined} Present once the app has failed to load. */
   let retryApp;
 
-  /** The press at which the app will resume a frame with an `id` (`src/browser/session_state.rs`). */
+  /** The key under which the app has stored the session that it will resume (`src/browser/session_state.rs`). */
+  function sessionKey() {
+    if (query.has('id')) return `playground ${query.get('id')} ${location.href}`;
+    const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
+    const isReturn = ['reload', 'back_forward'].includes(navigation?.type);
+    if (!isReturn || !hasSteps || slide.counter !== 'own' || playground.hasSharedRun(location.hash)) return undefined;
+    return Object.keys(sessionStorage).find(key => key.startsWith(`playground.place ${location.pathname}${location.search} `));
+  }
+
   function storedPress() {
     try {
-      const session = JSON.parse(sessionStorage.getItem(`playground ${query.get('id')} ${location.href}`) ?? '');
+      const session = JSON.parse(sessionStorage.getItem(sessionKey() ?? '') ?? '');
       return Number.isInteger(session.press) && session.press >= 0 ? Math.min(session.press, count) : undefined;
     } catch {
       return undefined;

@@ -1,7 +1,7 @@
 //! Saves and restores the run of an embedded page that has an `id` parameter. Slide decks unload the
 //! iframes of distant slides, so the player saves the run in `sessionStorage`, which lasts as long as
 //! the tab. It is restored at startup. A change of language takes the same way, and so do a
-//! lesson that is reloaded and the sandbox's previous run, which is only offered.
+//! lesson or a slide that is reloaded and the sandbox's previous run, which is only offered.
 
 use js_sys::{JSON, Reflect};
 use leptos::prelude::*;
