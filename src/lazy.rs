@@ -19,7 +19,7 @@ use crate::pages::{editor, lesson, rulebook};
 use crate::selection::experiments::Experiments;
 use crate::selection::panel::Panel;
 use crate::selection::past_actions::PastActions;
-use crate::share::{self, slide_pictures};
+use crate::share::{self, export_tasks};
 use crate::stage::chain::ChainView;
 use crate::stage::ring_and_logs::{QuestionPicture, RingAndLogs};
 use crate::stage::{self, counterexample};
@@ -202,13 +202,13 @@ fn build_below_stage(store: Store, part: BelowStage) -> Result<AnyView, SplitLoa
 }
 
 /// Loads the code that exports slides, and runs a task with it.
-pub async fn export(task: slide_pictures::Task) -> Result<JsValue, JsValue> {
+pub async fn export(task: export_tasks::Task) -> Result<JsValue, JsValue> {
     JsFuture::from(start_export(task).await.map_err(|_| "a file did not load")?).await
 }
 
 #[wasm_split(pictures, fallible, wasm_split_path = leptos::wasm_split)]
-fn start_export(task: slide_pictures::Task) -> Result<js_sys::Promise, SplitLoaderError> {
-    Ok(future_to_promise(slide_pictures::run(task)))
+fn start_export(task: export_tasks::Task) -> Result<js_sys::Promise, SplitLoaderError> {
+    Ok(future_to_promise(export_tasks::run(task)))
 }
 
 /// Loads and mounts the whole editor page, "Write it yourself".

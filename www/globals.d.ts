@@ -22,6 +22,7 @@ declare const loader: {
   solve(request: object): Promise<any>;
   slideTools(): Promise<any>;
   prefetch(): void;
+  nextTask(): Promise<void>;
   once<T>(name: string, load: () => Promise<T>): Promise<T>;
   insist(load: () => Promise<unknown>): Promise<unknown>;
   readText(name: string): Promise<string>;

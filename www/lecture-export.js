@@ -3,34 +3,66 @@
 /* global lecture, lectureOutline, loader, shareDialog, site */
 /* exported lectureExport */
 
-/** @typedef {{ svg: string, text: string, heading: object }} SlidePicture */
+/**
+ * @typedef {{ svg: string, text: string, heading: object }} SlidePicture
+ * @typedef {(done: number) => boolean} OnProgress Shows the finished share, and returns whether the work is still wanted.
+ */
 
 var lectureExport = (() => {
   'use strict';
 
   /** @typedef {{ card: HTMLElement, pictures: SlidePicture[] }[]} Drawn */
 
-  /** @type {Promise<unknown>} The simulation draws one slide at a time. */
-  let lastDrawing = Promise.resolve();
+  /** The share of the time that drawing takes. For PowerPoint, `src/share/slide_files.rs` has the same. */
+  const DRAWN = { pptx: 0.25, other: 0.9 };
+
+  /**
+   * Ends a step of the work, as `src/share/progress.rs` does.
+   * @param {OnProgress} onProgress
+   * @param {number} done
+   */
+  async function reach(onProgress, done) {
+    await loader.nextTask();
+    if (!onProgress(done)) throw new Error('the export was cancelled');
+  }
+
+  /**
+   * @param {OnProgress} onProgress
+   * @param {number} from
+   * @param {number} to
+   * @returns {OnProgress} That of the work between these two shares.
+   */
+  const part = (onProgress, from, to) => done => onProgress(from + done * (to - from));
 
   /**
    * @param {Slides} slides
    * @param {string} what `pptx`, `print`, `handout` or `html`
    * @param {string} theme
-   * @param {(done: number) => void} onProgress
+   * @param {OnProgress} onProgress
    */
   async function save(slides, what, theme, onProgress) {
-    const { cards } = slides;
-    // For PowerPoint, the pictures then become PNG files, which takes longer than drawing them.
-    const share = what === 'pptx' ? 1 / 3 : 1;
+    const share = what === 'pptx' ? DRAWN.pptx : DRAWN.other;
+    const drawn = await drawAll(slides.cards, theme, part(onProgress, 0, share));
+    const onRest = part(onProgress, share, 1);
+    if (what === 'pptx') await savePowerPoint(slides, drawn, theme, onRest);
+    else if (what === 'html') await saveFile(slides, drawn, theme, onRest);
+    else await printPages(paper(slides, drawn, what === 'handout'), onRest);
+  }
+
+  /**
+   * @param {HTMLElement[]} cards
+   * @param {string} theme
+   * @param {OnProgress} onProgress
+   * @returns {Promise<Drawn>}
+   */
+  async function drawAll(cards, theme, onProgress) {
     const drawn = [];
-    for (const card of cards) {
-      drawn.push({ card, pictures: await pictures(card, theme) });
-      onProgress(share * drawn.length / cards.length);
+    for (const [nth, card] of cards.entries()) {
+      const onCard = part(onProgress, nth / cards.length, (nth + 1) / cards.length);
+      drawn.push({ card, pictures: await pictures(card, theme, onCard) });
+      await reach(onCard, 1);
     }
-    if (what === 'pptx') await savePowerPoint(slides, drawn, theme, done => onProgress(share + (1 - share) * done));
-    else if (what === 'html') await saveFile(slides, drawn, theme);
-    else printPages(paper(slides, drawn, what === 'handout'));
+    return drawn;
   }
 
   /** @param {HTMLElement} card */
@@ -39,14 +71,13 @@ var lectureExport = (() => {
   /**
    * @param {HTMLElement} card
    * @param {string} theme
+   * @param {OnProgress} onProgress
    * @returns {Promise<SlidePicture[]>}
    */
-  async function pictures(card, theme) {
+  async function pictures(card, theme, onProgress) {
     if (!isSlide(card)) return ownPictures(card, card.querySelector('.handout') ? 'light' : theme);
     const isPrepared = !card.matches('.own');
-    const drawing = lastDrawing.then(async () => (await loader.slideTools()).drawSlide(lecture.itemOf(card), isPrepared, theme));
-    lastDrawing = drawing.catch(() => {});
-    return drawing;
+    return (await loader.slideTools()).drawSlide(lecture.itemOf(card), isPrepared, theme, onProgress);
   }
 
   /**
@@ -79,7 +110,7 @@ var lectureExport = (() => {
    * @param {Slides} slides
    * @param {Drawn} drawn
    * @param {string} theme
-   * @param {(done: number) => void} onProgress
+   * @param {OnProgress} onProgress
    */
   async function savePowerPoint(slides, drawn, theme, onProgress) {
     const linked = drawn.flatMap(({ card, pictures }) =>
@@ -90,7 +121,7 @@ var lectureExport = (() => {
   }
 
   /**
-   * The pages on paper: one for each question, and one for each press of a slide or for the whole slide.
+   * The markup of the pages on paper: one for each question, and one for each press of a slide or for the whole slide.
    * @param {Slides} slides
    * @param {Drawn} drawn
    * @param {boolean} isOnePerSlide
@@ -101,13 +132,21 @@ var lectureExport = (() => {
       // The app has escaped the words in its pictures.
       if (isSlide(card)) return isOnePerSlide ? wholeSlide(card, pictures) : pictures.map(({ svg }) => page(svg));
       const handout = card.querySelector('.handout');
-      if (handout) return `<li>${handout.outerHTML}</li>`;
+      if (handout) return `<li>${withoutImages(handout)}</li>`;
       return [...card.querySelectorAll('.slide-image > svg')].slice(isOnePerSlide ? -1 : 0).map(image => page(image.outerHTML));
     });
     const [opening, summary] = lecture.endsOf(slides).map(screens => screens.map(screen => page(lectureOutline.draw(screen).outerHTML)));
-    const list = Object.assign(document.createElement('ul'), { className: 'shelf handouts', innerHTML: [...opening, ...pages, ...summary].join('') });
-    list.querySelectorAll('.slide-image').forEach(part => part.remove());
-    return list;
+    return [...opening, ...pages, ...summary];
+  }
+
+  /**
+   * A question's markup without its images for PowerPoint.
+   * @param {Element} handout
+   */
+  function withoutImages(handout) {
+    const copy = /** @type {Element} */ (handout.cloneNode(true));
+    copy.querySelectorAll('.slide-image').forEach(image => image.remove());
+    return copy.outerHTML;
   }
 
   /**
@@ -124,11 +163,19 @@ var lectureExport = (() => {
     return `<li class="press-page whole-slide">${words}${pictures.at(-1)?.svg}</li>`;
   }
 
-  /** @param {HTMLElement} pages */
-  function printPages(pages) {
+  /**
+   * @param {string[]} pages
+   * @param {OnProgress} onProgress
+   */
+  async function printPages(pages, onProgress) {
+    const list = Object.assign(document.createElement('ul'), { className: 'shelf handouts' });
+    for (const [nth, page] of pages.entries()) {
+      list.insertAdjacentHTML('beforeend', page);
+      await reach(onProgress, (nth + 1) / pages.length);
+    }
     document.querySelector('.handouts')?.remove();
-    document.body.append(pages);
-    addEventListener('afterprint', () => pages.remove(), { once: true });
+    document.body.append(list);
+    addEventListener('afterprint', () => list.remove(), { once: true });
     print();
   }
 
@@ -137,21 +184,27 @@ var lectureExport = (() => {
    * @param {Slides} slides
    * @param {Drawn} drawn
    * @param {string} theme
+   * @param {OnProgress} onProgress
    */
-  async function saveFile(slides, drawn, theme) {
+  async function saveFile(slides, drawn, theme, onProgress) {
     const offer = lecture.offerOfAll(slides);
     const wanted = [offer, ...slides.cards.map(lecture.offerOf)].map(({ page }) => `${site.language()}/${page}`);
     const start = `?page=${wanted[0]}&embed=1&${lecture.deckOf(slides)}&theme=${theme}`;
     const posters = slides.cards.filter(card => card.matches('.own')).map(card => ({ item: card.id, poster: lecture.offerOf(card).poster }));
     const escaped = (/** @type {string} */ value) => value.replaceAll('&', '&amp;').replaceAll('"', '&quot;');
-    const pages = paper(slides, drawn, false).outerHTML;
-    const file = (await site.readFile())
+    const pages = `<ul class="shelf handouts">${paper(slides, drawn, false).join('')}</ul>`;
+    const whole = await site.readFile();
+    await reach(onProgress, 0.5);
+    const file = whole
       .replace(/<template data-path="([\w/-]+)"[^]*?<\/template>\n/g, (page, path) => wanted.includes(path) ? page : '')
       .replace('<html ', () => `<html data-start="${escaped(start)}" data-own-slides="${escaped(JSON.stringify(posters))}" `)
       .replace(/<\/body>\s*<\/html>\s*$/, end => pages + end);
     const missing = wanted.find(path => !file.includes(`<template data-path="${path}"`));
     if (missing) throw new Error(`playground.html: ${missing}`);
-    const href = URL.createObjectURL(new Blob([file], { type: 'text/html' }));
+    await reach(onProgress, 0.8);
+    const blob = new Blob([file], { type: 'text/html' });
+    await reach(onProgress, 1);
+    const href = URL.createObjectURL(blob);
     Object.assign(document.createElement('a'), { href, download: 'lecture.html' }).click();
     setTimeout(() => URL.revokeObjectURL(href), 10_000);
   }

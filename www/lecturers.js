@@ -13,11 +13,12 @@
   let press = 0;
   /** Whether the dialog was last opened for one card, and not for the lecture. */
   let isCardOpen = false;
-  let lectureTheme = 'light';
+  /** @type {object | undefined} Stands for the drawing that the preview waits for. Any earlier one ends. */
+  let newestDrawing;
 
   /** @type {Record<string, (pressed: HTMLElement) => void>} By the selector of what is pressed. */
   const PRESSES = {
-    '[data-offer] > :is(a, button)': openCard,
+    '[data-offer] > :is(a, button)': pressed => openCard(cardOf(pressed)),
     '[data-offer] input': input => lecture.toggle(cardOf(input).id),
     '[data-lecture]': openReadyLecture,
     '#my-lecture': () => openLecture(0),
@@ -26,7 +27,7 @@
     '.adds input': () => lecture.toggle(card.id),
     '.remove': removeCard,
     '#removed button': () => lecture.undoRemoval()?.querySelector('a')?.focus(),
-    '#not-stored button': saveLecture,
+    '#not-stored button': () => openLecture(0, { destination: 'file', starts: 'html' }),
     '.order button': button => choose(Number(button.dataset.nth)),
     '[data-move]': button => openLecture(lecture.move(card.id, Number(button.dataset.move))),
     '.take-out': takeOut,
@@ -39,7 +40,7 @@
     const selector = Object.keys(PRESSES).find(selector => target.closest(selector));
     const isForNewTab = target.closest('a') && (event.ctrlKey || event.metaKey || event.shiftKey);
     if (!selector || isForNewTab) return;
-    if (PRESSES[selector] === openCard) event.preventDefault();
+    if (target.closest('[data-offer] > :is(a, button)')) event.preventDefault();
     else await lecture.restored;
     PRESSES[selector](/** @type {HTMLElement} */ (target.closest(selector)));
   });
@@ -48,12 +49,11 @@
   addEventListener('keydown', event => {
     const isPrintKey = event.code === 'KeyP' && (event.ctrlKey || event.metaKey) && !event.shiftKey;
     if (!isPrintKey || !document.getElementById('lecturers')) return;
-    const isInCard = isCardOpen && document.querySelector('dialog.share[open]') !== null;
-    const slides = isInCard ? { cards: [card], hasEnds: false } : lecture.whole();
-    if (!slides.cards.length) return;
+    const isInCard = isCardOpen && shareDialog.isOpen();
+    if (isInCard ? lecture.offerOf(card).kind === 'page' : !lecture.cards().length) return;
     event.preventDefault();
-    // If the app cannot load, the dialog says so.
-    lectureExport.save(slides, 'print', lectureTheme, () => {}).catch(() => isInCard || openLecture(0));
+    if (isInCard) openCard(card, 'print');
+    else openLecture(0, { destination: 'print', starts: 'print' });
   });
 
   /** @param {HTMLElement} inner */
@@ -62,9 +62,12 @@
   /** @param {HTMLElement} of */
   const copyOfThumb = of => /** @type {Element} */ (of.querySelector('.thumb')).cloneNode(true);
 
-  /** @param {HTMLElement} pressed */
-  function openCard(pressed) {
-    const own = card = cardOf(pressed);
+  /**
+   * @param {HTMLElement} own
+   * @param {Subject['starts']} [starts]
+   */
+  function openCard(own, starts) {
+    card = own;
     const offer = lecture.offerOf(own);
     isCardOpen = true;
     [pictures, press] = [[], Number(own.dataset.keyPress)];
@@ -75,14 +78,16 @@
     const onTheme = async (/** @type {string} */ theme) => {
       part('.preview').style.colorScheme = theme === 'dark' && offer.kind !== 'question' ? 'dark' : 'light';
       if (offer.kind === 'page') return;
+      const drawing = newestDrawing = {};
+      const isWanted = () => drawing === newestDrawing && own === card && isCardOpen && shareDialog.isOpen();
       // Without the simulation, the card's picture stays, and an export says what is wrong.
-      const drawn = await lectureExport.pictures(own, theme).catch(() => []);
-      if (own !== card || !drawn.length) return;
+      const drawn = await lectureExport.pictures(own, theme, isWanted).catch(() => []);
+      if (!isWanted() || !drawn.length) return;
       pictures = drawn;
       showPress(press);
     };
     if (offer.kind === 'page' || offer.kind === 'question') onTheme('light');
-    shareDialog.open({ offer, about: own.dataset.about, onTheme, save: lectureExport.save.bind(null, { cards: [own], hasEnds: false }) });
+    shareDialog.open({ offer, about: own.dataset.about, starts, onTheme, save: lectureExport.save.bind(null, { cards: [own], hasEnds: false }) });
   }
 
   /** @param {number} nth */
@@ -103,22 +108,17 @@
     /** @type {HTMLElement} */ (document.querySelector('#removed button')).focus();
   }
 
-  function saveLecture() {
-    // If the app cannot load, the dialog says so.
-    lectureExport.save(lecture.whole(), 'html', lectureTheme, () => {}).catch(() => openLecture(0));
-  }
-
   /** @param {HTMLElement} button */
   function openReadyLecture(button) {
     const { lecture: ids = '', destination = 'present' } = button.dataset;
-    if (lecture.choose(ids.split(' '), button.closest('[data-has-own-ends]') !== null)) openLecture(0, destination);
+    if (lecture.choose(ids.split(' '), button.closest('[data-has-own-ends]') !== null)) openLecture(0, { destination });
   }
 
   /**
    * @param {number} chosen The position of the card that the buttons below the list move.
-   * @param {string} [destination] The dialog opens with it, and its main button gets the focus.
+   * @param {Pick<Subject, 'destination' | 'starts'>} [first] With a destination, its main button gets the focus.
    */
-  function openLecture(chosen, destination) {
+  function openLecture(chosen, { destination, starts } = {}) {
     const whole = lecture.whole();
     const { cards } = whole;
     if (!cards.length) return shareDialog.close();
@@ -126,10 +126,9 @@
     part('.order').replaceChildren(...cards.map(orderItem));
     Object.assign(part('.ends input'), { checked: whole.hasEnds });
     const offer = { ...lecture.offerOfAll(whole), title: document.querySelector('#my-lecture b')?.textContent ?? '' };
-    const onTheme = (/** @type {string} */ theme) => { lectureTheme = theme; };
     // The dialog covers the page's own notice.
     const about = lecture.isUnsaved() ? document.querySelector('#not-stored span')?.textContent ?? '' : lecture.summary();
-    shareDialog.open({ offer, about, destination, focusesMain: destination !== undefined, onTheme, save: lectureExport.save.bind(null, whole) });
+    shareDialog.open({ offer, about, destination, starts, focusesMain: destination !== undefined, save: lectureExport.save.bind(null, whole) });
     choose(Math.min(chosen, cards.length - 1));
   }
 

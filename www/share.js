@@ -14,10 +14,11 @@
  * @property {Offer} offer
  * @property {string} [about] A line beside the title.
  * @property {string} [destination] The one with which the dialog opens, such as `powerpoint`.
+ * @property {'print' | 'html'} [starts] An export that begins as soon as the app has loaded.
  * @property {boolean} [focusesMain] Whether the main button gets the focus.
  * @property {[svg: string, size: number[]]} [picture] The picture of an exercise.
  * @property {(theme: string) => void} [onTheme] Called when the app has loaded, and for each new theme.
- * @property {(what: string, theme: string, onProgress: (done: number) => void) => Promise<void>} [save] Exports slides.
+ * @property {(what: string, theme: string, onProgress: OnProgress) => Promise<void>} [save] Exports slides.
  */
 
 var shareDialog = (() => {
@@ -87,7 +88,7 @@ var shareDialog = (() => {
     try {
       const tools = await loader.slideTools();
       if (own !== subject) return;
-      await tools.showDestinations(part('.destinations'), { ...own, onTheme });
+      await tools.showDestinations(part('.destinations'), { ...own, onTheme, starts: dialog().open ? own.starts : undefined });
     } catch {
       isPressed = false;
       return showState('failed');
@@ -117,5 +118,5 @@ var shareDialog = (() => {
     part('.preview').replaceChildren(Object.assign(new Image(), { src: `data:image/svg+xml,${encodeURIComponent(svg)}`, alt }));
   }
 
-  return Object.freeze({ open, close: () => dialog().close(), part, showPicture, withQuery });
+  return Object.freeze({ open, close: () => dialog().close(), isOpen: () => dialog().open, part, showPicture, withQuery });
 })();

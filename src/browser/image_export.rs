@@ -11,7 +11,6 @@ use web_sys::{
 
 use model::escape::Escaped;
 use scene::export::captioned::Captioned;
-use scene::export::palette_png;
 use scene::graphics::qr;
 
 /// Inherited properties. They are written only where an element differs from its parent.
@@ -38,7 +37,7 @@ const NOT_INHERITED: [(&str, &str); 3] = [("opacity", "1"), ("transform", "none"
 const OMITTED: &str = ".reach, .target, .canvas, .line-number, .everywhere";
 
 /// Pixels of the PNG per unit of the picture.
-const PNG_SCALE: f64 = 2.0;
+pub const PNG_SCALE: f64 = 2.0;
 
 /// Builds an SVG document from the first displayed picture that matches `selector`, with a caption, the
 /// link and a QR code. Returns it with its size, or `None` if no such picture is displayed.
@@ -111,8 +110,13 @@ fn standalone(live: &Element) -> Option<String> {
     // overrides it.
     copy.remove_attribute("display").ok()?;
     live.parent_element()?.append_child(&copy).ok()?;
-    inline_styles(&copy, &[]);
+    // Writing between two reads would make the browser compute all styles again.
+    let mut styles = Vec::new();
+    read_styles(&copy, &[], &mut styles);
     copy.remove();
+    for Style { element, name, value } in styles {
+        element.set_attribute(name, &value).ok()?;
+    }
     for_each_match(&copy, "*", |element| strip_page_attributes(&element));
     strip_page_attributes(&copy);
     XmlSerializer::new().ok()?.serialize_to_string(&copy).ok()
@@ -124,26 +128,33 @@ fn for_each_match(below: &Element, selector: &str, act: impl Fn(Element)) {
     (0..found.length()).filter_map(|nth| found.item(nth)).for_each(|node| act(node.unchecked_into()));
 }
 
-/// Writes the computed styles of an element and its descendants into attributes.
-fn inline_styles(element: &Element, parent_values: &[String]) {
+/// A computed style that must become an attribute.
+struct Style {
+    element: Element,
+    name: &'static str,
+    value: String,
+}
+
+/// Collects the styles of an element and its descendants.
+fn read_styles(element: &Element, parent_values: &[String], styles: &mut Vec<Style>) {
     let Ok(Some(style)) = window().get_computed_style(element) else { return };
     let value = |name: &str| to_rgb(style.get_property_value(name).unwrap_or_default());
     let inherited: Vec<String> = INHERITED.iter().map(|name| value(name)).collect();
     for (nth, name) in INHERITED.iter().enumerate() {
         if parent_values.get(nth) != Some(&inherited[nth]) {
-            let _ = element.set_attribute(name, &inherited[nth]);
+            styles.push(Style { element: element.clone(), name, value: inherited[nth].clone() });
         }
     }
     for (name, default_value) in NOT_INHERITED {
         let value = value(name);
         let is_default = value == default_value || (name == "display" && value != "none");
         if !is_default {
-            let _ = element.set_attribute(name, &value);
+            styles.push(Style { element: element.clone(), name, value });
         }
     }
     for nth in 0..element.children().length() {
         if let Some(child) = element.children().item(nth) {
-            inline_styles(&child, &inherited);
+            read_styles(&child, &inherited, styles);
         }
     }
 }
@@ -179,19 +190,8 @@ pub async fn png(svg: &str, size: (f64, f64)) -> Result<Blob, JsValue> {
     JsFuture::from(made).await?.dyn_into()
 }
 
-/// Renders an opaque SVG document as a PNG with a palette, for files with many pictures.
-pub async fn small_png(svg: &str, size: (f64, f64)) -> Result<Vec<u8>, JsValue> {
-    let image = rasterize(svg, size, PNG_SCALE).await?;
-    let png = palette_png::encode(&image.data(), image.width(), image.height());
-    Ok(png.map_err(|_| "the picture cannot be encoded")?)
-}
-
-/// Renders an SVG document with one pixel for each unit, as rows of red, green, blue and alpha.
-pub async fn pixels(svg: &str, size: (f64, f64)) -> Result<Vec<u8>, JsValue> {
-    Ok(rasterize(svg, size, 1.0).await?.data().0)
-}
-
-async fn rasterize(svg: &str, size: (f64, f64), scale: f64) -> Result<ImageData, JsValue> {
+/// Renders an SVG document with `scale` pixels for each unit.
+pub async fn rasterize(svg: &str, size: (f64, f64), scale: f64) -> Result<ImageData, JsValue> {
     let (canvas, context) = paint(svg, size, scale).await?;
     let image = context.get_image_data(0.0, 0.0, canvas.width().into(), canvas.height().into());
     // Free the pixels now. A lecture would otherwise hold many canvases until the next garbage collection.

@@ -41,6 +41,10 @@ extern "C" {
     #[wasm_bindgen(js_namespace = loader, js_name = isPartGone)]
     pub fn is_part_gone() -> bool;
 
+    /// Resolves once the browser has had its turn to paint and to take input.
+    #[wasm_bindgen(js_namespace = loader, js_name = nextTask)]
+    pub fn next_task() -> js_sys::Promise;
+
     /// Resolves to the port of a new worker.
     #[wasm_bindgen(js_namespace = loader, js_name = startSimulation)]
     pub fn start_simulation() -> js_sys::Promise;

@@ -15,7 +15,7 @@ use wasm_bindgen_futures::JsFuture;
 use crate::browser::page_config::set_attribute;
 use crate::browser::start_script;
 use crate::lazy;
-use crate::share::slide_pictures::Task;
+use crate::share::export_tasks::Task;
 use crate::slides::clicker::{FocusHint, take_clicker};
 use crate::slides::lecture;
 use crate::store::Store;

@@ -7,7 +7,7 @@ use web_sys::HtmlTextAreaElement;
 
 use super::destinations::Parts;
 use super::form::Form;
-use super::slide_pictures;
+use super::slide_files;
 use crate::browser::site::{self, Embedding};
 use crate::browser::{files, fresh_seed};
 use crate::widgets::Icon;
@@ -60,7 +60,7 @@ pub fn code(form: Form) -> Parts {
     };
     let save_files = move |_| {
         let results = (Some("share.saved"), "share.not-exported");
-        form.run(results, || Box::pin(slide_pictures::save_deck_files()));
+        form.run(results, |progress| Box::pin(slide_files::save_deck_files(progress)));
     };
     let first_step = view! {
         <Show when=needs_files>

@@ -6,6 +6,7 @@ use super::form::Form;
 use super::{copying, gif};
 use crate::browser::site;
 use crate::widgets::Icon;
+use crate::widgets::focus::keep_focus;
 use model::words::plain;
 use player::host::embed_code::with_parameters;
 use player::host::offer::{Destination, Export, Kind};
@@ -41,15 +42,26 @@ pub fn Destinations(
         });
         view! { <div class="particulars">{details}</div> <div class="go">{buttons}</div> }
     };
-    let progress = move || {
-        form.progress
-            .get()
-            .map(|done| view! { <progress value=done aria-label=form.text("share.exporting")></progress> })
-    };
+    let is_exporting = Memo::new(move |_| form.progress.read().is_some());
     view! {
         <div class="picks" role="group" aria-label=form.text("share.where")>{choices}</div>
         {parts}
-        <div class="outcome-of-press">{progress}<p aria-live="polite" prop:textContent=form.status></p></div>
+        <div class="outcome-of-press">
+            <Show when=move || is_exporting.get()><Exporting form/></Show>
+            <p aria-live="polite" prop:textContent=form.status></p>
+        </div>
+    }
+}
+
+#[component]
+fn Exporting(form: Form) -> impl IntoView {
+    // "Cancel" may have the focus when it disappears.
+    on_cleanup(|| keep_focus(&["dialog.share[open] .go .main"]));
+    view! {
+        <div class="exporting">
+            <progress value=move || form.progress.get() aria-label=form.text("share.exporting")></progress>
+            <button type="button" class="btn" on:click=move |_| form.cancel()>{form.text("share.cancel")}</button>
+        </div>
     }
 }
 

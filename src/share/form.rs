@@ -8,6 +8,7 @@ use leptos::prelude::*;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
 
+use super::progress::Progress;
 use crate::browser::site;
 use crate::widgets::Icon;
 use crate::widgets::focus::scroll_into_view;
@@ -17,7 +18,7 @@ use player::host::offer::{Choices, Destination, Export, Kind, Offer};
 /// An export that is under way.
 pub type Work = Pin<Box<dyn Future<Output = Result<(), JsValue>>>>;
 
-type Exporter = Box<dyn Fn(Form, Export) -> Work>;
+type Exporter = Box<dyn Fn(Form, Export, Progress) -> Work>;
 
 #[derive(Clone, Copy)]
 pub struct Form {
@@ -29,6 +30,8 @@ pub struct Form {
     pub status: RwSignal<String>,
     /// The finished share of the export that is under way.
     pub progress: RwSignal<Option<f64>>,
+    /// The exports that have ended or were cancelled. One that has begun at a lower count is no longer wanted.
+    ended_exports: StoredValue<u32>,
     exporter: StoredValue<Exporter, LocalStorage>,
 }
 
@@ -37,7 +40,7 @@ impl Form {
         words: StoredValue<Arc<Words>>,
         offer: Signal<Offer>,
         choices: RwSignal<Choices>,
-        exporter: impl Fn(Form, Export) -> Work + 'static,
+        exporter: impl Fn(Form, Export, Progress) -> Work + 'static,
     ) -> Form {
         let status = RwSignal::new(String::new());
         // "Copied." must not stand beside a text that has changed since.
@@ -48,7 +51,16 @@ impl Form {
         );
         let (kind, exporter) =
             (offer.read_untracked().kind, StoredValue::new_local(Box::new(exporter) as Exporter));
-        Form { words, kind, offer, choices, status, progress: RwSignal::new(None), exporter }
+        Form {
+            words,
+            kind,
+            offer,
+            choices,
+            status,
+            progress: RwSignal::new(None),
+            ended_exports: StoredValue::new(0),
+            exporter,
+        }
     }
 
     pub fn text(self, key: &str) -> String {
@@ -82,34 +94,72 @@ impl Form {
             Export::Print | Export::Handout => (None, "share.not-exported"),
             _ => (Some("share.saved"), "share.not-exported"),
         };
-        self.run(results, || (self.exporter.read_value())(self, export));
+        self.run(results, |progress| (self.exporter.read_value())(self, export, progress));
     }
 
     /// Runs one export at a time. `done` and `failed` are the keys of its two results.
-    pub fn run(self, (done, failed): (Option<&'static str>, &'static str), begin: impl FnOnce() -> Work) {
+    pub fn run(
+        self,
+        (done, failed): (Option<&'static str>, &'static str),
+        begin: impl FnOnce(Progress) -> Work,
+    ) {
         if self.progress.get_untracked().is_some() {
             return;
         }
         self.status.set(String::new());
         self.progress.set(Some(0.0));
         let (done, failed) = (done.map(|key| self.text(key)).unwrap_or_default(), self.text(failed));
-        let work = begin();
+
+        // Closing the dialog disposes of the form.
+        let ended_before = self.ended_exports.get_value();
+        let is_wanted = move || self.ended_exports.try_get_value() == Some(ended_before);
+        let work = begin(Progress::new(move |done| {
+            if is_wanted() {
+                self.progress.set(Some(done));
+            }
+            is_wanted()
+        }));
         spawn_local(async move {
             let result = match work.await.map_err(JsValue::dyn_into::<js_sys::Error>) {
                 Ok(()) => done,
                 Err(Ok(error)) => format!("{failed} ({})", String::from(error.message())),
                 Err(Err(_)) => failed,
             };
-            // The exporter may have left a warning.
-            self.status.try_update(|status| *status = format!("{result} {status}").trim().to_string());
-            self.progress.try_set(None);
+            if is_wanted() {
+                // The exporter may have left a warning.
+                self.end_export(format!("{result} {}", self.status.get_untracked()).trim().to_string());
+            }
         });
+    }
+
+    /// The form is free at once, and the export ends at its next step.
+    pub fn cancel(self) {
+        if self.progress.try_get_untracked().flatten().is_some() {
+            self.end_export(self.text("share.cancelled"));
+        }
+    }
+
+    fn end_export(self, status: String) {
+        *self.ended_exports.write_value() += 1;
+        self.progress.set(None);
+        self.status.set(status);
     }
 
     /// The black button at the bottom.
     pub fn main_button(self, icon: &'static str, key: &str, export: Signal<Export>) -> AnyView {
+        self.main_button_for(icon, key, move || self.export(export.get()))
+    }
+
+    /// It never turns into "Cancel", or a late press would start the export again.
+    pub fn main_button_for(
+        self,
+        icon: &'static str,
+        key: &str,
+        press: impl Fn() + Send + 'static,
+    ) -> AnyView {
+        let is_busy = move || self.progress.read().is_some().then_some("true");
         view! {
-            <button type="button" class="btn main large" on:click=move |_| self.export(export.get())>
+            <button type="button" class="btn main large" aria-disabled=is_busy on:click=move |_| press()>
                 <Icon name=icon/>{self.text(key)}
             </button>
         }

@@ -6,6 +6,7 @@ use web_sys::HtmlInputElement;
 use super::destinations::Destinations;
 use super::dialog::PresentLink;
 use super::form::{Form, Work};
+use super::progress::Progress;
 use super::{picture, timeline};
 use crate::browser::page_config::{attribute, is_framed};
 use crate::browser::{files, image_export, site, start_script};
@@ -49,8 +50,9 @@ pub fn LiveRun(store: Store, shared: ExportedRun, choices: RwSignal<Choices>) ->
             ..Offer::default()
         }
     });
-    let form =
-        Form::new(store.words, offer.into(), choices, move |form, what| export(store, &shared, form, what));
+    let form = Form::new(store.words, offer.into(), choices, move |form, what, progress| {
+        export(store, &shared, form, what, progress)
+    });
     let moment = image_export::captioned(STAGE_PICTURE, Vec::new(), None).map(|(svg, _)| svg);
     let has_timeline = store.timeline.read_untracked().is_some();
     let files = [
@@ -163,7 +165,7 @@ fn OpenRun(store: Store, destination: Memo<Destination>) -> impl IntoView {
     }
 }
 
-fn export(store: Store, shared: &ExportedRun, form: Form, export: Export) -> Work {
+fn export(store: Store, shared: &ExportedRun, form: Form, export: Export, progress: Progress) -> Work {
     let name = file_name(store);
     let save = |text| {
         files::download(&format!("{name}.{}.txt", export.into_str()), &files::text_blob(text, "text/plain")?)
@@ -177,6 +179,7 @@ fn export(store: Store, shared: &ExportedRun, form: Form, export: Export) -> Wor
                 export,
                 picture::captioned(form, STAGE_PICTURE, picture_caption(store)),
                 &name,
+                progress,
             );
         }
     };

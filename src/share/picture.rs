@@ -3,6 +3,7 @@
 use wasm_bindgen_futures::JsFuture;
 
 use super::form::{Form, Work};
+use super::progress::Progress;
 use crate::browser::{files, image_export, site};
 use player::host::offer::Export;
 
@@ -22,15 +23,20 @@ pub fn captioned(form: Form, selector: &str, mut caption: Vec<String>) -> Option
 }
 
 /// `name` is the file's name without its extension.
-pub fn export(export: Export, picture: Option<Picture>, name: &str) -> Work {
+pub fn export(export: Export, picture: Option<Picture>, name: &str, progress: Progress) -> Work {
     let Some((svg, size)) = picture else { return Box::pin(async { Err("there is no picture".into()) }) };
     let name = format!("{name}.{}", export.into_str());
     match export {
         Export::CopiedPicture => {
-            let begun = files::copy_picture(async move { image_export::png(&svg, size).await });
+            let begun = files::copy_picture(async move {
+                let png = image_export::png(&svg, size).await?;
+                progress.show(1.0).map(|()| png)
+            });
             Box::pin(async { JsFuture::from(begun?).await.map(drop) })
         }
-        Export::Png => Box::pin(async move { files::download(&name, &image_export::png(&svg, size).await?) }),
+        Export::Png => {
+            Box::pin(async move { progress.download(&name, &image_export::png(&svg, size).await?).await })
+        }
         _ => Box::pin(async move { files::download(&name, &files::text_blob(&svg, "image/svg+xml")?) }),
     }
 }

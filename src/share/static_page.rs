@@ -14,6 +14,7 @@ use web_sys::HtmlElement;
 use super::destinations::Destinations;
 use super::form::{Form, Work};
 use super::picture;
+use super::progress::Progress;
 use model::words::Words;
 use player::host::offer::{Choices, Export, Kind, Offer};
 
@@ -32,11 +33,14 @@ extern "C" {
     #[wasm_bindgen(method, getter)]
     fn destination(this: &Subject) -> Option<String>;
 
+    #[wasm_bindgen(method, getter)]
+    fn starts(this: &Subject) -> Option<String>;
+
     #[wasm_bindgen(method, js_name = onTheme)]
     fn on_theme(this: &Subject, theme: &str);
 
     #[wasm_bindgen(method)]
-    fn save(this: &Subject, export: &str, theme: &str, on_progress: &Closure<dyn Fn(f64)>) -> Promise;
+    fn save(this: &Subject, export: &str, theme: &str, on_progress: JsValue) -> Promise;
 }
 
 thread_local! {
@@ -55,35 +59,48 @@ pub fn show(words: Words, parent: HtmlElement, subject: Subject) -> Result<(), J
         let destination = offer.kind.destinations().iter().copied().find(|it| it.into_str() == name);
         kept.set(Choices { destination, ..kept.get() });
     }
+    let dialog: HtmlElement = parent.closest("dialog")?.ok_or("there is no dialog")?.unchecked_into();
+    let starts = [Export::Print, Export::Html]
+        .into_iter()
+        .find(|it| subject.starts().as_deref() == Some(it.into_str()));
     MOUNTED.take();
     let mounted = leptos::mount::mount_to(parent, move || {
         let (choices, exported) = (RwSignal::new(kept.get()), subject.clone());
-        let exporter = move |form, what| export(form, what, &exported);
+        let exporter = move |form, what, progress| export(form, what, &exported, progress);
         let form = Form::new(StoredValue::new(Arc::new(words)), offer.into(), choices, exporter);
         let theme = Memo::new(move |_| form.theme());
         Effect::new(move |_| kept.set(choices.get()));
         Effect::new(move |_| subject.on_theme(theme.get()));
+        // This dialog keeps its contents while it is closed.
+        dialog.set_onclose(Some(
+            Closure::<dyn Fn()>::new(move || form.cancel()).into_js_value().unchecked_ref(),
+        ));
+        if let Some(export) = starts {
+            Effect::new(move |_| untrack(|| form.export(export)));
+        }
         view! { <Destinations form files/> }
     });
     MOUNTED.set(Some(Box::new(mounted)));
     Ok(())
 }
 
-fn export(form: Form, export: Export, subject: &Subject) -> Work {
+fn export(form: Form, export: Export, subject: &Subject, progress: Progress) -> Work {
     match form.kind {
         Kind::Exercise => {
-            picture::export(export, serde_wasm_bindgen::from_value(subject.picture()).ok(), "logs")
+            picture::export(export, serde_wasm_bindgen::from_value(subject.picture()).ok(), "logs", progress)
         }
         Kind::Page => {
             let title = form.offer.get().title;
-            picture::export(export, picture::captioned(form, picture::PREVIEW, vec![title.clone()]), &title)
+            picture::export(
+                export,
+                picture::captioned(form, picture::PREVIEW, vec![title.clone()]),
+                &title,
+                progress,
+            )
         }
         _ => {
-            let (subject, theme) = (subject.clone(), form.theme());
-            Box::pin(async move {
-                let on_progress = Closure::new(move |done| _ = form.progress.try_set(Some(done)));
-                JsFuture::from(subject.save(export.into_str(), theme, &on_progress)).await.map(drop)
-            })
+            let saved = subject.save(export.into_str(), form.theme(), progress.for_script());
+            Box::pin(async { JsFuture::from(saved).await.map(drop) })
         }
     }
 }

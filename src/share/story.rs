@@ -13,9 +13,10 @@ use scene::story_slide::{StoryItem, StoryPage};
 use super::destinations::Destinations;
 use super::dialog::{Pager, PresentLink, refusal, too_long};
 use super::form::{Form, Work};
-use super::slide_pictures::{draw_story, encode_poster, save_powerpoint};
+use super::progress::Progress;
+use super::slide_files::draw_and_save_powerpoint;
+use super::slide_pictures::{draw_screen, draw_story, encode_poster};
 use super::{add_to_lecture, picture};
-use crate::browser::site;
 use crate::store::Store;
 use crate::widgets::Icon;
 
@@ -107,8 +108,8 @@ fn NewStory(
     let shown = RwSignal::new(if made.item.path == Path::Main { 0 } else { count - 1 });
 
     let made = StoredValue::new(made);
-    let form = Form::new(store.words, offer.into(), choices, move |form, what| {
-        export(&made.read_value(), form, what)
+    let form = Form::new(store.words, offer.into(), choices, move |form, what, progress| {
+        export(made.get_value(), form, what, progress)
     });
     let lecture = Memo::new(move |_| {
         let made = made.read_value();
@@ -145,20 +146,20 @@ fn poster(made: &Made, form: Form) -> Option<String> {
         return None;
     }
     let words = form.words.read_value();
-    let pictures = draw_story(&made.story, made.item.page, &made.screens[..1], Some(form.theme()), &words);
-    encode_poster(pictures.ok()?.first()?)
+    encode_poster(
+        &draw_screen(&made.story, made.item.page, &made.screens[0], Some(form.theme()), &words).ok()?,
+    )
 }
 
-fn export(made: &Made, form: Form, export: Export) -> Work {
-    let title = form.offer.get().title;
+fn export(made: Arc<Made>, form: Form, export: Export, progress: Progress) -> Work {
     if export != Export::Pptx {
-        return picture::export(export, picture::captioned(form, picture::PREVIEW, vec![title]), "slide");
+        let picture = picture::captioned(form, picture::PREVIEW, vec![form.offer.get().title]);
+        return picture::export(export, picture, "slide", progress);
     }
-    let pictures =
-        draw_story(&made.story, made.item.page, &made.screens, Some(form.theme()), &form.words.read_value());
-    let link = form.link().filter(|_| site::has_public_address());
-    Box::pin(async move {
-        let pictures = pictures?.into_iter().map(|it| it.with_link(link.clone())).collect();
-        save_powerpoint(pictures, &title, |done| _ = form.progress.try_set(Some(done))).await
-    })
+    let words = form.words.get_value();
+    let theme = form.theme();
+    let draw = async move |progress: &Progress| {
+        draw_story(&made.story, made.item.page, &made.screens, Some(theme), &words, progress).await
+    };
+    draw_and_save_powerpoint(form, progress, draw)
 }

@@ -2,10 +2,11 @@
 
 use leptos::prelude::*;
 
-use crate::browser::site;
 use crate::share::form::{Form, Work};
 use crate::share::picture;
-use crate::share::slide_pictures::{draw, encode_poster, save_powerpoint};
+use crate::share::progress::Progress;
+use crate::share::slide_files::draw_and_save_powerpoint;
+use crate::share::slide_pictures::{draw_press, draw_steps, encode_poster};
 use model::words::Words;
 use player::host::offer::{Choices, Export, Kind, Offer};
 use player::host::url_params::Theme;
@@ -18,24 +19,21 @@ pub fn offer(draft: &Draft, choices: Choices, words: &Words) -> Offer {
 
 fn poster(draft: &Draft, theme: Theme, words: &Words) -> Option<String> {
     let (frames, presses) = (draft.frames(words), draft.slide(words).presses);
-    let first = draw(&frames[..1], &presses, draft.panels, Some(theme.name()), words).ok()?.pop()?;
-    encode_poster(&first)
+    encode_poster(&draw_press(&frames[0], 0, &presses, draft.panels, Some(theme.name()), words).ok()?)
 }
 
-pub fn export(draft: &Draft, form: Form, export: Export) -> Work {
-    let (name, words) = (form.offer.get().title, form.words.read_value());
+pub fn export(draft: &Draft, form: Form, export: Export, progress: Progress) -> Work {
+    let (name, words) = (form.offer.get().title, form.words.get_value());
     if export != Export::Pptx {
-        return picture::export(
-            export,
-            picture::captioned(form, picture::PREVIEW, vec![name.clone()]),
-            "slide",
-        );
+        let picture = picture::captioned(form, picture::PREVIEW, vec![name]);
+        return picture::export(export, picture, "slide", progress);
     }
-    let pictures =
-        draw(&draft.frames(&words), &draft.slide(&words).presses, draft.panels, Some(form.theme()), &words);
-    let link = form.link().filter(|_| site::has_public_address());
-    Box::pin(async move {
-        let pictures = pictures?.into_iter().map(|it| it.with_link(link.clone())).collect();
-        save_powerpoint(pictures, &name, |done| _ = form.progress.try_set(Some(done))).await
-    })
+    let frames = draft.frames(&words);
+    let presses = draft.slide(&words).presses;
+    let panels = draft.panels;
+    let theme = form.theme();
+    let draw = async move |progress: &Progress| {
+        draw_steps(&frames, &presses, panels, Some(theme), &words, progress).await
+    };
+    draw_and_save_powerpoint(form, progress, draw)
 }

@@ -92,8 +92,8 @@ fn NewSlide(
             export::offer(&draft.read_untracked(), choices.get(), &store.words())
         }
     });
-    let form = Form::new(store.words, offer.into(), choices, move |form, what| {
-        export::export(&draft.read(), form, what)
+    let form = Form::new(store.words, offer.into(), choices, move |form, what, progress| {
+        export::export(&draft.read(), form, what, progress)
     });
     let lecture = move || {
         let Offer { title, poster, .. } = offer.get();

@@ -50,17 +50,19 @@ impl Shot {
     }
 }
 
-/// `ask` reaches a simulation that nothing else uses meanwhile. `None` if the GIF would have over [`SHOTS_MAX`] shots.
+/// `ask` reaches a simulation that nothing else uses meanwhile, and also gets the number of shots so far. `None` if it
+/// gives no answer, or if the GIF would have over [`SHOTS_MAX`] shots.
 pub async fn record(
     story: &Story,
     screens: Vec<Screen>,
-    ask: impl AsyncFn(ToWorker) -> FromWorker,
+    ask: impl AsyncFn(ToWorker, usize) -> Option<FromWorker>,
 ) -> Option<Vec<Shot>> {
     let screens = Vec::from_iter(screens.into_iter().map(Rc::new));
     let at_rest = |screen: &Rc<Screen>, ms| Shot { screen: Rc::clone(screen), on_the_way: None, ms };
     let mut shots = vec![at_rest(screens.last()?, GLIMPSE_MS), at_rest(&screens[0], REST_MS)];
     for screen in &screens[1..] {
-        let way = ask(ToWorker::LoadWayToScreen { story: story.clone(), nth: screen.place.nth }).await;
+        let way = ask(ToWorker::LoadWayToScreen { story: story.clone(), nth: screen.place.nth }, shots.len())
+            .await?;
         if let FromWorker::Screen { screen: first, until: Some(until) } = way {
             let mut playback = SteadyPlayback::new(first.frame.at, until, Some(until), TICK_MS);
             let mut frame = Rc::new(first.frame);
@@ -68,7 +70,7 @@ pub async fn record(
                 let on_the_way = Some((Rc::clone(&frame), playback.now()));
                 shots.push(Shot { screen: Rc::clone(screen), on_the_way, ms: TICKS_PER_SHOT * TICK_MS });
                 for _ in 0..TICKS_PER_SHOT {
-                    let reply = ask(playback.tick(&frame)).await;
+                    let reply = ask(playback.tick(&frame), shots.len()).await?;
                     frame = playback.receive(reply).map_or(frame, Rc::new);
                 }
             }
