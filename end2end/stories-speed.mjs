@@ -1,4 +1,5 @@
-// Measures a story's way back, a lecture's turn, and the exports, each for a small and a large input.
+// Measures a story's way back, a lecture's turn, and the exports, each for a small and a large input. An export also
+// reports the longest task that blocked the page, and how soon "Cancel" ends it.
 //
 //   cargo xtask dist && node end2end/stories-speed.mjs
 import { statSync } from 'node:fs';
@@ -15,11 +16,19 @@ const page = await context.newPage();
 try {
   await goBack('home', `${SITE}en/?story=main`, 3);
   await goBack(`${LONG_STORY_ACTIONS} actions`, await longStory(), 9);
+  await save(`PowerPoint, ${LONG_STORY_ACTIONS} actions`, 'li.own > a', 'PowerPoint');
+  await save(`GIF, ${LONG_STORY_ACTIONS} actions`, 'li.own > a', 'Animation');
+  await save(`File, ${LONG_STORY_ACTIONS} actions`, 'li.own > a', 'File');
+  await page.evaluate(() => localStorage.clear());
   await turn();
+  await page.evaluate(() => localStorage.clear());
   await save('PowerPoint, home', '[id="story.home"] > a', 'PowerPoint');
   await save('PowerPoint, the ten patterns', '#ten-patterns [data-destination=powerpoint]', 'PowerPoint');
+  await save('File, the ten patterns', '#ten-patterns [data-destination=file]', 'File');
   await save('GIF, home', '[id="story.home"] > a', 'Animation');
   await save('GIF, lesson 9', '[id="story.update-queue"] > a', 'Animation');
+  await cancel('PowerPoint, the ten patterns', '#ten-patterns [data-destination=powerpoint]', 'PowerPoint');
+  await cancel('GIF, home', '[id="story.home"] > a', 'Animation');
 } finally {
   await browser.close();
   stop();
@@ -67,7 +76,7 @@ async function goBack(name, url, presses) {
   printMedian(`Back, ${name}`, times);
 }
 
-/** Makes a story of purchases, crashes and restarts in the sandbox, and returns its URL. */
+/** Makes a story of purchases, crashes and restarts in the sandbox, adds it to the lecture, and returns its URL. */
 async function longStory() {
   const actions = Array.from({ length: LONG_STORY_ACTIONS }, (_, nth) => {
     const [buy, server] = ['buy client=Cheolsu item=magic-shield', 'ABCDE'[Math.floor(nth / 4) % 5]];
@@ -82,7 +91,6 @@ async function longStory() {
   await page.getByRole('button', { name: 'Make a slide' }).click();
   const [teach] = await Promise.all([context.waitForEvent('page'), page.getByRole('link', { name: 'Add to my lecture' }).click()]);
   const url = await teach.locator('.own a[href*="story="]').evaluate(link => /** @type {HTMLAnchorElement} */ (link).href);
-  await teach.evaluate(() => localStorage.clear());
   await teach.close();
   return url.replace('#', '&');
 }
@@ -106,18 +114,57 @@ async function turn() {
 }
 
 /**
+ * Opens a card's dialog at a destination, and starts to watch for long tasks.
+ * @param {string} card
+ * @param {string} destination
+ */
+async function choose(card, destination) {
+  await page.goto(`${SITE}en/lecturers/`);
+  await page.locator(card).click();
+  await page.locator('.picks').getByText(destination).first().click();
+  await page.evaluate(() => new PerformanceObserver(tasks => {
+    const { dataset } = document.documentElement;
+    dataset.longestTask = String(Math.max(Number(dataset.longestTask ?? 0), ...tasks.getEntries().map(({ duration }) => duration)));
+  }).observe({ type: 'longtask' }));
+}
+
+/**
  * @param {string} name
  * @param {string} card
  * @param {string} destination
  */
 async function save(name, card, destination) {
-  await page.goto(`${SITE}en/lecturers/`);
-  await page.evaluate(() => localStorage.clear());
-  await page.reload();
-  await page.locator(card).click();
-  await page.locator('.picks').getByText(destination).first().click();
+  await choose(card, destination);
   const start = performance.now();
-  const [download] = await Promise.all([page.waitForEvent('download', { timeout: 0 }), page.locator('.go .main').click()]);
-  const megabytes = statSync(await download.path()).size / 1e6;
-  console.log(`${name}: ${((performance.now() - start) / 1_000).toFixed(1)} s, ${megabytes.toFixed(1)} MB`);
+  const saving = page.waitForEvent('download', { timeout: 0 });
+  const refusing = page.getByText('too long for a GIF').waitFor({ timeout: 0 });
+  await page.locator('.go .main').click();
+  const download = await Promise.any([saving, refusing]);
+  const seconds = (performance.now() - start) / 1_000;
+  const size = download ? `${(statSync(await download.path()).size / 1e6).toFixed(1)} MB` : 'refused';
+  // The last task is reported after it has ended.
+  await page.waitForTimeout(500);
+  const longest = await page.locator('html').getAttribute('data-longest-task') ?? 'under 50';
+  console.log(`${name}: ${seconds.toFixed(1)} s, ${size}, longest task ${longest} ms`);
+}
+
+/**
+ * Times "Cancel" in the middle of an export, until the dialog says that it has ended.
+ * @param {string} name
+ * @param {string} card
+ * @param {string} destination
+ */
+async function cancel(name, card, destination) {
+  await choose(card, destination);
+  let files = 0;
+  page.on('download', () => files++);
+  await page.locator('.go .main').click();
+  await page.waitForFunction(() => Number(document.querySelector('progress')?.value) > 0.5, null, { timeout: 0 });
+  const box = await page.getByRole('button', { name: 'Cancel' }).boundingBox();
+  const start = performance.now();
+  await page.mouse.click((box?.x ?? 0) + 5, (box?.y ?? 0) + 5);
+  await page.getByText('Nothing was saved').waitFor();
+  const ms = Math.round(performance.now() - start);
+  await page.waitForTimeout(15_000);
+  console.log(`Cancel, ${name}: ${ms} ms, ${files} files`);
 }

@@ -1,6 +1,5 @@
 // A lecturer without a web server, as in "Without a web server" in docs/embedding.md.
-import { copyFileSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { cp } from 'node:fs/promises';
+import { copyFileSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { unzipSync } from 'fflate';
@@ -8,7 +7,7 @@ import { SITE } from '../support/addresses.mjs';
 import { slideOf } from '../support/lecture.mjs';
 import { Playground } from '../support/page.mjs';
 import { sampleFirst } from '../support/sample.mjs';
-import { copyCode, download, downloadLecture, follow, makeSlide, pressInDialog } from '../support/slides.mjs';
+import { copyCode, download, downloadLecture, follow, makeSlide, pressInDialog, writeDeck } from '../support/slides.mjs';
 import { test, expect } from '../support/test.mjs';
 
 const NAME = '놀이터 #1 (50% & more).html';
@@ -18,17 +17,6 @@ const ours = path => new URL(path, import.meta.url);
 
 test.skip(({ browserName }) => browserName === 'firefox', 'Playwright does not see downloads in Firefox');
 test.beforeEach(({ allowed }) => { allowed.push(/^request: file:/); });
-
-/** Writes a reveal.js deck into a new folder, and returns that. */
-async function writeDeck(code, files) {
-  const folder = test.info().outputPath('deck');
-  // On Windows, `cpSync` crashes if the path is not ASCII.
-  await cp(ours('../node_modules/reveal.js/dist'), join(folder, 'dist'), { recursive: true });
-  const template = readFileSync(ours('../hosts/pasted.html'), 'utf8').replaceAll('../node_modules/reveal.js/', '');
-  writeFileSync(join(folder, 'index.html'), template.replace(/<script>document.write.*/, () => code));
-  for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), content);
-  return folder;
-}
 
 function downloadedSandbox() {
   const file = test.info().outputPath(NAME);

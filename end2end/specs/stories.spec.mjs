@@ -1,7 +1,7 @@
 // Stories as slides: the deck "The ten patterns", and the way from a watched run to a file. `tests/it/stories.rs` checks
 // their screens.
 import { readFile } from 'node:fs/promises';
-import { downloaded, jumpTo, position, press, slideOf } from '../support/lecture.mjs';
+import { downloaded, jumpTo, notice, position, press, slideOf } from '../support/lecture.mjs';
 import { Playground } from '../support/page.mjs';
 import { copyCode, deckWith, download, follow, pressInDialog } from '../support/slides.mjs';
 import { test, expect } from '../support/test.mjs';
@@ -57,12 +57,68 @@ test('a run on the home page becomes a PowerPoint file and a card of the lecture
   await expect(slideOf(teach).getByRole('heading', { name: 'Who takes over?' })).toBeVisible();
 });
 
-test('a GIF can be cancelled, and leaves the run on the page alone', async ({ page, browserName }) => {
-  test.skip(browserName === 'firefox', 'Playwright does not see downloads in Firefox');
-  await makeSlideOfCrash(page);
-  await pressInDialog(page, 'Animation (GIF)', 'Save as a GIF', 'Cancel');
+/** Presses the main button, and "Cancel" once the export is under way. */
+async function cancelInTheMiddle(page) {
+  await page.locator('.go .main').click();
+  // This runs once for each painted frame, so it never sees the middle of an export that freezes the page.
+  await page.getByRole('dialog').evaluate(async dialog => {
+    while (!(dialog.querySelector('progress')?.value > 0.2)) await new Promise(requestAnimationFrame);
+    dialog.querySelector('.exporting button').click();
+  });
+  await expect(page.getByRole('dialog')).toContainText('Nothing was saved.');
   await expect(page.getByRole('progressbar')).toHaveCount(0);
+}
+
+test('a GIF and a PowerPoint file can be cancelled in their middle, and leave the run alone', async ({ page, browserName }) => {
+  test.skip(browserName === 'firefox', 'Playwright does not see downloads in Firefox');
+  test.slow();
+  const files = [];
+  page.on('download', file => files.push(file.suggestedFilename()));
+  await makeSlideOfCrash(page);
+  await cancelInTheMiddle(page);
+  await pressInDialog(page, 'Animation (GIF)');
+  await cancelInTheMiddle(page);
+
+  // The cancelled exports had less left to do than this one.
   const gif = await readFile(await download(page, page.getByRole('button', { name: 'Save as a GIF' }), 'story.gif'));
   expect([gif.toString('latin1', 0, 6), gif.readUInt16LE(6), gif.readUInt16LE(8)]).toEqual(['GIF89a', 1280, 720]);
+  expect(files).toEqual(['Who takes over.gif']);
   await expect(page.locator('#server-A')).toHaveClass(/down/);
+});
+
+test('a lecture\'s export ends at "Cancel", and when its dialog closes', async ({ page, browserName }) => {
+  test.skip(browserName === 'firefox', 'Playwright does not see downloads in Firefox');
+  const files = [];
+  page.on('download', file => files.push(file.suggestedFilename()));
+  await page.goto('en/lecturers/');
+  await page.locator('#election').getByLabel('Add to my lecture').check();
+  await page.getByRole('button', { name: 'My lecture' }).click();
+  await pressInDialog(page, 'PowerPoint');
+  await cancelInTheMiddle(page);
+  await pressInDialog(page, 'Download for PowerPoint', 'Close');
+
+  await page.locator('#election > a').click();
+  await download(page, page.locator('.picks ~ .go .main'), 'election.pptx');
+  expect(files).toEqual(['An election.pptx']);
+});
+
+test('an incident goes into the lecture, and its steps lead back to its story', async ({ page, context }) => {
+  await Playground.open(page, 'en/cloudflare-2020/', { 'make-slide': 1 });
+  await pressInDialog(page, 'Raft steps instead', 'Story instead');
+  const [teach] = await Promise.all([context.waitForEvent('page'), page.getByRole('link', { name: 'Add to my lecture' }).click()]);
+  await teach.getByRole('button', { name: 'My lecture' }).click();
+  await teach.locator('#play-lecture').click();
+  await expect(slideOf(teach).getByRole('heading', { name: 'Does A stay the leader?' })).toBeVisible();
+
+  await press(teach, 'PageDown', 2);
+  await expect(next(teach)).toHaveText('Next: Turn on pre-vote');
+  await jumpTo(teach, 'Cloudflare');
+  await expect(next(teach), 'the list restarts the current slide').toHaveText('Next: Break the switch');
+});
+
+test('a link that is cut inside an item says that a slide is missing', async ({ page }) => {
+  await page.goto('en/lecture/?embed=1&deck=problems,story.home.2020000_4-25');
+  await expect(notice(page)).toContainText('Slides are missing');
+  await page.goto('en/lecturers/?slide=story.home.2020000_4-25');
+  await expect(page.getByRole('alert')).toContainText('The slide was not added');
 });

@@ -1,4 +1,7 @@
 // Copies slides from the lecturers' page, and pastes them into a reveal.js deck on another origin.
+import { readFileSync, writeFileSync } from 'node:fs';
+import { cp } from 'node:fs/promises';
+import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { HOSTS, SITE } from './addresses.mjs';
 
@@ -84,6 +87,22 @@ export function deckWith(code) {
   return `${HOSTS}pasted.html?${new URLSearchParams({ code: hosted(code) })}`;
 }
 
+/**
+ * Writes a reveal.js deck into a new folder, and returns that.
+ * @param {string} code
+ * @param {Record<string, Uint8Array>} files
+ */
+export async function writeDeck(code, files) {
+  const ours = (/** @type {string} */ path) => new URL(path, import.meta.url);
+  const folder = test.info().outputPath('deck');
+  // On Windows, `cpSync` crashes if the path is not ASCII.
+  await cp(ours('../node_modules/reveal.js/dist'), join(folder, 'dist'), { recursive: true });
+  const template = readFileSync(ours('../hosts/pasted.html'), 'utf8').replaceAll('../node_modules/reveal.js/', '');
+  writeFileSync(join(folder, 'index.html'), template.replace(/<script>document.write.*/, () => code));
+  for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), content);
+  return folder;
+}
+
 /** Runs in the deck. Returns the heading of the current slide, or the press that its frame has confirmed. */
 export function shownInDeck() {
   const slide = document.querySelector('section.present');
@@ -133,7 +152,7 @@ export async function slideUrl(page) {
  */
 export async function lectureUrl(page, ids) {
   await page.goto('en/lecturers/');
-  for (const id of ids) await page.locator(`#${id}`).getByLabel('Add to my lecture').check();
+  for (const id of ids) await page.locator(`[id="${id}"]`).getByLabel('Add to my lecture').check();
   await page.getByRole('button', { name: 'My lecture' }).click();
   await page.locator('.picks').waitFor();
   return new URL(await page.locator('#play-lecture').getAttribute('href') ?? '', page.url()).href;

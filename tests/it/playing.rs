@@ -50,6 +50,14 @@ fn a_slide_keeps_its_presses_with_a_session_of_an_earlier_release() {
 }
 
 #[test]
+fn a_reload_keeps_the_step_of_a_slide_that_counts_its_own_presses() {
+    let url = ELECTION.replace("embed=1&id=one", "controls=steps");
+    let before = after(&url, [Action::ShowPress(2)]);
+    assert_eq!(caption(&reloaded(&url, &before)), "E refuses to vote for B.");
+    assert_eq!(after(&format!("{url}&in-lecture="), [Action::ShowPress(2)]).session, None);
+}
+
+#[test]
 fn a_host_resets_the_editor_with_its_newest_code() {
     let edit = Action::RunCode { code: majority(">"), counterexample: None };
     let screen = after("write?embed=1&task=is_majority", [edit, host(Request::Reset)]);
