@@ -3,8 +3,8 @@
 use model::wire::Start;
 use serde::{Deserialize, Serialize};
 
+use crate::history::Offer;
 use crate::host::url_params::StageView;
-use crate::replacing::Offer;
 use crate::{Action, Player, Source};
 
 /// Every experiment begins paused with this seed, so that the same presses give everybody the same split vote.

@@ -10,7 +10,7 @@ use model::wire::SavedRun;
 use simulation::work::Budget;
 
 use super::Driver;
-use super::undo::Version;
+use super::history::Version;
 
 struct Backup {
     run: SavedRun,

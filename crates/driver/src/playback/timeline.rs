@@ -8,7 +8,7 @@ use model::timeline::{TIMELINE_EVENTS_MAX, Timeline, TimelineChange};
 use narration::TimelineRecorder;
 
 use super::Driver;
-use super::undo::first_difference;
+use super::history::first_difference;
 use crate::observed_run::Run;
 
 pub(super) struct TimelineCache {
