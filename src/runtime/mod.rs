@@ -25,7 +25,7 @@ use model::frame::Frame;
 use model::ids::ClientId;
 use model::time::Time;
 use player::host::url_params::Page;
-use player::{Effect, Input, Mode, Notice, NoticeKind, Player};
+use player::{Effect, Input, Mode, NoticeKind, Player, Session};
 pub use read_only::ReadOnly;
 use scene::selection::Selection;
 
@@ -112,12 +112,10 @@ impl Runtime {
     }
 }
 
-/// A notice about the URL's own run matters more.
 fn offer_kept_run(store: Store) {
-    if let Some(session) = session_state::read_sandbox() {
-        let kind = NoticeKind::KeptRun(session.into_action());
-        store.notice.write().get_or_insert(Notice { text: store.text("setup.restarted"), kind });
-    }
+    let action = session_state::read_sandbox().map(Session::into_action);
+    store.mentions_kept_run.set(action.is_some());
+    store.kept_run.set(action);
 }
 
 fn keep_for_host(store: Store, effect: Effect) {
@@ -136,7 +134,6 @@ fn publish(store: Store, player: &Player) {
     set(store.situation, player.situation());
     set(store.playing, player.is_playing());
     set(store.waits, player.waits());
-    set(store.can_undo, player.can_undo());
     set(store.speed, player.speed());
     set(store.pace, player.pace());
     set(store.view, player.view());

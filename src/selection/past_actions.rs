@@ -20,8 +20,8 @@ pub fn PastActions(store: Store) -> impl IntoView {
         }
     };
     // Undo stays after the last action is undone, or a further press would start a new run.
-    let can_redo = frame_memo(store, |frame| frame.can_redo);
-    let has_begun = move || store.can_undo.get() || can_redo.get() || !all.read().is_empty();
+    let history = frame_memo(store, |frame| frame.history);
+    let has_begun = move || history.get().can_undo() || history.get().can_redo || !all.read().is_empty();
     view! {
         <div class="past-actions">
             <Show when=has_begun fallback=move || view! { <StartEmpty store/> }>
@@ -29,8 +29,8 @@ pub fn PastActions(store: Store) -> impl IntoView {
                 <button
                     type="button"
                     class="undo"
-                    aria-disabled=move || (!store.can_undo.get()).then_some("true")
-                    on:click=move |_| if store.can_undo.get_untracked() { store.dispatch(Action::Undo) }
+                    aria-disabled=move || (!history.get().can_undo()).then_some("true")
+                    on:click=move |_| if history.get_untracked().can_undo() { store.dispatch(Action::Undo) }
                 >
                     <Icon name="undo"/>{store.text("button.undo")}
                 </button>

@@ -31,10 +31,10 @@ pub fn IconButton(
     action: fn(Store) -> Action,
     /// Decides whether the button is enabled. If omitted, it always is.
     #[prop(optional)]
-    possible: Option<fn(Store, &Frame) -> bool>,
+    possible: Option<fn(&Frame) -> bool>,
 ) -> impl IntoView {
     let name = move || store.text(key);
-    let possible = possible.map(|select| clock_memo(store, move |frame| select(store, frame)));
+    let possible = possible.map(|select| clock_memo(store, select));
     let is_possible = move || possible.is_none_or(|possible| possible.get());
     view! {
         <button

@@ -16,7 +16,7 @@ use crate::slides::lecture;
 use crate::store::Store;
 use crate::widgets::focus::focus;
 use crate::widgets::shapes::StaticPicture;
-use crate::widgets::{Icon, on_press_outside};
+use crate::widgets::{Icon, frame_memo, on_press_outside};
 use player::Action;
 use player::host::url_params::{Page, StageView, Theme};
 use scene::cluster::symbol_key::{self, SAMPLE_SIZE};
@@ -95,13 +95,14 @@ pub fn Opened(store: Store) -> impl IntoView {
                     <IconButton store key="button.step" icon="step" action=|_| Action::Step/>
                 })}
                 {store.abilities().act.then(|| view! {
-                    <IconButton store key="button.undo" icon="undo" action=|_| Action::Undo possible=|store, _| store.can_undo.get() class:undo=true/>
-                    <IconButton store key="button.redo" icon="redo" action=|_| Action::Redo possible=|_, frame| frame.can_redo/>
+                    <IconButton store key="button.undo" icon="undo" action=|_| Action::Undo possible=|frame| frame.history.can_undo() class:undo=true/>
+                    <IconButton store key="button.redo" icon="redo" action=|_| Action::Redo possible=|frame| frame.history.can_redo/>
                     <IconButton store key="button.start-over" icon="start-over" action=|_| Action::StartOver class:start-over=true/>
                 })}
                 <FullScreen store/>
                 {(store.shows_episode() && store.page() == Page::Home).then(|| view! { <Clock store/> })}
             </div>
+            <PreviousRun store/>
             // Where the switch beside the picture has no room for it.
             {store.abilities().act.then(|| view! { <ViewSwitch store views=&[StageView::Timeline]/> })}
             {(!is_sandbox || !store.shows_episode()).then(|| view! { <AddServer store/> })}
@@ -140,6 +141,21 @@ fn key_help(store: Store, name: &str) -> String {
         return store.text("view.key-press");
     }
     store.text(&format!("view.key-{name}"))
+}
+
+/// The runs of this visit come first, and then the one that an earlier visit has left.
+#[component]
+fn PreviousRun(store: Store) -> impl IntoView {
+    let has_earlier_run = frame_memo(store, |frame| frame.history.has_earlier_run);
+    let go_back = move |_| {
+        store.overflow_open.set(false);
+        if has_earlier_run.get_untracked() { store.dispatch(Action::UndoRun) } else { store.open_kept_run() }
+    };
+    view! {
+        <Show when=move || has_earlier_run.get() || store.kept_run.read().is_some()>
+            <button type="button" class="big" on:click=go_back>{store.text("setup.undo")}</button>
+        </Show>
+    }
 }
 
 /// A narrow window has room for the offer only until the first action.

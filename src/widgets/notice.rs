@@ -7,55 +7,58 @@ use leptos::prelude::*;
 
 use super::Icon;
 use crate::store::Store;
-use player::NoticeKind;
+use player::{Action, NoticeKind};
 
-/// How long a replaced run can be brought back. The offer covers other buttons meanwhile.
+/// How long the notice offers a replaced run, and covers other buttons. The overflow menu goes on offering it.
 const UNDO_OFFER: Duration = Duration::from_secs(10);
 
 /// The live region always exists, so that screen readers announce new text in it.
 #[component]
 pub fn Notice(store: Store) -> impl IntoView {
+    let shown = Memo::new(move |_| {
+        let kept_run = || player::Notice { text: store.text("setup.restarted"), kind: NoticeKind::KeptRun };
+        store.notice.get().or_else(|| store.mentions_kept_run.get().then(kept_run))
+    });
+    let is_kept_run = move || shown.read().as_ref().is_some_and(|it| it.kind == NoticeKind::KeptRun);
+    let dismiss =
+        move || if is_kept_run() { store.mentions_kept_run.set(false) } else { store.notice.set(None) };
     let close = move || {
         view! {
-            <button
-                type="button"
-                class="close"
-                aria-label=store.text("button.dismiss")
-                on:click=move |_| store.notice.set(None)
-            >
+            <button type="button" class="close" aria-label=store.text("button.dismiss") on:click=move |_| dismiss()>
                 <Icon name="close"/>
             </button>
         }
     };
     let offer = move || {
-        let notice = store.notice.get()?;
-        let (key, action) = match notice.kind.clone() {
+        let notice = shown.get()?;
+        let kind = notice.kind.clone();
+        let key = match kind {
             NoticeKind::Plain | NoticeKind::MissingPart { is_gone: false } => return None,
-            NoticeKind::MissingPart { is_gone: true } => ("card.reload", None),
-            NoticeKind::TooLong(action) => ("share.open-anyway", Some(action)),
-            NoticeKind::KeptRun(action) => ("setup.undo", Some(action)),
-            NoticeKind::Replaced(action) => {
+            NoticeKind::MissingPart { is_gone: true } => "card.reload",
+            NoticeKind::TooLong(_) => "share.open-anyway",
+            NoticeKind::KeptRun => "setup.undo",
+            NoticeKind::Replaced => {
                 set_timeout(move || drop(store.notice.write().take_if(|shown| *shown == notice)), UNDO_OFFER);
-                ("setup.undo", Some(action))
+                "setup.undo"
             }
         };
-        let class = action.is_some().then_some("link");
-        let press = move |_| match action.clone() {
-            Some(action) => {
+        let class = (!matches!(kind, NoticeKind::MissingPart { .. })).then_some("link");
+        let press = move |_| match kind.clone() {
+            NoticeKind::TooLong(action) => {
                 store.notice.set(None);
                 store.dispatch(action);
             }
-            None => _ = window().location().reload(),
+            NoticeKind::KeptRun => store.open_kept_run(),
+            NoticeKind::Replaced => store.dispatch(Action::UndoRun),
+            NoticeKind::Plain | NoticeKind::MissingPart { .. } => _ = window().location().reload(),
         };
         Some(view! { <button type="button" class=class on:click=press>{store.text(key)}</button> })
     };
-    let is_kept_run =
-        move || store.notice.read().as_ref().is_some_and(|it| matches!(it.kind, NoticeKind::KeptRun(_)));
     view! {
-        <div class="notice" class:shown=move || store.notice.with(Option::is_some) class:kept-run=is_kept_run>
-            <p aria-live="polite" prop:textContent=move || store.notice.get().map(|notice| notice.text)></p>
+        <div class="notice" class:shown=move || shown.with(Option::is_some) class:kept-run=is_kept_run>
+            <p aria-live="polite" prop:textContent=move || shown.get().map(|notice| notice.text)></p>
             {offer}
-            {move || store.notice.with(Option::is_some).then(close)}
+            {move || shown.with(Option::is_some).then(close)}
         </div>
     }
 }

@@ -153,7 +153,7 @@ fn the_papers_rules_survive_other_parameters_a_new_size_and_starting_over() {
         }
         let before = screen.hash();
         screen.press(Action::SetUp { servers: 3, is_paper: Some(false) });
-        assert!(screen.frame.rules.non_default().is_empty() && screen.player.can_undo());
+        assert!(screen.frame.rules.non_default().is_empty() && screen.frame.history.can_undo());
         screen.press(Action::Undo);
         assert_eq!(screen.hash(), before, "{query}");
     }

@@ -1,4 +1,4 @@
-//! A user's run is not lost: its links have all its actions, and Undo brings it back after another has replaced it.
+//! A user's run is not lost: its links and files have all its actions, and the edits of its slide stay.
 
 use model::command::{Command, Timed};
 use model::frame::Stride;
@@ -11,7 +11,7 @@ use scene::slide::panels::Panels;
 use simulation::share;
 
 use crate::support::hands::CRASH;
-use crate::support::opening::{SCRIPT, drop_file};
+use crate::support::opening::drop_file;
 use crate::support::screen::Screen;
 
 /// The page after crashes at 5 and at 7 seconds, rewound to between them.
@@ -66,36 +66,23 @@ fn a_saved_run_and_a_script_have_the_later_actions() {
 }
 
 #[test]
+fn a_rewound_link_lists_its_later_actions() {
+    let mut before = rewound("sandbox");
+    let mut screen = Screen::at(&format!("sandbox?s={}", export(&mut before).share.unwrap()));
+    let actions = |screen: &mut Screen| match screen.driver.receive(ToWorker::Marks) {
+        FromWorker::Marks(track) => track.actions,
+        _ => panic!("there are no marks"),
+    };
+    assert_eq!(actions(&mut screen), actions(&mut before));
+    assert_eq!(screen.hash(), before.hash());
+}
+
+#[test]
 fn an_untouched_page_needs_no_share_string() {
     for url in ["home", "sandbox", "heartbeat"] {
         let mut screen = Screen::at(url);
         let run = export(&mut screen);
         assert_eq!(screen.player.share_string(&run, false, false), None, "{url}");
-    }
-}
-
-#[test]
-fn undo_brings_back_a_run_after_any_number_of_replacements() {
-    let set_up = Action::SetUp { servers: 3, is_paper: None };
-    for (url, replacements) in [
-        ("sandbox", vec![Action::StartOver]),
-        ("sandbox", vec![drop_file(SCRIPT)]),
-        ("sandbox", vec![Action::StartOver, Action::StartOver, set_up, drop_file(SCRIPT)]),
-        ("home", vec![Action::StartOver]),
-        ("heartbeat", vec![Action::StartOver]),
-    ] {
-        let mut screen = rewound(url);
-        let before = (screen.hash(), screen.driver.commands().to_vec());
-        for action in &replacements {
-            screen.press(action.clone());
-            assert_ne!(screen.driver.commands(), before.1, "{url}");
-        }
-        screen.press(drop_file("This replaces nothing."));
-        for _ in &replacements {
-            screen.press(Action::Undo);
-        }
-        assert_eq!((screen.hash(), screen.driver.commands().to_vec()), before, "{url}: {replacements:?}");
-        assert!(!screen.player.can_undo());
     }
 }
 

@@ -24,6 +24,7 @@ mod frames;
 mod games;
 mod hashes;
 mod headlines;
+mod history;
 mod home;
 mod home_pictures;
 mod host;

@@ -188,7 +188,7 @@ fn a_broken_link_gives_a_fresh_run_from_the_url_and_changes_nothing_from_the_hos
     assert!(screen.notice.is_some_and(|notice| notice.text.starts_with("Part of this link is missing")));
     let screen = after("sandbox", [CRASH, Action::Play, load("v4AAAA")]);
     assert!(screen.answers[0].result.as_ref().is_err_and(|it| it.code == Refusal::BadMessage));
-    assert!(screen.player.is_playing() && screen.frame.can_undo && screen.notice.is_none());
+    assert!(screen.player.is_playing() && screen.frame.history.has_actions && screen.notice.is_none());
 }
 
 #[test]
@@ -206,8 +206,9 @@ fn a_new_set_up_offers_the_old_run_back() {
     let before = screen.hash();
     screen.press(Action::SetUp { servers: 3, is_paper: Some(true) });
     assert_eq!((screen.frame.servers.len(), screen.frame.rules.non_default()), (3, PAPER.to_vec()));
-    let NoticeKind::Replaced(undo) = screen.notice.clone().unwrap().kind else { panic!("there is no offer") };
-    screen.press(undo);
+    assert_eq!(screen.notice.clone().unwrap().kind, NoticeKind::Replaced);
+    screen.press(CRASH);
+    screen.press(Action::UndoRun);
     assert_eq!(screen.hash(), before);
 }
 

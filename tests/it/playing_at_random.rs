@@ -64,6 +64,8 @@ fn any_move(rng: &mut Rng, screen: &Screen) -> Action {
         Action::Step,
         Action::Back,
         Action::Undo,
+        Action::UndoRun,
+        Action::Redo,
         Action::NextKeyEvent,
         Action::StartOver,
         Action::Seek(at),

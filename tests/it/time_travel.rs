@@ -191,7 +191,7 @@ fn undo_returns_to_the_time_of_the_action_and_restores_the_old_future() {
     world.ask(ToWorker::Seek { at: end });
     let old_future = world.hash();
     let before = world.ask(ToWorker::Seek { at: Time::from_ms(10_000) });
-    assert!(!before.frame.can_undo && !before.frame.can_redo);
+    assert!(!before.frame.history.can_undo() && !before.frame.history.can_redo);
     world.act(Command::CrashLeader);
     let acted = world.hash();
     world.advance(15_000);
@@ -201,7 +201,7 @@ fn undo_returns_to_the_time_of_the_action_and_restores_the_old_future() {
     assert_eq!((undone.hash, undone.frame.at), (before.hash, before.frame.at));
     assert_eq!(world.commands().len(), 3, "the replaced commands are back");
     assert_eq!(undone.frame.end, end, "the run is as long as before");
-    assert!(!undone.frame.can_undo && undone.frame.can_redo);
+    assert!(!undone.frame.history.can_undo() && undone.frame.history.can_redo);
     assert_eq!(world.ask(ToWorker::Seek { at: end }).hash, old_future);
 
     let redone = world.ask(ToWorker::Redo);
@@ -255,7 +255,7 @@ fn several_actions_are_undone_and_redone_one_by_one() {
     assert_eq!(world.hash(), last);
     world.ask(ToWorker::Undo);
     world.retry();
-    assert!(!world.frame().can_redo, "a new action ends the redo history");
+    assert!(!world.frame().history.can_redo, "a new action ends the redo history");
 }
 
 #[test]

@@ -302,6 +302,11 @@ pub struct Timed {
     pub command: Command,
 }
 
+/// How many commands two runs have in common before they differ.
+pub fn common_length(one: &[Timed], other: &[Timed]) -> usize {
+    one.iter().zip(other).take_while(|(one, other)| one == other).count()
+}
+
 /// Why a command was refused. A refused command changes nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, IntoStaticStr)]
 #[serde(rename_all = "kebab-case")]

@@ -1,5 +1,5 @@
-//! Puts a run aside and takes it up again: for a page that is unloaded, for the user's own run during a
-//! counterexample, and for undoing a set-up. A [`Bookmark`] has the whole state, so restoring only assigns it.
+//! Puts a run aside and takes it up again: for a page that is unloaded, and for the user's own run during a
+//! counterexample. A [`Bookmark`] has the whole state, so restoring only assigns it.
 
 use model::time::Time;
 use model::wire::{FrameReply, SavedRun, Start, ToWorker};
@@ -13,6 +13,12 @@ use crate::{Action, Effect, ExperimentPage, Hold, Mode, Player, Session, Source}
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Bookmark {
     run: SavedRun,
+    context: RunContext,
+}
+
+/// What the player knows of a run, and the worker does not.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct RunContext {
     source: Source,
     opening: Start,
     mode: Mode,
@@ -32,7 +38,7 @@ enum SavedHold {
 
 impl Bookmark {
     pub(crate) fn in_mode(self, mode: Mode) -> Bookmark {
-        Bookmark { mode, ..self }
+        Bookmark { context: RunContext { mode, ..self.context }, ..self }
     }
 }
 
@@ -49,6 +55,10 @@ impl Session {
 impl Player {
     /// `run` is the worker's answer to `Save`.
     pub(crate) fn bookmark(&self, run: SavedRun) -> Bookmark {
+        Bookmark { run, context: self.run_context() }
+    }
+
+    pub(crate) fn run_context(&self) -> RunContext {
         let hold = self.hold.as_ref().map(|hold| match hold {
             Hold::Line(line) => {
                 SavedHold::Line { event_number: line.event_number, resumes_at: line.resumes_at }
@@ -60,16 +70,17 @@ impl Player {
         let source = self.source.clone();
         let opening = self.opening.clone();
         let mode = self.mode.clone();
-        Bookmark { run, source, opening, mode, hold, view: self.view, experiment: self.experiment }
+        RunContext { source, opening, mode, hold, view: self.view, experiment: self.experiment }
     }
 
     pub(crate) fn restore(&mut self, bookmark: Box<Bookmark>) {
         self.pause();
-        self.then_send(ToWorker::Restore(bookmark.run.clone()), Purpose::Restore(bookmark));
+        let Bookmark { run, context } = *bookmark;
+        self.then_send(self.in_history(ToWorker::Restore(run)), Purpose::Restore(Box::new(context)));
     }
 
-    pub(crate) fn finish_restoring(&mut self, bookmark: Bookmark, done: FrameReply) {
-        let Bookmark { source, opening, mode, hold, view, experiment, .. } = bookmark;
+    pub(crate) fn finish_restoring(&mut self, context: RunContext, done: FrameReply) {
+        let RunContext { source, opening, mode, hold, view, experiment } = context;
         self.show_opened(done);
         self.source = source;
         self.opening = opening;
@@ -110,13 +121,9 @@ impl Player {
         self.visit.data.page == Page::Sandbox && !self.visit.settings.is_embedded && self.mode == Mode::Free
     }
 
-    pub(crate) fn is_touched(&self, run: &SavedRun) -> bool {
-        run.start.commands != self.opening.commands
-    }
-
     /// A run that the user has only watched must not replace the one that they have worked on.
     pub(crate) fn keep_if_touched(&mut self, run: SavedRun, file: String) {
-        if self.is_touched(&run) {
+        if run.start.commands != self.opening.commands {
             self.emit(Effect::KeepRun(self.session(run, file)));
         }
     }

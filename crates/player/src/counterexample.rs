@@ -37,7 +37,7 @@ impl Player {
         }
         self.emit(Effect::Hunt(None));
         match self.own_run() {
-            Some(bookmark) => self.then_do(Action::Restore(bookmark)),
+            Some(bookmark) => self.restore(bookmark),
             // The page has opened with the counterexample.
             None => {
                 if matches!(self.hold, Some(Hold::Stop(..))) {

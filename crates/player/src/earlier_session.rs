@@ -23,7 +23,7 @@ impl Player {
     pub(crate) fn show_stored_moment(&mut self, stored: &Start, done: FrameReply) {
         self.show_opened(done);
         if !self.is_compared() {
-            return;
+            return self.adopt_actions_of(stored);
         }
         // Up to release 1.3.0, a session lacks the commands that lead on to the violation.
         if self.opening.commands.starts_with(&stored.commands) {

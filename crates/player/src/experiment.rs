@@ -46,7 +46,7 @@ impl Player {
 
     pub(crate) fn start_experiment(&mut self, number: u8) {
         self.pause();
-        let is_set_up = !self.replaced.is_empty() && self.experiment.is_none();
+        let is_set_up = self.frame.history.has_earlier_run && self.experiment.is_none();
         self.replace_run(
             Source::Prepared(Start::paper(SEED)),
             if is_set_up { Offer::Always } else { Offer::IfTouched },

@@ -1,12 +1,14 @@
-//! Replaces the user's run so that Undo brings it back: for a new set-up, an experiment, "Start over" and an opened file.
+//! The player's part of Undo and Redo. The worker keeps the history, in which "Start over", an opened file, a new set-up
+//! and an experiment are steps. The player remembers the context of each run, such as where it came from.
 
-use model::wire::{SavedRun, ToWorker};
+use model::command::common_length;
+use model::wire::{FrameReply, Start, ToWorker};
 
 use crate::task::Task;
 use crate::worker::Purpose;
-use crate::{Action, Bookmark, Effect, Notice, NoticeKind, Player, Source};
+use crate::{Bookmark, Effect, Mode, Notice, NoticeKind, Player, Source};
 
-/// Whether a notice also offers the replaced run.
+/// Whether a notice offers the replaced run.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Offer {
     Always,
@@ -14,51 +16,74 @@ pub(crate) enum Offer {
     Never,
 }
 
-pub(crate) struct Leaving {
-    run: Bookmark,
-    is_offered: bool,
-}
-
 impl Player {
-    pub fn can_undo(&self) -> bool {
-        self.frame.can_undo || !self.replaced.is_empty()
-    }
-
     pub(crate) fn replace_run(&mut self, source: Source, offer: Offer) {
-        if self.worker.abilities.share {
-            self.then_send(ToWorker::Save, Purpose::Replace(source, offer));
-        } else {
-            self.then(Task::Open(source));
-        }
-    }
-
-    /// `before` is the worker's answer to `Save`.
-    pub(crate) fn leave_run(&mut self, before: SavedRun, source: Source, offer: Offer) {
-        let is_offered = offer == Offer::Always || (offer == Offer::IfTouched && self.is_touched(&before));
-        self.leaving = Some(Leaving { run: self.bookmark(before), is_offered });
+        self.replacing = Some(offer);
         self.then(Task::Open(source));
     }
 
-    /// Call this when a run has opened. One that the user has not put in another's place, such as a lesson's next chapter,
-    /// leaves nothing to undo.
-    pub(crate) fn keep_replaced_run(&mut self) {
-        let Some(Leaving { run, is_offered }) = self.leaving.take() else { return self.replaced.clear() };
-        if is_offered {
-            let kind = NoticeKind::Replaced(Action::Restore(Box::new(run.clone())));
-            self.notify(Notice { text: self.words.text("setup.restarted").into(), kind });
-        }
-        self.replaced.push(run);
+    pub(crate) fn replace_run_by_bookmark(&mut self, bookmark: Box<Bookmark>) {
+        self.replacing = Some(Offer::IfTouched);
+        self.restore(bookmark);
     }
 
-    /// Takes back the run's last action, or else the run itself.
-    pub(crate) fn undo(&mut self) {
-        if !self.frame.can_undo
-            && let Some(mut before) = self.replaced.pop()
-        {
-            before.experiment = self.experiment;
-            return self.restore(Box::new(before));
+    /// The request that opens a run, as a step of the history if the user is replacing theirs.
+    pub(crate) fn in_history(&self, request: ToWorker) -> ToWorker {
+        if self.replacing.is_some() { ToWorker::AsStep(Box::new(request)) } else { request }
+    }
+
+    /// Call this when another run has opened, while the player is still as it was in the previous one.
+    pub(crate) fn leave_run(&mut self) {
+        let history = self.frame.history;
+        self.left_runs.insert(history.run_number, self.run_context());
+        let offer = self.replacing.take();
+        if offer == Some(Offer::Always) || (offer == Some(Offer::IfTouched) && history.has_actions) {
+            let kind = NoticeKind::Replaced;
+            self.notify(Notice { text: self.words.text("setup.restarted").into(), kind });
         }
+    }
+
+    /// Lets Undo take back the actions of the run that has just opened. A link in an iframe is what the host has
+    /// prepared, and a counterexample is nothing without its commands.
+    pub(crate) fn adopt_actions(&mut self) {
+        let is_users = match self.source {
+            Source::File { .. } | Source::EarlierSession(_) => true,
+            Source::Link(_) => !self.visit.settings.is_embedded,
+            _ => false,
+        };
+        if is_users && self.mode == Mode::Free && !self.is_compared() {
+            self.adopt_actions_of(&self.opening.clone());
+        }
+    }
+
+    /// The opening of this run is the known one with which it has the most commands in common, if any.
+    pub(crate) fn adopt_actions_of(&mut self, run: &Start) {
+        let is_hosts = self.visit.settings.is_embedded && self.source == self.visit.source();
+        let known = is_hosts.then(|| self.opening.clone()).into_iter().chain(self.known_openings());
+        let shared = known.map(|start| (common_length(&start.commands, &run.commands), start.commands));
+        // The first of them wins a tie.
+        let best = shared.filter(|(length, _)| *length > 0).rev().max_by_key(|(length, _)| *length);
+        self.then_move(ToWorker::AdoptActions { opening: best.unwrap_or_default().1 });
+    }
+
+    /// Sends `Undo`, `UndoRun` or `Redo`.
+    pub(crate) fn move_in_history(&mut self, request: ToWorker) {
+        self.pause();
         self.emit(Effect::Notice(None));
-        self.pause_and_move(ToWorker::Undo);
+        let keeps_experiment = request != ToWorker::UndoRun;
+        self.then_send(request, Purpose::History { keeps_experiment });
+    }
+
+    /// The steps of an experiment include new set-ups, so Undo and Redo leave its card as it is.
+    pub(crate) fn show_move_in_history(&mut self, done: FrameReply, keeps_experiment: bool) {
+        let number = done.frame.history.run_number;
+        if number == self.frame.history.run_number {
+            return self.show_move(done);
+        }
+        let mut context = self.left_runs.remove(&number).expect("the history has only runs that were open");
+        if keeps_experiment {
+            context.experiment = self.experiment;
+        }
+        self.finish_restoring(context, done);
     }
 }

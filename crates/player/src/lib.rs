@@ -39,7 +39,7 @@ pub mod story;
 mod task;
 mod worker;
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 use model::frame::{Frame, Line, SliderTrack};
@@ -51,9 +51,10 @@ use model::words::Words;
 
 pub use action::Action;
 pub use bookmark::Bookmark;
+use bookmark::RunContext;
 use clock::Clock;
 pub use experiment::ExperimentPage;
-use history::Leaving;
+use history::Offer;
 use host::commands::{Answer, HostState};
 use host::supplied_code::SuppliedCode;
 use host::url_params::StageView;
@@ -137,10 +138,10 @@ pub struct Player {
     has_acted_in_experiment: bool,
     /// Whether the presenter has acted since a slide showed its last press.
     is_what_if: bool,
-    /// The runs that the user has replaced by others, the latest last. Undo brings them back.
-    replaced: Vec<Bookmark>,
-    /// The run that is being replaced, until the next one has opened.
-    leaving: Option<Leaving>,
+    /// The other runs of the history, by their numbers.
+    left_runs: BTreeMap<u32, RunContext>,
+    /// Present while the run that is opening replaces the user's.
+    replacing: Option<Offer>,
     /// The newest frame. It is empty until the first run is open.
     frame: Frame,
     story: story::StoryState,
@@ -165,8 +166,8 @@ impl Player {
             opening: visit.start(),
             mode: visit.mode(),
             hold: None,
-            replaced: Vec::new(),
-            leaving: None,
+            left_runs: BTreeMap::new(),
+            replacing: None,
             view: visit.settings.view,
             experiment: visit.settings.experiment.map(ExperimentPage::first),
             has_acted_in_experiment: false,

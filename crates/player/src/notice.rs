@@ -13,10 +13,10 @@ pub enum NoticeKind {
     Plain,
     /// A run exceeds the limits. The action opens it anyway.
     TooLong(Action),
-    /// A new set-up has replaced the run. The action brings it back.
-    Replaced(Action),
-    /// An earlier visit in this tab has left a run. The action brings it back.
-    KeptRun(Action),
+    /// Another run has replaced the user's, which [`Action::UndoRun`] brings back.
+    Replaced,
+    /// An earlier visit in this tab has left a run.
+    KeptRun,
     /// A part of the app did not load. If it `is_gone`, a newer deployment has removed it.
     MissingPart {
         is_gone: bool,

@@ -3,19 +3,16 @@
 //! The run never enters an instant that it cannot finish. So everything up to `Driver::end` can be replayed without a
 //! budget: for a seek, Redo, the Timeline or a link.
 
-use std::sync::Arc;
-
 use model::command::Refusal;
 use model::wire::SavedRun;
 use simulation::work::Budget;
 
 use super::Driver;
-use super::history::Version;
+use super::history::History;
 
 struct Backup {
     run: SavedRun,
-    undo: Vec<Arc<Version>>,
-    redo: Vec<Arc<Version>>,
+    history: History,
 }
 
 impl Driver {
@@ -30,10 +27,10 @@ impl Driver {
 
     fn begin_request(&mut self) -> Backup {
         self.budget = Budget::for_request();
-        Backup { run: self.saved(), undo: self.undo.clone(), redo: self.redo.clone() }
+        Backup { run: self.saved(), history: self.history.clone() }
     }
 
-    fn end_request(&mut self, Backup { run: before, undo, redo }: Backup) -> Result<(), Refusal> {
+    fn end_request(&mut self, Backup { run: before, history }: Backup) -> Result<(), Refusal> {
         let budget = std::mem::replace(&mut self.budget, Budget::unlimited());
         let is_known_instant =
             self.run.sim.now() == before.start.at && self.commands == before.start.commands;
@@ -42,8 +39,7 @@ impl Driver {
         }
 
         *self = Driver {
-            undo,
-            redo,
+            history,
             focus: self.focus,
             hunt: self.hunt.take(),
             timeline: self.timeline.take(),

@@ -22,11 +22,7 @@ impl Driver {
 
     /// Executes the commands of a click as one step of undo.
     pub(super) fn press(&mut self, commands: Vec<Command>) -> Result<(), Refusal> {
-        let mut before = std::mem::take(&mut self.undo);
-        let done = commands.into_iter().try_for_each(|command| self.execute_in_picture(command));
-        before.extend(self.undo.drain(..).next());
-        self.undo = before;
-        done
+        self.as_one_step(|driver| commands.into_iter().try_for_each(|it| driver.execute_in_picture(it)))
     }
 
     /// Executes a command so that the picture changes as little as possible otherwise.
@@ -120,7 +116,8 @@ impl Driver {
         let mut start = Start { commands: self.commands.clone(), ..self.start.clone() };
         start.options.retain(|(name, _)| name != "customers");
         start.options.push(("customers".to_string(), number.into()));
-        let mut joined = Driver::of(&start);
+        let mut joined =
+            Driver { opening: self.opening.clone(), history: self.history.clone(), ..Driver::of(&start) };
         joined.seek(self.run.sim.now());
         joined.budget = self.budget.clone();
         Some(joined)
@@ -154,7 +151,7 @@ impl Driver {
         }
         let event = run.sim.execute(&command)?;
         outputs.push(run.see(&event));
-        self.push_undo();
+        self.begin_step();
         self.commands.truncate(run.commands_done);
         self.commands.push(Timed { at, command });
         run.commands_done += 1;

@@ -155,7 +155,7 @@ impl Driver {
         let (steps, position) = chosen.ok_or(Refusal::NotInThisLesson)?;
         let Resolved { commands, opens } = resolve(self.run.sim.clone(), steps(&self.run.sim, position));
         let Some(first) = commands.first().map(|timed| timed.at) else { return Ok(()) };
-        self.push_undo();
+        self.begin_step();
         self.commands.truncate(self.run.commands_done);
         self.commands.extend(commands);
         self.fork(self.run.clone(), self.run.sim.event_count(), Vec::new());

@@ -16,6 +16,7 @@ impl Driver {
     pub(super) fn saved(&self) -> SavedRun {
         SavedRun {
             start: Start { commands: self.commands.clone(), at: self.run.sim.now(), ..self.start.clone() },
+            opening: self.opening.clone(),
             event_count: self.run.sim.event_count(),
             end: self.end,
             opens_at: self.opens_at,
@@ -27,9 +28,20 @@ impl Driver {
     }
 
     pub(super) fn restored(saved: SavedRun) -> Driver {
-        let SavedRun { start, event_count, end, opens_at, stride, is_slide, slide_plan, is_compared } = saved;
+        let SavedRun {
+            start,
+            opening,
+            event_count,
+            end,
+            opens_at,
+            stride,
+            is_slide,
+            slide_plan,
+            is_compared,
+        } = saved;
         let commands = start.commands.clone();
-        let mut driver = Driver { commands, opens_at, stride, is_slide, slide_plan, ..Driver::of(&start) };
+        let mut driver =
+            Driver { commands, opening, opens_at, stride, is_slide, slide_plan, ..Driver::of(&start) };
         if is_compared {
             driver.compare_with_correct_rules();
         }

@@ -50,12 +50,13 @@ impl Driver {
         self.story.clone()
     }
 
-    /// The same run at the same moment, without its history of undo.
+    /// The same run at the same moment, without a history: all its commands count as prepared.
     pub(super) fn copy(&self) -> Driver {
         Driver {
             start: self.start.clone(),
             story_clock: self.story_clock,
             commands: self.commands.clone(),
+            opening: self.commands.clone(),
             run: self.run.clone(),
             lines: self.lines.clone(),
             marks: self.marks.clone(),

@@ -168,8 +168,25 @@ pub struct Frame {
     pub evaluation: Option<Evaluation>,
     /// Why "Crash leader" is impossible now; absent when it is possible.
     pub crash_leader_refusal: Option<Refusal>,
-    pub can_undo: bool,
+    pub history: History,
+}
+
+/// Where a run stands in the history through which Undo and Redo move.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct History {
+    /// Tells the runs of one history apart.
+    pub run_number: u32,
+    /// Whether the user has acted in this run, beyond its prepared opening.
+    pub has_actions: bool,
+    /// Whether this run has replaced another.
+    pub has_earlier_run: bool,
     pub can_redo: bool,
+}
+
+impl History {
+    pub fn can_undo(self) -> bool {
+        self.has_actions || self.has_earlier_run
+    }
 }
 
 impl Frame {

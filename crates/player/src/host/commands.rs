@@ -102,7 +102,8 @@ impl Player {
         }
         // The deck has spoken after autoplay began, and the audience must not miss the beginning.
         let settings = &self.visit.settings;
-        let is_arrival = settings.autoplay && settings.opening.loses_receipt() && !self.frame.can_undo;
+        let is_arrival =
+            settings.autoplay && settings.opening.loses_receipt() && !self.frame.history.has_actions;
         if is_first && self.is_playing() && (settings.is_in_silent_deck() || is_arrival) {
             self.then_move(ToWorker::Seek { at: self.clock.opened_at });
         }

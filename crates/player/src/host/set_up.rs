@@ -28,7 +28,7 @@ impl Player {
     /// Whether nobody has acted on a run that the page has prepared. A game's opening has no commands here to compare.
     fn is_as_prepared(&self, run: &ExportedRun) -> bool {
         let is_untouched = if self.frame.game.is_some() {
-            !self.frame.can_undo
+            !self.frame.history.has_actions
         } else {
             run.identity == self.opening.identity()
         };

@@ -189,8 +189,7 @@ pub(crate) fn frame() -> Frame {
         measurements: None,
         evaluation: None,
         crash_leader_refusal: None,
-        can_undo: false,
-        can_redo: false,
+        history: Default::default(),
     }
 }
 
