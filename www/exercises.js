@@ -41,6 +41,9 @@
   /** The key in `sessionStorage` of a text that the URL does not hold. */
   const DRAFT = 'playground.exercise-draft';
 
+  /** How many characters of typed logs name them under "Examples". */
+  const OPTION_LENGTH = 40;
+
   /** The room beside an exercise for its checkboxes, as in `exercises.css`. */
   const CHOICES_PX = 56;
 
@@ -52,6 +55,8 @@
 
   /** @type {Screen | undefined} */
   let shown;
+  /** Whether the field has logs that the user has typed, or that a link has brought. */
+  let isOwn = false;
   let isSolving = false;
   let isStale = false;
   let urlTimer = 0;
@@ -68,16 +73,23 @@
     for (const name of ['question', 'answer']) {
       if (!['winners', 'safe', 'occur'].includes(query.get(name) ?? '')) query.delete(name);
     }
-    const draft = query.has('logs') || query.has('seed') ? null : readDraft();
+    const draft = query.has('logs') ? null : readDraft();
     setLogs(query.get('logs') ?? field().value);
     if (draft !== null) {
       field().value = draft;
       query.set('logs', oneLine(draft, '/'));
     }
+    isOwn = !optionOf(field().value);
     field().addEventListener('beforeinput', breakIntoLines);
-    field().addEventListener('input', () => change({ logs: oneLine(field().value, '/'), question: null }));
+    field().addEventListener('input', () => {
+      isOwn = field().value.trim() !== '';
+      change({ logs: oneLine(field().value, '/'), question: null });
+    });
     onChoice('examples', logs => {
-      setLogs(logs);
+      if (isOwn && !optionOf(field().value)) listOwnLogs();
+      isOwn = optionOf(logs)?.parentElement === byId('own-logs');
+      if (isOwn) field().value = logs;
+      else setLogs(logs);
       change({ logs: oneLine(logs, '/'), question: null });
     });
     for (const button of topics()) button.addEventListener('click', () => chooseQuestion(button.value));
@@ -146,9 +158,26 @@
     byId('figure').focus({ preventScroll: true });
   }
 
-  /** Shows the answers for the logs on the screen. */
+  /**
+   * The entry under "Examples" that has these logs.
+   * @param {string} logs
+   */
+  function optionOf(logs) {
+    return [...byId('examples').querySelectorAll('option')].find(({ value }) => oneLine(value, '/') === oneLine(logs, '/'));
+  }
+
+  /** Typed logs that an example replaces can be chosen like one. */
+  function listOwnLogs() {
+    byId('own-logs').hidden = false;
+    byId('own-logs').prepend(new Option(oneLine(field().value, ' / ').slice(0, OPTION_LENGTH), field().value));
+  }
+
+  /** Shows the answers for the logs on the screen, unless typed logs wait in the field. The exercise is then an example. */
   function checkLogs() {
-    if (query.has('seed') && shown?.logs) setLogs(shown.logs);
+    if (query.has('seed') && shown?.logs) {
+      Object.assign(byId('last-exercise'), { value: shown.logs, hidden: false });
+      if (!isOwn) setLogs(shown.logs);
+    }
     Reflect.set(byId('examples'), 'value', '');
     change({ seed: null, question: null, answer: shown?.question ?? null, logs: oneLine(field().value, '/') });
   }
@@ -222,7 +251,7 @@
 
   /** @param {URL} next */
   function keepInput(next) {
-    const isLeftOut = query.has('logs') && !query.has('seed') && !next.searchParams.has('logs');
+    const isLeftOut = (query.has('seed') ? isOwn : query.has('logs')) && !next.searchParams.has('logs');
     writeDraft(isLeftOut ? field().value : null);
     if (!hasChanged) return;
     clearTimeout(urlTimer);
