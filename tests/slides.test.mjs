@@ -70,6 +70,16 @@ for (const { item, kind, page, query } of table.items) {
   });
 }
 
+test('only an own story without a title takes that of its card', () => {
+  for (const { item } of table.items) {
+    const before = deckItem.parse(item);
+    const isUntitled = before.kind === 'story' && deckItem.isOwn(item) && !before.query.has('title');
+    const titled = deckItem.withTitle(item, 'a.,~1');
+    if (!isUntitled) assert.equal(titled, item);
+    else assert.deepEqual(Object.fromEntries(deckItem.parse(titled).query), { ...Object.fromEntries(before.query), title: 'a.,~1' });
+  }
+});
+
 test('a damaged item is no slide', () => {
   assert.deepEqual(table.damagedItems.filter(item => deckItem.parse(item)), []);
 });

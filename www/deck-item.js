@@ -37,13 +37,13 @@ const deckItem = (() => {
    * @param {string[]} parts
    * @returns {DeckItem | undefined}
    */
-  function parseStory([name, stops, s = '', chapter = '0']) {
+  function parseStory([name, stops, s = '', chapter = '0', title]) {
     if (!NAME.test(name)) return undefined;
     const page = name === 'home' ? '' : `${name}/`;
     if (stops === undefined) return { kind: 'story', page, query: toQuery({ story: 'main' }) };
     if (!SHARE.test(s) || !/^\d+$/.test(chapter)) return undefined;
     const presses = stops.split('-').length - 1;
-    const values = { story: stops, presses: String(presses), chapter: chapter === '0' ? '' : chapter, s };
+    const values = { story: stops, presses: String(presses), chapter: chapter === '0' ? '' : chapter, title, s };
     return { kind: 'story', page, query: toQuery(values), presses };
   }
 
@@ -73,5 +73,23 @@ const deckItem = (() => {
    */
   const isOwn = item => typeof item === 'string' && parse(item)?.presses !== undefined;
 
-  return Object.freeze({ parse, isOwn });
+  /**
+   * Whether it is a lecture's opening or its summary.
+   * @param {string} item
+   */
+  const isEnd = item => DRAWN.get(item) === 'outline';
+
+  /**
+   * Gives an own story this title, unless it has one. Any other item stays as it is.
+   * @param {string} item
+   * @param {string} title
+   */
+  function withTitle(item, title) {
+    const named = parse(item);
+    if (!title || named?.kind !== 'story' || !isOwn(item) || named.query.has('title')) return item;
+    const [story, page, stops, share, chapter = '0'] = item.split('.');
+    return [story, page, stops, share, chapter, title.replace(/[~.,]/g, sign => `~${'~.,'.indexOf(sign)}`)].join('.');
+  }
+
+  return Object.freeze({ parse, isOwn, isEnd, withTitle });
 })();

@@ -1,4 +1,4 @@
-// The bar of a lecture, for those who have no clicker: back, forward, and the position, which opens the list of slides.
+// The bar of a lecture, for those who have no clicker: "Edit", back, forward, and the position, which opens the list of slides.
 /* exported lectureBar */
 const lectureBar = (() => {
   const find = (/** @type {string} */ selector) => /** @type {HTMLElement} */ (document.querySelector(selector));
@@ -10,9 +10,14 @@ const lectureBar = (() => {
    * @param {string[]} titles
    * @param {(command: LectureCommand) => void} run
    * @param {(position: number) => void} open
+   * @param {string} draft The URL at which the lecture can be edited.
    */
-  function start(titles, run, open) {
-    list().append(...titles.map((textContent, position) => {
+  function start(titles, run, open, draft) {
+    // A saved lecture lacks the lecturers' page, and a frame belongs to its host.
+    const isSaved = 'start' in document.documentElement.dataset;
+    Object.assign(find('#edit-lecture'), { href: draft, hidden: isSaved || window.parent !== window });
+    find('#how-to-edit').hidden = !isSaved;
+    list().prepend(...titles.map((textContent, position) => {
       const row = document.createElement('li');
       const onclick = () => {
         closeList();

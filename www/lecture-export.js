@@ -1,6 +1,6 @@
 // Saves the lecture, or one card of it, for PowerPoint, on paper or as one file. The app draws the pictures of a
-// slide (`src/share/slide_pictures.rs`), and any other card has its own.
-/* global lecture, lectureOutline, loader, shareDialog, site */
+// slide (`src/share/slide_pictures.rs`), and any other card has its own. It also reads such a file again.
+/* global lectureCards, lectureOffer, lectureOutline, loader, shareDialog, site */
 /* exported lectureExport */
 
 /**
@@ -8,7 +8,7 @@
  * @typedef {(done: number) => boolean} OnProgress Shows the finished share, and returns whether the work is still wanted.
  */
 
-var lectureExport = (() => {
+const lectureExport = (() => {
   'use strict';
 
   /** @typedef {{ card: HTMLElement, pictures: SlidePicture[] }[]} Drawn */
@@ -77,7 +77,7 @@ var lectureExport = (() => {
   async function pictures(card, theme, onProgress) {
     if (!isSlide(card)) return ownPictures(card, card.querySelector('.handout') ? 'light' : theme);
     const isPrepared = !card.matches('.own');
-    return (await loader.slideTools()).drawSlide(lecture.itemOf(card), isPrepared, theme, onProgress);
+    return (await loader.slideTools()).drawSlide(lectureCards.itemOf(card), isPrepared, theme, onProgress);
   }
 
   /**
@@ -102,7 +102,7 @@ var lectureExport = (() => {
    * @param {HTMLElement} card
    */
   function publicLink(card) {
-    const { page, query } = lecture.offerOf(card);
+    const { page, query } = lectureCards.offerOf(card);
     return site.hasPublicAddress() ? shareDialog.withQuery(site.link(page), query) : undefined;
   }
 
@@ -115,8 +115,8 @@ var lectureExport = (() => {
   async function savePowerPoint(slides, drawn, theme, onProgress) {
     const linked = drawn.flatMap(({ card, pictures }) =>
       pictures.map(picture => ({ ...picture, heading: { ...picture.heading, link: publicLink(card) } })));
-    const [opening, summary] = lecture.endsOf(slides).map(screens => screens.map(screen => lectureOutline.forPowerPoint(screen, theme)));
-    const name = drawn.length === 1 && !slides.hasEnds ? lecture.offerOf(drawn[0].card).title : 'lecture';
+    const [opening, summary] = lectureOffer.endsOf(slides).map(screens => screens.map(screen => lectureOutline.forPowerPoint(screen, theme)));
+    const name = drawn.length === 1 && !slides.hasEnds ? lectureCards.offerOf(drawn[0].card).title : 'lecture';
     await (await loader.slideTools()).savePowerPoint([...opening, ...linked, ...summary], name, onProgress);
   }
 
@@ -135,7 +135,7 @@ var lectureExport = (() => {
       if (handout) return `<li>${withoutImages(handout)}</li>`;
       return [...card.querySelectorAll('.slide-image > svg')].slice(isOnePerSlide ? -1 : 0).map(image => page(image.outerHTML));
     });
-    const [opening, summary] = lecture.endsOf(slides).map(screens => screens.map(screen => page(lectureOutline.draw(screen).outerHTML)));
+    const [opening, summary] = lectureOffer.endsOf(slides).map(screens => screens.map(screen => page(lectureOutline.draw(screen).outerHTML)));
     return [...opening, ...pages, ...summary];
   }
 
@@ -159,7 +159,7 @@ var lectureExport = (() => {
       Object.assign(document.createElement(name), { textContent }).outerHTML;
     const [[, ...opening], ...steps] = pictures.map(({ text }) => text.split('\n'));
     const headlines = steps.map(([headline, ...notes]) => `<li>${element('b', headline)} ${element('small', notes.join(' '))}</li>`).join('');
-    const words = `${element('h2', lecture.offerOf(card).title)}${element('p', opening.join(' '))}<ol>${headlines}</ol>`;
+    const words = `${element('h2', lectureCards.offerOf(card).title)}${element('p', opening.join(' '))}<ol>${headlines}</ol>`;
     return `<li class="press-page whole-slide">${words}${pictures.at(-1)?.svg}</li>`;
   }
 
@@ -187,10 +187,10 @@ var lectureExport = (() => {
    * @param {OnProgress} onProgress
    */
   async function saveFile(slides, drawn, theme, onProgress) {
-    const offer = lecture.offerOfAll(slides);
-    const wanted = [offer, ...slides.cards.map(lecture.offerOf)].map(({ page }) => `${site.language()}/${page}`);
-    const start = `?page=${wanted[0]}&embed=1&${lecture.deckOf(slides)}&theme=${theme}`;
-    const posters = slides.cards.filter(card => card.matches('.own')).map(card => ({ item: card.id, poster: lecture.offerOf(card).poster }));
+    const offer = lectureOffer.of(slides);
+    const wanted = [offer, ...slides.cards.map(lectureCards.offerOf)].map(({ page }) => `${site.language()}/${page}`);
+    const start = `?page=${wanted[0]}&embed=1&deck=${lectureOffer.deckOf(slides)}&theme=${theme}`;
+    const posters = slides.cards.filter(card => card.matches('.own')).map(card => ({ item: lectureCards.itemOf(card), poster: lectureCards.offerOf(card).poster }));
     const escaped = (/** @type {string} */ value) => value.replaceAll('&', '&amp;').replaceAll('"', '&quot;');
     const pages = `<ul class="shelf handouts">${paper(slides, drawn, false).join('')}</ul>`;
     const whole = await site.readFile();
@@ -209,5 +209,18 @@ var lectureExport = (() => {
     setTimeout(() => URL.revokeObjectURL(href), 10_000);
   }
 
-  return Object.freeze({ pictures, save });
+  /**
+   * The parameter `deck` with which a saved lecture starts. Nothing else of the file is read, and none of it runs.
+   * @param {File} file
+   * @returns {Promise<string | null>}
+   */
+  async function deckOfFile(file) {
+    const reader = new FileReader();
+    await new Promise(resolve => Object.assign(reader, { onloadend: resolve }).readAsText(file));
+    const root = /<html\b[^>]*>/i.exec(String(reader.result))?.[0] ?? '';
+    const start = /\sdata-start="([^"]*)"/.exec(root)?.[1] ?? '';
+    return new URLSearchParams(start.replaceAll('&amp;', '&')).get('deck');
+  }
+
+  return Object.freeze({ pictures, save, deckOfFile });
 })();

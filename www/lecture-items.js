@@ -50,7 +50,8 @@ const lectureItems = (() => {
 
   /** @type {SlideOfItem} */
   function story(item, named) {
-    const { page, query, presses = 0 } = offerOf(item) ?? named;
+    const titled = deckItem.parse(deckItem.withTitle(item, String(lectureOutline.storedSlide(item)?.title ?? '')));
+    const { page, query, presses = 0 } = offerOf(item) ?? titled ?? named;
     return { title: lectureOutline.titleOf(item), last: presses, page, query: String(query), plays: press => press > 0 };
   }
 
@@ -71,10 +72,8 @@ const lectureItems = (() => {
    * @param {string} item
    * @param {DeckItem} named
    */
-  function isKnown(item, { kind, page }) {
-    if (kind === 'outline' || kind === 'images') return true;
-    if (!deckItem.isOwn(item)) return offerOf(item)?.kind === kind;
-    return page === 'sandbox/' || lectureOutline.mainStoryOf(page) !== undefined;
+  function isKnown(item, { kind }) {
+    return kind === 'outline' || kind === 'images' || offerOf(item)?.kind === kind || lectureOutline.canShowOwn(item);
   }
 
   /**

@@ -16,7 +16,6 @@ var lectureOutline = (() => {
 
   const template = () => /** @type {HTMLTemplateElement} */ (document.getElementById('outline-words'));
   const words = () => JSON.parse(template().dataset.words ?? '');
-  const isOutline = (/** @type {string} */ item) => deckItem.parse(item)?.kind === 'outline';
 
   /**
    * @param {string} kind `opening` or `summary`
@@ -24,7 +23,7 @@ var lectureOutline = (() => {
    * @returns {OutlineScreen[]}
    */
   function screens(kind, items) {
-    const rows = items.flatMap((item, position) => isOutline(item) ? [] : { ...rowOf(kind, item), position });
+    const rows = items.flatMap((item, position) => deckItem.isEnd(item) ? [] : { ...rowOf(kind, item), position });
     const count = Math.max(Math.ceil(rows.length / ROWS_MAX), 1);
     const { title, lead, footer } = words()[kind];
     return Array.from({ length: count }, (_, nth) => ({
@@ -49,20 +48,27 @@ var lectureOutline = (() => {
     // A retired topic has an element with its own words, inside its successor's card.
     const named = document.getElementById(own.get('topic') ?? item);
     const card = /** @type {HTMLElement | undefined} */ (named?.closest('li[data-point]') ?? undefined);
-    const title = own.get('title') ?? named?.dataset.title ?? (card ? JSON.parse(card.dataset.offer ?? '').title : words().untitled);
-    // Only the lecturers' page has cards for own slides. Paper cannot wait for a poster, so it takes their pictures.
-    const pictured = document.getElementById(item)?.closest('li.own') ?? card;
-    return { card: pictured, poster: posterOf(item), text: kind === 'summary' ? own.get('point') ?? named?.dataset.point ?? card?.dataset.point ?? title : title };
+    const title = own.get('title') ?? named?.dataset.title ?? (card ? JSON.parse(card.dataset.offer ?? '').title : storedSlide(item)?.title || words().untitled);
+    return { card: ownCard(item) ?? card, poster: posterOf(item), text: kind === 'summary' ? own.get('point') ?? named?.dataset.point ?? card?.dataset.point ?? title : title };
   }
 
   /**
-   * It takes the name of its lesson, but neither that lesson's picture nor its sentence.
+   * Without a title, it takes the name of its lesson, but neither that lesson's picture nor its sentence.
    * @param {string} item
    * @param {DeckItem} parsed
    */
-  function rowOfOwnStory(item, { page }) {
+  function rowOfOwnStory(item, { page, query }) {
     const lesson = page === '' ? undefined : mainStoryOf(page);
-    return { text: lesson?.title ?? words().story, poster: posterOf(item) };
+    const text = query.get('title') || storedSlide(item)?.title || lesson?.title || words().story;
+    return { card: ownCard(item), text: String(text), poster: posterOf(item) };
+  }
+
+  /**
+   * Only the lecturers' page has cards for own slides. Paper cannot wait for a poster, so it takes their pictures.
+   * @param {string} item
+   */
+  function ownCard(item) {
+    return [...document.querySelectorAll('li.own')].find(card => card.querySelector('input')?.value === item);
   }
 
   /**
@@ -74,21 +80,33 @@ var lectureOutline = (() => {
     return offer && JSON.parse(offer);
   }
 
+  /**
+   * Whether it is an own slide whose page this release has.
+   * @param {string} item
+   */
+  function canShowOwn(item) {
+    const page = deckItem.parse(item)?.page;
+    return deckItem.isOwn(item) && (page === 'sandbox/' || mainStoryOf(page) !== undefined);
+  }
+
   const titleOf = (/** @type {string} */ item) => rowOf('opening', item).text;
 
   /**
-   * The first picture of an own slide. A saved lecture has it inside, and otherwise the lecturer's browser may have it.
+   * An own slide with its first picture and the title of its card. A saved lecture has it inside, and otherwise the
+   * lecturer's browser may have it.
    * @param {string} item
-   * @returns {string | undefined}
+   * @returns {OwnSlide | undefined}
    */
-  function posterOf(item) {
+  function storedSlide(item) {
     try {
       const ownSlides = JSON.parse(document.documentElement.dataset.ownSlides ?? localStorage.getItem('playground.own-slides') ?? '');
-      return ownSlides.find((/** @type {any} */ slide) => slide?.item === item)?.poster;
+      return ownSlides.find((/** @type {any} */ slide) => slide?.item === item);
     } catch {
       return undefined;
     }
   }
+
+  const posterOf = (/** @type {string} */ item) => storedSlide(item)?.poster;
 
   /**
    * @param {string} name
@@ -133,5 +151,5 @@ var lectureOutline = (() => {
     return { svg: '', text: title, heading: { ...words().heading, title, caption, is_dark: theme === 'dark' } };
   }
 
-  return Object.freeze({ screens, mainStoryOf, titleOf, posterOf, draw, forPowerPoint });
+  return Object.freeze({ screens, canShowOwn, titleOf, storedSlide, posterOf, draw, forPowerPoint });
 })();

@@ -2,7 +2,7 @@
 //
 // A press changes the position at once, so none is lost. The screen follows when that slide has its picture. Its two
 // neighbors wait beside the screen, where their time stands still.
-/* global DrawnView, FrameView, lectureBar, lectureFiles, lectureHost, lectureItems, lectureRoom, loader, pageTheme, playground */
+/* global DrawnView, FrameView, lectureBar, lectureFiles, lectureHost, lectureItems, lectureRoom, loader, pageTheme, playground, site */
 (() => {
   const html = document.documentElement;
   // The single file has this script on every page.
@@ -62,7 +62,8 @@
     saysIncomplete = isIncomplete;
     if (!slides.length) return document.getElementById('no-deck')?.removeAttribute('hidden');
 
-    lectureBar.start(slides.map(({ title }) => title), run, jump);
+    const draft = `${site.ownUrl('lecturers/')}#draft=${items.map(encodeURIComponent).join(',')}`;
+    lectureBar.start(slides.map(({ title }) => title), run, jump, draft);
     addEventListener('hashchange', () => readParameters().get('deck') === parameters.get('deck') ? followUrl() : location.reload());
     followUrl();
     lectureHost.listen(press => go(position, press));

@@ -1,204 +1,262 @@
-// The lecture on the lecturers' page, which is an ordered list of cards, and the lecturer's own slides. The browser
-// remembers both.
-/* global deckItem, lectureOutline, loader, site */
+// The two lectures on the lecturers' page, each an ordered list of cards. The browser stores "My lecture". A draft lives in
+// the URL, and nothing that is done to it touches the storage until it is kept.
+/* global deckItem, lectureCards, lectureOffer, lectureOutline, lectureStorage */
 /* exported lecture */
 
-/** @typedef {{ cards: HTMLElement[], hasEnds: boolean }} Slides Cards, perhaps between an opening and a summary. */
+/**
+ * A change that has replaced something, with all that it takes to undo it.
+ * @typedef {{ kind: 'removed', slide: OwnSlide, nth: number, position: number }
+ *   | { kind: 'edited', slide: OwnSlide, edited: OwnSlide, isOfDraft: boolean }
+ *   | { kind: 'kept', before: Order, added: string[] }
+ *   | { kind: 'drafted', before: string }} Change
+ */
 
-var lecture = (() => {
+const lecture = (() => {
   'use strict';
 
-  /** Keys in `localStorage`: a JSON list of `{ item, title, poster }`, and one of the ids of the lecture's cards and its ends. */
-  const OWN_SLIDES = 'playground.own-slides';
-  const LECTURE = 'playground.lecture';
+  /** @type {Order} Without the slides that this release has no card for. */
+  let mine = { ids: [], hasEnds: false };
+  /** @type {Order | undefined} */
+  let draft;
+  /** Whether the page shows and changes the draft. */
+  let isInDraft = false;
+  /** Whether the draft's link has named slides that it could not take. */
+  let lacksSlides = false;
 
-  /** The key under which 1.9.0 stored the ends. */
-  const SEPARATE_ENDS = 'playground.lecture-ends';
-  const BOTH_ENDS = ['opening', 'summary'];
+  /** @type {Map<string, OwnSlide>} The own slides that drafts have brought, by their items. */
+  const guests = new Map();
 
-  /** Many web servers refuse a request line of more than 8 KB, which also has the method and the protocol. */
-  const URL_LENGTH_MAX = 8000;
+  /** @type {Change[]} The latest is last. The browser's history has them too, so they outlast a reload and a presentation. */
+  let changes = [];
 
-  /** @typedef {{ item: string, title: string, poster?: string }} OwnSlide */
-
-  /** @type {string[]} The ids of the lecture's cards. */
-  let order = [];
-  let hasEnds = false;
-
-  /** @type {{ slide: OwnSlide, nth: number, position: number }[]} With their places among the own slides and in the lecture. */
-  const removed = [];
-
-  /** Settles when the whole page is there, with what the browser remembers. */
+  /** Settles when the whole page is there, with what the browser remembers and what the URL brings. */
   const restored = new Promise(resolve => addEventListener('DOMContentLoaded', resolve)).then(async () => {
     // The single file unpacks its page after that event.
     await /** @type {any} */ (window).playground?.parsed;
     if (!document.querySelector('.lecture')) return;
-    addSlideFromUrl();
+    changes = history.state?.changes ?? [];
     restore();
+    followUrl();
     // "Add to my lecture" opens another tab.
     addEventListener('storage', restore);
   });
 
-  /** @type {Record<string, any[]>} Takes the place of a storage that the browser refuses. */
-  const unsaved = {};
+  const current = () => isInDraft && draft ? draft : mine;
+  const storedSlides = () => lectureStorage.read().ownSlides;
+  const isStored = (/** @type {string} */ id) => storedSlides().some(slide => slide?.item === id);
 
   /**
-   * @param {string} key
-   * @returns {any[] | undefined}
+   * @param {Order} order
+   * @returns {Slides}
    */
-  function read(key) {
-    try {
-      return unsaved[key] ?? [...JSON.parse(localStorage.getItem(key) ?? '')];
-    } catch {
-      return undefined;
-    }
-  }
+  const slidesOf = ({ ids, hasEnds }) => ({ cards: ids.flatMap(id => document.getElementById(id) ?? []), hasEnds });
+
+  /** The lecture that the page shows, as it is presented and saved. */
+  const whole = () => slidesOf(current());
 
   /**
-   * @param {string} key
-   * @param {unknown[]} list
-   * @returns {boolean} Whether the browser has stored it.
+   * The value of `draft` in the URL. A card of the site has a short name, which stays right in later releases.
+   * @param {Order} order
    */
-  function write(key, list) {
-    unsaved[key] = list;
-    // A stored lecture must not name a slide that is only in memory.
-    if (key === LECTURE && OWN_SLIDES in unsaved && !write(OWN_SLIDES, unsaved[OWN_SLIDES])) return false;
-    try {
-      localStorage.setItem(key, JSON.stringify(list));
-    } catch {
-      return false;
-    }
-    delete unsaved[key];
-    return true;
-  }
+  const encode = order => lectureOffer.deckOf(slidesOf(order), card => card.matches('.own') ? lectureCards.itemOf(card) : card.id);
 
-  const isUnsaved = () => Object.keys(unsaved).length > 0;
-
-  /** @returns {OwnSlide[]} */
-  function ownSlides() {
-    return (read(OWN_SLIDES) ?? []).filter(slide => deckItem.isOwn(slide?.item));
-  }
-
-  /**
-   * Reads the lecture in any form in which a release has stored it. Without one, it consists of the own slides.
-   * @returns {{ ids: string[], hasEnds: boolean }}
-   */
-  function storedLecture() {
-    const items = [...read(LECTURE) ?? ownSlides().map(({ item }) => item), ...read(SEPARATE_ENDS) ?? []];
-    // The id of a retired card is that of an element in its successor.
-    const ids = items.filter(id => !BOTH_ENDS.includes(id)).map(id => document.getElementById(id)?.closest('li')?.id ?? id);
-    return { ids: [...new Set(ids)], hasEnds: items.includes('opening') };
-  }
-
-  /** @param {{ ids: string[], hasEnds: boolean }} lecture */
-  function storeLecture({ ids, hasEnds }) {
-    if (write(LECTURE, hasEnds ? ['opening', ...ids, 'summary'] : ids)) localStorage.removeItem(SEPARATE_ENDS);
-  }
-
-  function addSlideFromUrl() {
-    const query = new URLSearchParams(location.search);
-    const item = query.get('slide');
-    if (!item) return;
-    if (!deckItem.isOwn(item) && !document.getElementById(item)?.matches('li[data-minutes]')) {
+  /** The URL may bring a draft, and a slide from "Add to my lecture" or from "Edit". */
+  function followUrl() {
+    const [query, fragment] = [location.search, location.hash.slice(1)].map(part => new URLSearchParams(part));
+    const [item, edited] = [query.get('slide'), fragment.get('edit')];
+    if (fragment.has('draft')) readDraft(fragment.get('draft') ?? '');
+    if (edited) isInDraft &&= fragment.get('of') === 'draft';
+    if (item && !lectureOutline.canShowOwn(item) && !lectureCards.has(item)) {
       find('#not-added').hidden = false;
-      return;
+    } else if (item) {
+      const slide = { item, title: query.get('title') ?? '', poster: /^[\w-]+$/.exec(fragment.get('poster') ?? '')?.[0] };
+      if (edited && lectureCards.has(edited)) edit(edited, slide);
+      else add(slide);
     }
-    const stored = storedLecture();
-    const poster = /^#poster=([\w-]+)$/.exec(location.hash)?.[1];
-    if (poster) location.replace('#own-slides');
-    if (deckItem.isOwn(item) && ownSlides().every(slide => slide.item !== item)) addOwnSlide({ item, title: query.get('title') ?? '', poster });
-    storeLecture({ ...stored, ids: [...new Set([...stored.ids, item])] });
+    restore();
+    if ((edited || fragment.has('poster')) && !isInDraft) find('#own-slides').scrollIntoView({ behavior: 'instant' });
+    if (item || edited) history.replaceState(history.state, '', urlWithoutSlide());
+    writeUrl();
   }
 
-  /** @param {OwnSlide} slide */
-  function addOwnSlide(slide) {
-    const others = read(OWN_SLIDES) ?? [];
-    // Safari otherwise deletes the storage of a site that has had no visit for some weeks.
-    if (write(OWN_SLIDES, [...others, slide]) && !others.length) navigator.storage?.persist?.().catch(() => {});
+  /** A reload must not add the slide again. One that the browser has refused to store has no other place. */
+  function urlWithoutSlide() {
+    const url = new URL(location.href);
+    if (lectureStorage.isUnsaved()) return url;
+    ['slide', 'title'].forEach(name => url.searchParams.delete(name));
+    return Object.assign(url, { hash: '' });
+  }
+
+  function writeUrl() {
+    const url = new URL(location.href);
+    if (draft) url.hash = `draft=${encode(draft)}`;
+    else if (url.hash.startsWith('#draft=')) url.hash = '';
+    const language = document.querySelector('a.language');
+    language?.setAttribute('href', `${language.getAttribute('href')?.split('#')[0]}${draft ? url.hash : ''}`);
+    try {
+      history.replaceState({ ...history.state, changes }, '', url);
+    } catch {
+      // A file viewer has no URL to change, and Safari limits how often a page may do so.
+    }
+  }
+
+  /** @param {OwnSlide} slide A card of the site has only its item. */
+  function add(slide) {
+    const { ownSlides, order } = lectureStorage.read();
+    const isNew = deckItem.isOwn(slide.item) && !isStored(slide.item);
+    isInDraft = false;
+    lectureStorage.write({ ownSlides: isNew ? [...ownSlides, slide] : ownSlides, order: { ...order, ids: [...new Set([...order.ids, slide.item])] } });
   }
 
   /**
-   * A ready lecture keeps the lecturer's own slides. It asks before it replaces anything that somebody has chosen or ordered.
-   * @param {string[]} ids
-   * @param {boolean} hasOwnEnds Whether it does without the general opening and summary.
-   * @returns {boolean} Whether it is now the lecture.
+   * @param {string} id
+   * @param {OwnSlide} edited
    */
-  function choose(ids, hasOwnEnds) {
-    const own = order.filter(deckItem.isOwn);
-    const ready = [...document.querySelectorAll('[data-lecture]')].map(button => button.getAttribute('data-lecture')?.split(' ') ?? []);
-    const isHandmade = [[], ...ready].every(cards => [...cards, ...own].join() !== order.join());
-    if (isHandmade && !confirm(find('.lecture').dataset.replace)) return false;
-    hasEnds = !hasOwnEnds;
-    change([...ids, ...own]);
-    return true;
+  function edit(id, edited) {
+    const slide = storedSlides().find(it => it?.item === id) ?? guests.get(id);
+    if (!slide || id === edited.item) return;
+    changes.push({ kind: 'edited', slide, edited, isOfDraft: isInDraft });
+    replace(id, edited, isInDraft);
   }
 
-  function toggleEnds() {
-    hasEnds = !hasEnds;
-    change(order);
+  /**
+   * Puts a slide in the place of another, either in the draft or in the storage.
+   * @param {string} id
+   * @param {OwnSlide} slide
+   * @param {boolean} isOfDraft
+   */
+  function replace(id, slide, isOfDraft) {
+    const replaced = (/** @type {Order} */ order) => ({ ...order, ids: [...new Set(order.ids.map(it => it === id ? slide.item : it))] });
+    if (isOfDraft) {
+      guests.delete(id);
+      guests.set(slide.item, slide);
+      draft &&= replaced(draft);
+    } else {
+      const { ownSlides, order } = lectureStorage.read();
+      const others = ownSlides.filter(it => it?.item !== slide.item);
+      lectureStorage.write({ ownSlides: others.map(it => it?.item === id ? slide : it), order: replaced(order) });
+    }
+  }
+
+  /**
+   * The fragment for the page on which an own slide is edited. That page brings it back.
+   * @param {HTMLElement} card
+   */
+  function editFragment(card) {
+    const isOfDraft = !isStored(card.id) || (isInDraft && Boolean(draft?.ids.includes(card.id)));
+    // A slide that was taken out of the draft has no other place to which it could return.
+    const ids = isOfDraft ? [...new Set([...draft?.ids ?? [], card.id])] : draft?.ids;
+    const parts = [`edit=${encodeURIComponent(card.id)}`, isOfDraft && 'of=draft', ids && `draft=${encode({ ids, hasEnds: draft?.hasEnds ?? false })}`];
+    return parts.filter(Boolean).join('&');
+  }
+
+  /** @param {string} deck Ids of cards or items, as in the parameter `deck`. */
+  function readDraft(deck) {
+    const names = deck.split(',').filter(name => name && !deckItem.isEnd(name));
+    for (const item of names.filter(name => !lectureCards.idOf(name) && lectureOutline.canShowOwn(name))) {
+      guests.set(item, { item, title: lectureOutline.titleOf(item) });
+    }
+    restore();
+    draft = { ids: [...new Set(names.flatMap(name => lectureCards.idOf(name) ?? []))], hasEnds: deck.split(',').includes('opening') };
+    lacksSlides = draft.ids.length < names.length;
+    isInDraft = true;
+  }
+
+  /**
+   * Opens a ready lecture, a link or a file. An earlier draft that somebody has put together can be brought back.
+   * @param {string} deck
+   */
+  function openDraft(deck) {
+    const before = draft?.ids.length ? encode(draft) : undefined;
+    readDraft(deck);
+    const ready = [...document.querySelectorAll('[data-lecture]')].map(button => button.getAttribute('data-lecture'));
+    if (before && draft && ![...ready, encode(draft)].includes(before)) changes.push({ kind: 'drafted', before });
+    update();
+  }
+
+  /**
+   * Follows a new fragment. An anchor has taken the draft's place in the URL, and gives it back.
+   * @returns {boolean} Whether it has opened another draft.
+   */
+  function followFragment() {
+    const deck = new URLSearchParams(location.hash.slice(1)).get('draft');
+    const isNew = deck !== null && (!draft || deck !== decodeURIComponent(encode(draft)));
+    if (isNew) openDraft(deck);
+    else writeUrl();
+    return isNew;
+  }
+
+  /** @param {boolean} isDraft */
+  function choose(isDraft) {
+    isInDraft = isDraft;
+    show();
+  }
+
+  /** Makes the draft "My lecture", with the own slides that it has brought. */
+  function keepDraft() {
+    if (!draft) return;
+    const { ownSlides, order } = lectureStorage.read();
+    const added = draft.ids.flatMap(id => isStored(id) ? [] : guests.get(id) ?? []);
+    changes.push({ kind: 'kept', before: order, added: added.map(({ item }) => item) });
+    lectureStorage.write({ ownSlides: [...ownSlides, ...added], order: draft });
+    added.forEach(({ item }) => guests.delete(item));
+    [draft, isInDraft, lacksSlides] = [undefined, false, false];
+    update();
   }
 
   /** @param {string} id */
   function removeOwnSlide(id) {
-    const slides = read(OWN_SLIDES) ?? [];
-    const nth = slides.findIndex(slide => slide?.item === id);
+    const { ownSlides, order } = lectureStorage.read();
+    const nth = ownSlides.findIndex(slide => slide?.item === id);
     if (nth < 0) return;
-    removed.push({ slide: slides[nth], nth, position: order.indexOf(id) });
-    write(OWN_SLIDES, slides.toSpliced(nth, 1));
-    change(without(id));
-    restore();
+    changes.push({ kind: 'removed', slide: ownSlides[nth], nth, position: order.ids.indexOf(id) });
+    lectureStorage.write({ ownSlides: ownSlides.toSpliced(nth, 1), order: { ...order, ids: without(order.ids, id) } });
+    update();
   }
 
-  /** @returns {HTMLElement | null} The card that is back. */
-  function undoRemoval() {
-    const last = removed.pop();
-    if (!last) return null;
-    const { slide, nth, position } = last;
-    const others = (read(OWN_SLIDES) ?? []).filter(other => other?.item !== slide.item);
-    write(OWN_SLIDES, others.toSpliced(nth, 0, slide));
-    if (position >= 0) change(without(slide.item).toSpliced(position, 0, slide.item));
-    restore();
-    return document.getElementById(slide.item);
+  /** @returns {HTMLElement | null} The card of the slide that is back. */
+  function undo() {
+    const change = changes.pop();
+    if (change?.kind === 'removed') undoRemoval(change);
+    if (change?.kind === 'edited') replace(change.edited.item, change.slide, change.isOfDraft);
+    if (change?.kind === 'kept') undoKeeping(change);
+    if (change?.kind === 'drafted') readDraft(change.before);
+    update();
+    return change && 'slide' in change ? document.getElementById(change.slide.item) : null;
   }
 
-  function restore() {
-    const own = ownSlides().map(slide => document.getElementById(slide.item) ?? ownCard(slide));
-    document.querySelectorAll('.cards > .own').forEach(card => card.remove());
-    find('#own-slides').before(...own);
-    const stored = storedLecture();
-    order = stored.ids.filter(id => document.getElementById(id)?.matches('li[data-minutes]'));
-    hasEnds = stored.hasEnds;
-    show();
+  /** @param {{ slide: OwnSlide, nth: number, position: number }} removal */
+  function undoRemoval({ slide, nth, position }) {
+    const { ownSlides, order } = lectureStorage.read();
+    const ids = position < 0 ? order.ids : without(order.ids, slide.item).toSpliced(position, 0, slide.item);
+    lectureStorage.write({ ownSlides: ownSlides.filter(it => it?.item !== slide.item).toSpliced(nth, 0, slide), order: { ...order, ids } });
   }
 
-  /** @param {OwnSlide} slide */
-  function ownCard({ item, title: name, poster }) {
-    const template = /** @type {HTMLTemplateElement} */ (find('#own-slide'));
-    const card = /** @type {HTMLElement} */ (template.content.children[0].cloneNode(true));
-    const title = String(name || template.dataset.untitled);
-    const { kind, page, query, presses = 0 } = /** @type {DeckItem} */ (deckItem.parse(item));
-    const ofKind = kind === 'story' ? { kind, story: item } : { kind: 'slide' };
-    Object.assign(card, { id: item, className: 'own' });
-    card.dataset.offer = JSON.stringify({ ...ofKind, title, page, query: String(query), presses, poster });
-    card.dataset.minutes = String(Math.ceil((presses + 1) / 2));
-    find('a', card).setAttribute('href', `../${page}?${query}`);
-    find('b', card).textContent = title;
-    find('small', card).textContent = fill(template.dataset.steps, presses);
-    Object.assign(find('input', card), { value: item, ariaDescription: title });
-    // A damaged poster leaves the card its sign.
-    if (poster) loader.decodePoster(poster, '').then(image => find('.thumb', card).replaceChildren(image), () => {});
-    return card;
+  /**
+   * What was kept becomes a draft again, with all changes since.
+   * @param {{ before: Order, added: string[] }} keeping
+   */
+  function undoKeeping({ before, added }) {
+    if (draft?.ids.length) changes.push({ kind: 'drafted', before: encode(draft) });
+    const isAdded = (/** @type {OwnSlide} */ slide) => added.includes(slide?.item);
+    storedSlides().filter(isAdded).forEach(slide => guests.set(slide.item, slide));
+    [draft, isInDraft] = [mine, true];
+    lectureStorage.write({ ownSlides: storedSlides().filter(slide => !isAdded(slide)), order: before });
   }
 
-  /** @param {string} id */
-  function without(id) {
-    return order.filter(other => other !== id);
-  }
+  /**
+   * @param {string[]} ids
+   * @param {string} id
+   */
+  const without = (ids, id) => ids.filter(other => other !== id);
 
   /** @param {string} id */
   function toggle(id) {
-    change(order.includes(id) ? without(id) : [...order, id]);
+    const { ids } = current();
+    change({ ids: ids.includes(id) ? without(ids, id) : [...ids, id] });
   }
+
+  const toggleEnds = () => change({ hasEnds: !current().hasEnds });
 
   /**
    * @param {string} id
@@ -206,94 +264,83 @@ var lecture = (() => {
    * @returns {number} The card's new position.
    */
   function move(id, places) {
-    change(without(id).toSpliced(Math.max(order.indexOf(id) + places, 0), 0, id));
-    return order.indexOf(id);
+    const { ids } = current();
+    change({ ids: without(ids, id).toSpliced(Math.max(ids.indexOf(id) + places, 0), 0, id) });
+    return current().ids.indexOf(id);
   }
 
-  /** @param {string[]} ids */
-  function change(ids) {
-    order = ids;
-    storeLecture({ ids, hasEnds });
-    // A reload must not add the slide in the URL again.
-    const url = new URL(location.href);
-    if (!ids.includes(url.searchParams.get('slide') ?? '')) ['slide', 'title'].forEach(name => url.searchParams.delete(name));
-    history.replaceState(null, '', url);
+  /** @param {Partial<Order>} changed */
+  function change(changed) {
+    const order = { ...current(), ...changed };
+    if (isInDraft) {
+      draft = order;
+    } else {
+      mine = order;
+      // "My lecture" must not name a slide that only a draft has.
+      const added = order.ids.flatMap(id => isStored(id) ? [] : guests.get(id) ?? []);
+      lectureStorage.write({ ownSlides: [...storedSlides(), ...added], order });
+    }
+    show();
+    writeUrl();
+  }
+
+  function update() {
+    restore();
+    writeUrl();
+  }
+
+  /** Brings the cards and "My lecture" up to date with the storage. */
+  function restore() {
+    const { ownSlides, order } = lectureStorage.read();
+    // The draft keeps a slide that has left the storage.
+    for (const card of draft ? slidesOf(draft).cards : []) {
+      const { title, poster } = lectureCards.offerOf(card);
+      if (card.matches('.own') && !isStored(card.id)) guests.set(card.id, { item: card.id, title, poster });
+    }
+    const others = [...guests.values()].filter(({ item }) => !isStored(item));
+    lectureCards.showOwn([...ownSlides.filter(slide => deckItem.isOwn(slide?.item)), ...others]);
+    mine = { ...order, ids: order.ids.filter(lectureCards.has) };
     show();
   }
 
   function show() {
-    for (const card of document.querySelectorAll('li[data-minutes]')) {
-      Object.assign(find('input', card), { checked: order.includes(card.id) });
-      find('.add span', card).textContent = String(order.indexOf(card.id) + 1 || '+');
+    const { ids } = current();
+    const words = find('.lecture').dataset;
+    const add = (isInDraft ? words.addToDraft : words.add) ?? '';
+    for (const card of lectureCards.all()) {
+      Object.assign(find('input', card), { checked: ids.includes(card.id), ariaLabel: add });
+      find('.add span', card).textContent = String(ids.indexOf(card.id) + 1 || '+');
     }
-    find('#my-lecture').hidden = !order.length;
-    find('#my-lecture span').textContent = summary();
-    find('#not-stored').hidden = !isUnsaved();
-    find('#not-stored button').hidden = !order.length;
-    const last = removed.at(-1)?.slide;
-    find('#removed').hidden = !last;
-    find('#removed q').textContent = last?.title || (find('#own-slide').dataset.untitled ?? '');
-  }
+    find('.adds span').textContent = add;
+    showButton(find('#my-lecture'), mine, !isInDraft);
+    showButton(find('#draft'), draft, isInDraft);
+    find('#not-stored').hidden = !lectureStorage.isUnsaved();
+    find('#not-stored button').hidden = !mine.ids.length;
+    find('#incomplete').hidden = !(isInDraft && lacksSlides);
 
-  const cards = () => order.flatMap(id => document.getElementById(id) ?? []);
-
-  /** The lecture as it is presented and saved. */
-  const whole = () => ({ cards: cards(), hasEnds });
-
-  /** The minutes follow `crates/site-generator/src/pages/lectures.rs`. A screen of the summary takes two. */
-  function summary() {
-    const items = itemsOf(whole());
-    const screens = hasEnds ? lectureOutline.screens('summary', items).length : 0;
-    const minutes = cards().reduce((sum, card) => sum + Number(card.dataset.minutes), Math.ceil(screens / 2) + 2 * screens);
-    return `${fill(find('.lecture').dataset.count, items.length)} · ${fill(find('.lecture').dataset.estimate, minutes)}`;
-  }
-
-  /** @param {HTMLElement} card */
-  const duration = card => fill(find('.lecture').dataset.minutes, Number(card.dataset.minutes));
-
-  /**
-   * @param {HTMLElement} card
-   * @returns {Offer}
-   */
-  const offerOf = card => JSON.parse(card.dataset.offer ?? '');
-
-  /**
-   * The card's item in the parameter `deck`.
-   * @param {HTMLElement} card
-   */
-  const itemOf = card => find('input', card).getAttribute('value') ?? '';
-
-  /** @param {Slides} slides */
-  const itemsOf = ({ cards, hasEnds }) => hasEnds ? ['opening', ...cards.map(itemOf), 'summary'] : cards.map(itemOf);
-
-  /**
-   * The screens of the opening and those of the summary.
-   * @param {Slides} slides
-   */
-  const endsOf = slides => BOTH_ENDS.map(kind => slides.hasEnds ? lectureOutline.screens(kind, itemsOf(slides)) : []);
-
-  /** @param {Slides} slides */
-  const deckOf = slides => `deck=${itemsOf(slides).map(encodeURIComponent).join(',')}`;
-
-  /**
-   * Some programs drop the fragment of a link, so the slides go there only if a server might refuse them in the query.
-   * @param {Slides} slides
-   * @returns {Offer}
-   */
-  function offerOfAll(slides) {
-    const deck = deckOf(slides);
-    const fits = `${site.ownUrl('lecture/')}?embed=1&${deck}&theme=light`.length <= URL_LENGTH_MAX;
-    const link = fits ? { query: `embed=1&${deck}` } : { query: 'embed=1', fragment: deck };
-    const [opening, closing] = endsOf(slides).map(screens =>
-      screens.map(({ title, lead, rows }) => ({ title, outline: { lead, rows: rows.map(({ text }) => text) } })));
-    return { kind: 'lecture', title: '', page: 'lecture/', ...link, parts: [...opening, ...slides.cards.map(offerOf), ...closing] };
+    const last = changes.at(-1);
+    const slide = last?.kind === 'edited' ? last.edited : last?.kind === 'removed' ? last.slide : undefined;
+    for (const place of document.querySelectorAll('.last-change')) {
+      // The dialog of a lecture says only what has replaced that lecture.
+      const isOfOther = place.closest('dialog') !== null && last?.kind !== (isInDraft ? 'drafted' : 'kept');
+      place.toggleAttribute('hidden', !last || isOfOther);
+      find('span', place).textContent = last ? words[last.kind] ?? '' : '';
+      Object.assign(find('q', place), { hidden: !slide, textContent: slide ? lectureCards.titleOf(slide) : '' });
+    }
+    find('.keeping .of-draft').hidden = !isInDraft;
   }
 
   /**
-   * @param {string | undefined} text with one placeholder
-   * @param {number} value
+   * @param {HTMLElement} button
+   * @param {Order | undefined} order
+   * @param {boolean} isShown Whether the ticks on the cards are those of this lecture.
    */
-  const fill = (text, value) => text?.replace(/\{\w+}/, String(value)) ?? '';
+  function showButton(button, order, isShown) {
+    // While there is a draft, the two buttons also say which lecture the ticks change.
+    button.hidden = !order || (!order.ids.length && !draft);
+    button.classList.toggle('main', isShown);
+    find('span', button).textContent = order?.ids.length ? lectureOffer.summary(slidesOf(order)) : '';
+  }
 
   /**
    * @param {string} selector
@@ -304,7 +351,7 @@ var lecture = (() => {
   }
 
   return Object.freeze({
-    restored, cards, whole, toggle, toggleEnds, move, choose, removeOwnSlide, undoRemoval, isUnsaved, summary, duration,
-    offerOf, offerOfAll, deckOf, itemOf, endsOf,
+    restored, whole, toggle, toggleEnds, move, removeOwnSlide, isStored, editFragment, undo,
+    openDraft, followFragment, choose, keepDraft, isInDraft: () => isInDraft,
   });
 })();

@@ -1,6 +1,6 @@
 // The presses on the lecturers' page, and the left side of its share dialog: the pictures of a card, or the order of the
 // lecture.
-/* global lecture, lectureExport, shareDialog */
+/* global lecture, lectureCards, lectureExport, lectureOffer, shareDialog, site */
 (() => {
   'use strict';
   const { part } = shareDialog;
@@ -18,16 +18,21 @@
 
   /** @type {Record<string, (pressed: HTMLElement) => void>} By the selector of what is pressed. */
   const PRESSES = {
+    'li > .edit-slide': button => editSlide(cardOf(button)),
+    '.edit-slide': () => editSlide(card),
     '[data-offer] > :is(a, button)': pressed => openCard(cardOf(pressed)),
     '[data-offer] input': input => lecture.toggle(cardOf(input).id),
     '[data-lecture]': openReadyLecture,
-    '#my-lecture': () => openLecture(0),
+    '#my-lecture': () => chooseLecture(false),
+    '#draft': () => chooseLecture(true),
+    '.keeping .of-draft button': keepDraft,
+    '#open-lecture': () => byId('lecture-file').click(),
     '.ends input': toggleEnds,
     '[data-turn]': button => showPress(press + Number(button.dataset.turn)),
     '.adds input': () => lecture.toggle(card.id),
     '.remove': removeCard,
-    '#removed button': () => lecture.undoRemoval()?.querySelector('a')?.focus(),
-    '#not-stored button': () => openLecture(0, { destination: 'file', starts: 'html' }),
+    '.last-change button': undo,
+    '#not-stored button': saveMyLecture,
     '.order button': button => choose(Number(button.dataset.nth)),
     '[data-move]': button => openLecture(lecture.move(card.id, Number(button.dataset.move))),
     '.take-out': takeOut,
@@ -45,16 +50,35 @@
     PRESSES[selector](/** @type {HTMLElement} */ (target.closest(selector)));
   });
 
+  lecture.restored.then(() => {
+    if (!document.getElementById('lecturers')) return;
+    if (lecture.isInDraft()) openLecture(0);
+    addEventListener('hashchange', () => lecture.followFragment() && openLecture(0));
+    const chooser = /** @type {HTMLInputElement} */ (byId('lecture-file'));
+    chooser.onchange = () => {
+      openFile(chooser.files?.[0]);
+      chooser.value = '';
+    };
+    addEventListener('dragover', event => event.dataTransfer?.types.includes('Files') && event.preventDefault());
+    addEventListener('drop', event => {
+      if (event.dataTransfer?.files.length) event.preventDefault();
+      openFile(event.dataTransfer?.files[0]);
+    });
+  });
+
   // The browser's own command would print before the slides are drawn.
   addEventListener('keydown', event => {
     const isPrintKey = event.code === 'KeyP' && (event.ctrlKey || event.metaKey) && !event.shiftKey;
     if (!isPrintKey || !document.getElementById('lecturers')) return;
     const isInCard = isCardOpen && shareDialog.isOpen();
-    if (isInCard ? lecture.offerOf(card).kind === 'page' : !lecture.cards().length) return;
+    if (isInCard ? lectureCards.offerOf(card).kind === 'page' : !lecture.whole().cards.length) return;
     event.preventDefault();
     if (isInCard) openCard(card, 'print');
     else openLecture(0, { destination: 'print', starts: 'print' });
   });
+
+  /** @param {string} id */
+  const byId = id => /** @type {HTMLElement} */ (document.getElementById(id));
 
   /** @param {HTMLElement} inner */
   const cardOf = inner => /** @type {HTMLElement} */ (inner.closest('li'));
@@ -68,13 +92,14 @@
    */
   function openCard(own, starts) {
     card = own;
-    const offer = lecture.offerOf(own);
+    const offer = lectureCards.offerOf(own);
     isCardOpen = true;
     [pictures, press] = [[], Number(own.dataset.keyPress)];
     part('.preview').replaceChildren(copyOfThumb(own));
     part('.pager').hidden = true;
-    part('.remove').hidden = !own.matches('.own');
-    lecture.restored.then(() => Object.assign(part('.adds input'), { checked: lecture.cards().includes(own) }));
+    part('.remove').hidden = !own.matches('.own') || !lecture.isStored(own.id);
+    part('.of-card .edit-slide').hidden = !own.matches('.own');
+    lecture.restored.then(() => Object.assign(part('.adds input'), { checked: lecture.whole().cards.includes(own) }));
     const onTheme = async (/** @type {string} */ theme) => {
       part('.preview').style.colorScheme = theme === 'dark' && offer.kind !== 'question' ? 'dark' : 'light';
       if (offer.kind === 'page') return;
@@ -96,7 +121,7 @@
     press = nth;
     shareDialog.showPicture(pictures[press].svg, pictures[press].text);
     // A slide counts its steps, which follow its first picture.
-    const first = lecture.offerOf(card).kind === 'question' ? 1 : 0;
+    const first = lectureCards.offerOf(card).kind === 'question' ? 1 : 0;
     part('.pager').hidden = false;
     part('.pager span').textContent = `${press + first} / ${pictures.length - 1 + first}`;
     for (const turn of [-1, 1]) part(`[data-turn="${turn}"]`).ariaDisabled = String(!pictures[press + turn]);
@@ -105,13 +130,62 @@
   function removeCard() {
     shareDialog.close();
     lecture.removeOwnSlide(card.id);
-    /** @type {HTMLElement} */ (document.querySelector('#removed button')).focus();
+    /** @type {HTMLElement} */ (document.querySelector('.lecture .last-change button')).focus();
+  }
+
+  /**
+   * Opens the slide with "Make a slide", which leads back here.
+   * @param {HTMLElement} own
+   */
+  function editSlide(own) {
+    const { page, query } = lectureCards.offerOf(own);
+    location.assign(`${shareDialog.withQuery(site.ownUrl(page), `${query}&make-slide=1`)}#${lecture.editFragment(own)}`);
+  }
+
+  /** @param {HTMLElement} button */
+  function undo(button) {
+    const back = lecture.undo();
+    if (button.closest('dialog')) {
+      openLecture(0);
+      part('.keeping .of-draft button').focus();
+    } else {
+      (back?.querySelector('a') ?? byId('draft')).focus();
+    }
   }
 
   /** @param {HTMLElement} button */
   function openReadyLecture(button) {
-    const { lecture: ids = '', destination = 'present' } = button.dataset;
-    if (lecture.choose(ids.split(' '), button.closest('[data-has-own-ends]') !== null)) openLecture(0, { destination });
+    lecture.openDraft(button.dataset.lecture ?? '');
+    openLecture(0, { destination: button.dataset.destination ?? 'present' });
+  }
+
+  /** @param {File | undefined} file */
+  async function openFile(file) {
+    if (!file) return;
+    const deck = await lectureExport.deckOfFile(file);
+    byId('not-opened').hidden = Boolean(deck);
+    Object.assign(byId('not-opened').querySelector('q') ?? {}, { textContent: file.name });
+    if (!deck) return shareDialog.close();
+    lecture.openDraft(deck);
+    openLecture(0);
+  }
+
+  /** @param {boolean} isDraft */
+  function chooseLecture(isDraft) {
+    lecture.choose(isDraft);
+    openLecture(0);
+  }
+
+  function saveMyLecture() {
+    lecture.choose(false);
+    openLecture(0, { destination: 'file', starts: 'html' });
+  }
+
+  function keepDraft() {
+    const nth = lecture.whole().cards.indexOf(card);
+    lecture.keepDraft();
+    openLecture(nth);
+    part('.last-change button').focus();
   }
 
   /**
@@ -125,9 +199,10 @@
     isCardOpen = false;
     part('.order').replaceChildren(...cards.map(orderItem));
     Object.assign(part('.ends input'), { checked: whole.hasEnds });
-    const offer = { ...lecture.offerOfAll(whole), title: document.querySelector('#my-lecture b')?.textContent ?? '' };
-    // The dialog covers the page's own notice.
-    const about = lecture.isUnsaved() ? document.querySelector('#not-stored span')?.textContent ?? '' : lecture.summary();
+    const offer = { ...lectureOffer.of(whole), title: document.querySelector('.lecture > .main b')?.textContent ?? '' };
+    // The dialog covers the page's own notices.
+    const warning = lecture.isInDraft() ? '#incomplete' : '#not-stored';
+    const about = document.querySelector(`${warning}:not([hidden]) span`)?.textContent ?? lectureOffer.summary(whole);
     shareDialog.open({ offer, about, destination, starts, focusesMain: destination !== undefined, save: lectureExport.save.bind(null, whole) });
     choose(Math.min(chosen, cards.length - 1));
   }
@@ -138,8 +213,8 @@
    */
   function orderItem(of, nth) {
     const [item, button, title, minutes] = ['li', 'button', 'b', 'small'].map(tag => document.createElement(tag));
-    title.textContent = `${nth + 1}. ${lecture.offerOf(of).title}`;
-    minutes.textContent = lecture.duration(of);
+    title.textContent = `${nth + 1}. ${lectureCards.offerOf(of).title}`;
+    minutes.textContent = lectureOffer.duration(of);
     button.dataset.nth = String(nth);
     item.appendChild(button).append(copyOfThumb(of), title, ' ', minutes);
     return item;
@@ -148,21 +223,22 @@
   /** @param {number} chosen */
   function choose(chosen) {
     const buttons = part('.order').querySelectorAll('button');
-    card = lecture.cards()[chosen];
+    card = lecture.whole().cards[chosen];
     buttons.forEach((button, nth) => { button.ariaPressed = String(nth === chosen); });
+    part('.of-lecture .edit-slide').hidden = !card.matches('.own');
     buttons[chosen].scrollIntoView({ block: 'nearest' });
     for (const by of [-1, 1]) part(`[data-move="${by}"]`).ariaDisabled = String(!buttons[chosen + by]);
   }
 
   function toggleEnds() {
     lecture.toggleEnds();
-    openLecture(lecture.cards().indexOf(card));
+    openLecture(lecture.whole().cards.indexOf(card));
   }
 
   function takeOut() {
-    const nth = lecture.cards().indexOf(card);
+    const nth = lecture.whole().cards.indexOf(card);
     lecture.toggle(card.id);
     openLecture(nth);
-    if (!lecture.cards().length) /** @type {HTMLElement} */ (document.querySelector('[data-lecture]')).focus();
+    if (!lecture.whole().cards.length) /** @type {HTMLElement} */ (document.querySelector('[data-lecture]')).focus();
   }
 })();

@@ -5,7 +5,7 @@
 
 /**
  * As in `crates/player/src/host/offer.rs`.
- * @typedef {{ kind: string, title: string, page?: string, query: string, presses?: number, story?: string, poster?: string, fragment?: string, resumes?: boolean, parts?: object[] }} Offer
+ * @typedef {{ kind: string, title: string, page?: string, query: string, presses?: number, story?: string, poster?: string, fragment?: string, elsewhere?: object, resumes?: boolean, parts?: object[] }} Offer
  */
 
 /**

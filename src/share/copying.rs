@@ -130,10 +130,17 @@ pub fn link(form: Form) -> Parts {
             buttons: form.main_button("download", "share.save-run", Export::Run.into()),
         };
     }
-    let link =
-        Signal::derive(move || form.offer.with(|offer| offer.link(&site::any_link(offer.page.as_deref()))));
+    let link = Signal::derive(move || {
+        let offer = form.offer.read();
+        let page = site::any_link(offer.page.as_deref());
+        offer
+            .elsewhere
+            .as_ref()
+            .map_or_else(|| offer.link(&page), |lecture| lecture.link_in_theme(&page, form.theme()))
+    });
+    let about = (form.kind == Kind::Lecture).then(|| view! { <p>{form.text("share.gets.lecture-link")}</p> });
     let code = move || {
-        let code = qr::code(&form.link()?)?;
+        let code = qr::code(&form.link().map(|_| link.get())?)?;
         let size = (code.size, code.size);
         Some(view! {
             <div class="qr" role="img" aria-label=form.text("share.code") style=("--modules", code.size.to_string())>
@@ -144,7 +151,7 @@ pub fn link(form: Form) -> Parts {
     let warning = (!site::has_public_address())
         .then(|| view! { <p class="local-link">{form.text("share.local-link")}</p> });
     Parts {
-        details: view! { {warning} {code} }.into_any(),
+        details: view! { {about} {warning} {code} }.into_any(),
         buttons: copy_field(
             form,
             if form.kind == Kind::Run { "share.link" } else { "share.to.link" },

@@ -8,7 +8,6 @@ use crate::browser::site;
 use crate::widgets::Icon;
 use crate::widgets::focus::keep_focus;
 use model::words::plain;
-use player::host::embed_code::with_parameters;
 use player::host::offer::{Destination, Export, Kind};
 use scene::text::labels::args;
 
@@ -89,9 +88,7 @@ fn choice(form: Form, destination: Destination, files: &[Export]) -> AnyView {
 fn present(form: Form) -> Parts {
     let url = move || {
         let offer = form.offer.read();
-        let fragment = offer.fragment.as_ref().map(|fragment| format!("#{fragment}")).unwrap_or_default();
-        let link = offer.link(&site::own_url(offer.page.as_deref()));
-        with_parameters(&link, &format!("theme={}{fragment}", form.theme()))
+        offer.link_in_theme(&site::own_url(offer.page.as_deref()), form.theme())
     };
     Parts {
         details: view! { <p>{form.text("share.gets.present")}</p> <p>{form.text("share.gets.in-room")}</p> {form.options(().into_any())} }.into_any(),

@@ -51,7 +51,7 @@ pub(super) async fn open_story(send: &dyn Fn(ToWorker, OnReply), item: &StoryIte
         Some(share) => Start { chapter: item.chapter, ..open(send, share.clone()).await? },
         None => item.page.main_start(),
     };
-    Ok(Story { start, path: item.path.clone() })
+    Ok(Story { start, path: item.path.clone(), title: item.title.clone() })
 }
 
 pub(super) async fn screens(send: &dyn Fn(ToWorker, OnReply), story: &Story) -> Result<Vec<Screen>, JsValue> {

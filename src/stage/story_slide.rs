@@ -11,7 +11,7 @@ use scene::text::announcement::Sentence;
 use super::{Picture, customers, layout, ratio, scene_of};
 use crate::lazy::{SharedView, shared_view};
 use crate::selection::SelectionPanel;
-use crate::share::PrintFooter;
+use crate::share::{PrintFooter, ShareDialog};
 use crate::slides::stepping::Stepper;
 use crate::store::Store;
 use crate::store::types::Speaker;
@@ -67,6 +67,7 @@ pub fn StorySlide(store: Store) -> impl IntoView {
             {has_clicker.then(|| view! { <Stepper store/> })}
             <Notice store/>
             <PrintFooter store/>
+            <ShareDialog store/>
         </div>
     }
 }

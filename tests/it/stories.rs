@@ -140,7 +140,7 @@ fn a_what_if_lasts_until_the_next_press() {
 fn made(screen: &mut Screen, page: StoryPage) -> (Story, String) {
     let request = ToWorker::StorySoFar { opened_at: screen.player.beginning() };
     let FromWorker::Story { story, share } = screen.driver.receive(request) else { panic!("no story") };
-    let item = StoryItem { page, path: story.path.clone(), share, chapter: story.start.chapter, first: 0 };
+    let item = StoryItem::of(page, &story, share);
     assert_eq!(StoryItem::parse(&item.to_string()).as_ref(), Some(&item));
     let last = screen.driver.screens(story.clone()).len() as u16 - 1;
     (story, format!("{}?{}", page.name(), item.query(last)))
@@ -221,7 +221,7 @@ fn a_lesson_gives_its_main_path_unless_the_user_has_left_it() {
 fn each_screen_of_an_incident_has_a_headline_and_a_sentence() {
     for incident in LessonId::INCIDENTS {
         let page = StoryPage::Lesson(*incident);
-        let story = Story { start: page.main_start(), path: Path::Main };
+        let story = Story::untitled(page.main_start(), Path::Main);
         for screen in Driver::new().screens(story.clone()) {
             let caption = still(&story, page, &screen, &WORDS).caption;
             assert!(!caption.headline.is_empty() && !caption.sentence.is_empty(), "{incident}: {caption:?}");

@@ -1,5 +1,5 @@
-//! A *story* is a run as the Story view shows it, from one resting place to the next. Each of those is a *screen*. A
-//! story has no words of its own, so a slide of it changes with its lesson.
+//! A *story* is a run as the Story view shows it, from one resting place to the next. Each of those is a *screen*. Apart
+//! from its title, a story has no words of its own, so a slide of it changes with its lesson.
 
 use std::fmt;
 
@@ -14,6 +14,8 @@ use crate::wire::{PRESSES_MAX, Start};
 pub struct Story {
     pub start: Start,
     pub path: Path,
+    /// What the user has called an own story. It may be empty.
+    pub title: String,
 }
 
 /// The value of the URL parameter `story`.
@@ -78,6 +80,10 @@ impl fmt::Display for Path {
 }
 
 impl Story {
+    pub fn untitled(start: Start, path: Path) -> Story {
+        Story { start, path, title: String::new() }
+    }
+
     /// Whether the stops are moments of the run, in their order. A run is simulated up to its last stop.
     pub fn fits_its_run(&self) -> bool {
         let Path::Own(stops) = &self.path else {

@@ -10,7 +10,7 @@ use crate::{Hold, Mode, Player};
 
 /// The request for the frame of a press. `start` is the run at the slide's first picture.
 pub fn press_request(start: &Start, presses: &Presses, press: u16) -> ToWorker {
-    let shown = (1..=presses.count).map(|press| presses.step(press)).collect();
+    let shown = presses.shown();
     ToWorker::LoadStep { start: start.clone(), stride: presses.stride, steps: presses.step(press), shown }
 }
 
@@ -42,6 +42,11 @@ impl Player {
             self.visit.data.prepared_slides.iter().find(|it| presses.topic.as_ref() == Some(&it.topic));
         presses.has_remarks = prepared.is_some_and(|it| it.fingerprint == presses.fingerprint(&self.opening));
         Some(presses)
+    }
+
+    /// `None` unless the page shows a slide of steps, with its own run and without a "what if".
+    pub fn presses_of_untouched_slide(&self) -> Option<Presses> {
+        self.presses().filter(|_| self.source == self.visit.source() && !self.is_what_if)
     }
 
     /// The slide's title, remarks and point belong to its own run.

@@ -37,7 +37,7 @@ pub(crate) enum LoadedBy {
 }
 
 /// In the order in which they run.
-pub(crate) const SCRIPTS: [Script; 14] = [
+pub(crate) const SCRIPTS: [Script; 12] = [
     Script {
         name: "start.js",
         uses: &["site.js", "theme.js", "slide-url.js", "deck-item.js", "lecture-link.js"],
@@ -74,9 +74,17 @@ pub(crate) const SCRIPTS: [Script; 14] = [
         ],
         loaded_by: LoadedBy::Pages(&[Lecture]),
     },
-    Script::of("lecture.js", &[Lecturers]),
-    Script::of("lecture-export.js", &[Lecturers]),
-    Script::of("lecturers.js", &[Lecturers]),
+    Script {
+        name: "lecturers.js",
+        uses: &[
+            "lecture-storage.js",
+            "lecture-cards.js",
+            "lecture-offer.js",
+            "lecture.js",
+            "lecture-export.js",
+        ],
+        loaded_by: LoadedBy::Pages(&[Lecturers]),
+    },
     Script::of("homework.js", &[Homework]),
     Script::of("grading.js", &[Homework]),
     Script::of("your-raft.js", &[YourRaft]),

@@ -8,7 +8,7 @@ use scene::panels::slide_draft::{Draft, Shown};
 use scene::slide::panels::Panels;
 
 #[component]
-pub fn Steps(store: Store, draft: RwSignal<Draft>, done: Callback<()>) -> impl IntoView {
+pub fn Steps(store: Store, draft: RwSignal<Draft>) -> impl IntoView {
     let title = Memo::new(move |_| draft.read().title(&store.words()));
     view! {
         <label class="labelled">
@@ -31,9 +31,6 @@ pub fn Steps(store: Store, draft: RwSignal<Draft>, done: Callback<()>) -> impl I
             on:focus=move |_| draft.write().shown = Shown::Point
             on:input:target=move |event| draft.write().point = event.target().value()
         />
-        <div class="go">
-            <button type="button" class="btn main large" on:click=move |_| done.run(())>{store.text("make-slide.done")}</button>
-        </div>
     }
 }
 

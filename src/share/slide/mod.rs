@@ -3,21 +3,23 @@
 
 mod editor;
 mod export;
-mod kept_draft;
 
 use leptos::html;
 use leptos::prelude::*;
 
-use super::add_to_lecture;
 use super::destinations::Destinations;
 use super::dialog::{Pager, PresentLink, refusal, too_long};
 use super::form::Form;
+use super::kept_edits::{self, OF_STEPS};
+use super::to_lecture::{Card, SaveChanges, edited_item};
 use crate::store::Store;
 use crate::widgets::Icon;
 use model::frame::Stride;
+use model::stable_hash::stable_hash;
 use model::wire::{ExportedRun, FromWorker, ToWorker};
 use player::host::offer::{Choices, Export, Offer};
 use scene::panels::slide_draft::Draft;
+use scene::slide::presses::Presses;
 
 #[component]
 pub fn SlideTab(
@@ -28,52 +30,78 @@ pub fn SlideTab(
 ) -> impl IntoView {
     // The draft, or the reason why there is none.
     let listed = RwSignal::new(None);
-    let list_steps = move |file| {
-        let opened_at = store.player.read_value().opening().at;
-        let request = ToWorker::SlideSteps { file, opened_at, stride: stride_of_new_slide(store) };
-        store.ask(request, move |reply| _ = listed.try_set(Some(first_draft(store, reply))));
+    let slide = store.player.read_value().presses_of_untouched_slide();
+    // Slides of one run keep their edits apart.
+    let run = slide.as_ref().map_or(shared.identity, |it| stable_hash(&(shared.identity, it.parameters())));
+    let list = move |request, slide: Option<Presses>| {
+        store.ask(request, move |reply| _ = listed.try_set(Some(first_draft(store, reply, slide))));
     };
-    // A counterexample is listed whole, however far it has played.
-    match store.counterexample.get_untracked() {
-        Some(found) => store
-            .ask(ToWorker::ShareCounterexample(found), move |reply| list_steps(reply.into_shared().so_far)),
-        None => list_steps(shared.so_far),
+    let list_run = move |file| {
+        let opened_at = store.player.read_value().opening().at;
+        list(ToWorker::SlideSteps { file, opened_at, stride: stride_of_new_slide(store, None) }, None);
+    };
+    match (slide, store.counterexample.get_untracked()) {
+        (Some(presses), _) => {
+            let start = store.player.read_value().opening().clone();
+            list(
+                ToWorker::StepsOfSlide { start, stride: presses.stride, shown: presses.shown() },
+                Some(presses),
+            );
+        }
+        // A counterexample is listed whole, however far it has played.
+        (None, Some(found)) => {
+            store.ask(ToWorker::ShareCounterexample(found), move |reply| list_run(reply.into_shared().so_far))
+        }
+        (None, None) => list_run(shared.so_far),
     }
     move || {
         Some(match listed.get()? {
             Ok(draft) => {
-                view! { <NewSlide store draft=kept(draft, shared.identity) choices other_kind=other_kind.clone()/> }.into_any()
+                view! { <NewSlide store draft=kept(draft, run) choices other_kind=other_kind.clone()/> }
+                    .into_any()
             }
             Err(why) => refusal(why, &other_kind),
         })
     }
 }
 
-fn first_draft(store: Store, reply: FromWorker) -> Result<Draft, String> {
+/// `slide` is present if the page shows one, from which the draft then starts.
+fn first_draft(store: Store, reply: FromWorker, slide: Option<Presses>) -> Result<Draft, String> {
     let steps = match reply {
         FromWorker::SlideSteps(steps) => steps,
         FromWorker::TooLongForSlide { actions } => return Err(too_long(store, actions)),
         _ => panic!("the reply does not fit SlideSteps"),
     };
     let (panels, lesson) = store.settings.with_value(|settings| (settings.panels, settings.lesson));
-    Draft::new(steps.into(), stride_of_new_slide(store), panels, lesson)
-        .ok_or_else(|| store.text("make-slide.no-steps"))
+    let draft = Draft::new(steps.into(), stride_of_new_slide(store, slide.as_ref()), panels, lesson);
+    let mut draft = draft.ok_or_else(|| store.text("make-slide.no-steps"))?;
+    if let Some(presses) = slide {
+        draft = draft.with_words_of(&presses, &store.words());
+    }
+    // A title that the lecturer has deleted stays so.
+    if edited_item().is_some() {
+        draft.own_title.get_or_insert_default();
+    }
+    Ok(draft)
 }
 
 /// Gives a draft the earlier edits of this run, and keeps each further one.
 fn kept(mut draft: Draft, run: u64) -> RwSignal<Draft> {
-    if let Some(edits) = kept_draft::read(run) {
+    if let Some(edits) = kept_edits::read(OF_STEPS, run) {
         draft.resume(edits);
     }
     let draft = RwSignal::new(draft);
-    let edits = Memo::new(move |_| draft.read().edits());
-    Effect::watch(move || edits.get(), move |edits, _, _| kept_draft::write(run, edits.clone()), false);
+    kept_edits::follow(OF_STEPS, run, Memo::new(move |_| draft.read().edits()));
     draft
 }
 
-/// A history that is shown a term at a time stays so.
-fn stride_of_new_slide(store: Store) -> Stride {
-    if store.player.read_value().stride() == Stride::Term { Stride::Term } else { Stride::Raft }
+/// A slide keeps its stride, and a history that is shown a term at a time stays so.
+fn stride_of_new_slide(store: Store, slide: Option<&Presses>) -> Stride {
+    match slide {
+        Some(presses) => presses.stride.min(Stride::Raft),
+        None if store.player.read_value().stride() == Stride::Term => Stride::Term,
+        None => Stride::Raft,
+    }
 }
 
 #[component]
@@ -83,7 +111,8 @@ fn NewSlide(
     choices: RwSignal<Choices>,
     other_kind: ViewFn,
 ) -> impl IntoView {
-    let is_editing = RwSignal::new(false);
+    let replaces_slide = edited_item().is_some();
+    let is_editing = RwSignal::new(replaces_slide);
     // A poster takes too long to draw for every key, so the offer waits for "Done".
     let offer = Memo::new(move |before: Option<&Offer>| match before.filter(|_| is_editing.get()) {
         Some(before) => before.clone(),
@@ -95,16 +124,29 @@ fn NewSlide(
     let form = Form::new(store.words, offer.into(), choices, move |form, what, progress| {
         export::export(&draft.read(), form, what, progress)
     });
-    let lecture = move || {
-        let Offer { title, poster, .. } = offer.get();
-        add_to_lecture(&draft.read_untracked().slide(&store.words()).to_string(), &title, poster.as_deref())
+    let card = move |Offer { title, poster, .. }| Card {
+        item: draft.read_untracked().slide(&store.words()).to_string(),
+        title,
+        poster,
     };
+    let lecture = move || card(offer.get()).url();
+    let edited_card =
+        Callback::new(move |()| card(export::offer(&draft.read(), choices.get(), &store.words())));
     let edit = NodeRef::<html::Button>::new();
-    let done = Callback::new(move |()| {
+    let done = move |_| {
         is_editing.set(false);
         let edit = edit.get();
         request_animation_frame(move || _ = edit.map(|edit| edit.focus()));
-    });
+    };
+    let main_button = move || {
+        match replaces_slide {
+        true => view! { <SaveChanges store card=edited_card kept_key=OF_STEPS/> }.into_any(),
+        false => view! {
+            <div class="go"><button type="button" class="btn main large" on:click=done>{store.text("make-slide.done")}</button></div>
+        }
+        .into_any(),
+    }
+    };
     let destinations = move || view! { <Destinations form files=vec![Export::Png, Export::Svg]/> };
     view! {
         <div class="what">
@@ -122,7 +164,7 @@ fn NewSlide(
             </div>
         </div>
         <div class="destinations">
-            <Show when=move || is_editing.get() fallback=destinations><editor::Steps store draft done/></Show>
+            <Show when=move || is_editing.get() fallback=destinations><editor::Steps store draft/>{main_button()}</Show>
         </div>
     }
 }

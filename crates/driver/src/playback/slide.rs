@@ -77,10 +77,50 @@ fn steps(start: &Start, opened_at: Time, stride: Stride) -> SlideSteps {
         _ => Vec::new(),
     };
     let end = stops.last().map_or(start.at, |stop| stop.wrong.at).max(start.at).max(acted_at);
+    let steps = newest_steps(&mut driver, start, stride, end, STEPS_AHEAD);
+    let until = |at: Time| steps.partition_point(|step| step.frame.at <= at);
+    let action = start.commands.iter().find(|timed| timed.at >= opened_at && timed.at > Time::ZERO);
+    let last = if is_played { until(start.at) } else { steps.len() }.saturating_sub(1);
+    let first = action.map_or(0, |timed| until(Time::from_us(timed.at.us() - 1))).min(last);
+    // The last stop is the outcome, which is no step.
+    let of_stop =
+        |stop: &Stop| steps.iter().rposition(|step| step.frame.event_count <= stop.wrong.event_count);
+    let mut chosen: Vec<usize> = stops.iter().rev().skip(1).rev().filter_map(of_stop).collect();
+    chosen.dedup();
+    SlideSteps { chosen: if chosen.is_empty() { (first..=last).collect() } else { chosen }, steps }
+}
+
+/// The answer to [`ToWorker::StepsOfSlide`].
+pub(super) fn steps_of_slide(start: &Start, stride: Stride, shown: &[u16]) -> SlideSteps {
+    let last = usize::from(shown.last().copied().unwrap_or(0));
+    let of_slide: Vec<(Time, u64)> =
+        pictures(start, stride).take(last + 1).map(|it| (it.at, it.event_count)).collect();
+    let end = of_slide.last().map_or(start.at, |(at, _)| *at);
+    // A list has room for all steps of a slide, but not for more.
+    let steps_ahead = STEPS_AHEAD.min(usize::from(PRESSES_MAX).saturating_sub(last));
+    let mut driver = Driver::of(start);
+    let steps = newest_steps(&mut driver, start, stride.min(Stride::Raft), end, steps_ahead);
+    let of_step = |step: &u16| {
+        let (_, event_count) = of_slide.get(usize::from(*step))?;
+        steps.iter().position(|step| step.frame.event_count >= *event_count)
+    };
+    let mut chosen: Vec<usize> = shown.iter().filter_map(of_step).collect();
+    chosen.dedup();
+    SlideSteps { steps, chosen }
+}
+
+/// The steps up to `end`, and so many more. `driver` has this run open.
+fn newest_steps(
+    driver: &mut Driver,
+    start: &Start,
+    stride: Stride,
+    end: Time,
+    steps_ahead: usize,
+) -> Vec<SlideStep> {
     let (mut frames, mut ahead) = (VecDeque::new(), 0);
     for frame in pictures(&Start { at: Time::ZERO, ..start.clone() }, stride) {
         ahead += usize::from(frame.at > end);
-        if ahead > STEPS_AHEAD {
+        if ahead > steps_ahead {
             break;
         }
         frames.push_back(frame);
@@ -96,22 +136,10 @@ fn steps(start: &Start, opened_at: Time, stride: Stride) -> SlideSteps {
         // A whole term plays during its press.
         let at = if stride == Stride::Term { previous } else { Time::from_us(frame.at.us() - 1) };
         let at = (frame.at > previous).then_some(at);
-        let open =
-            |at| share(Start { at, ..start.clone() }).zip(frame_after(&mut driver, ToWorker::Seek { at }));
+        let open = |at| share(Start { at, ..start.clone() }).zip(frame_after(driver, ToWorker::Seek { at }));
         SlideStep { opening: at.and_then(open), frame }
     };
-    let steps: Vec<SlideStep> =
-        frames.into_iter().map(step).skip_while(|step| step.opening.is_none()).collect();
-    let until = |at: Time| steps.partition_point(|step| step.frame.at <= at);
-    let action = start.commands.iter().find(|timed| timed.at >= opened_at && timed.at > Time::ZERO);
-    let last = if is_played { until(start.at) } else { steps.len() }.saturating_sub(1);
-    let first = action.map_or(0, |timed| until(Time::from_us(timed.at.us() - 1))).min(last);
-    // The last stop is the outcome, which is no step.
-    let of_stop =
-        |stop: &Stop| steps.iter().rposition(|step| step.frame.event_count <= stop.wrong.event_count);
-    let mut chosen: Vec<usize> = stops.iter().rev().skip(1).rev().filter_map(of_stop).collect();
-    chosen.dedup();
-    SlideSteps { chosen: if chosen.is_empty() { (first..=last).collect() } else { chosen }, steps }
+    frames.into_iter().map(step).skip_while(|step| step.opening.is_none()).collect()
 }
 
 #[cfg(test)]
@@ -147,6 +175,17 @@ mod tests {
                 pictures(&share::decode(share).unwrap().start, Stride::Raft).skip(1).map(|frame| frame.step);
             assert!(played.eq(listed[nth..].iter().map(|step| step.frame.step.clone())), "from step {nth}");
         }
+    }
+
+    #[test]
+    fn a_slide_lists_the_steps_from_which_it_was_made() {
+        let listed = steps(&run(CRASH), Time::ZERO, Stride::Raft);
+        let first = listed.chosen[0];
+        let start = share::decode(&listed.steps[first].opening.as_ref().unwrap().0).unwrap().start;
+        let SlideSteps { steps, chosen } = steps_of_slide(&start, Stride::Raft, &[1, 3]);
+        assert_eq!(chosen, [first, first + 2]);
+        assert!(steps.iter().zip(&listed.steps).all(|(one, other)| one.frame.step == other.frame.step));
+        assert!(steps.len() > first + 3, "later steps are offered too");
     }
 
     #[test]

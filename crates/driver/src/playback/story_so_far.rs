@@ -11,14 +11,14 @@ use super::{Driver, slide};
 impl Driver {
     pub(super) fn story_so_far(&self, opened_at: Time) -> FromWorker {
         if let Some(start) = self.start_of_main_path() {
-            return FromWorker::Story { story: Story { start, path: Path::Main }, share: None };
+            return FromWorker::Story { story: Story::untitled(start, Path::Main), share: None };
         }
         let commands = self.commands[..self.run.commands_done].to_vec();
         let start = Start { commands, at: self.run.sim.now(), ..self.start.clone() };
         let stops = self.stops_so_far(opened_at);
         let surplus_stop = stops.get(usize::from(PRESSES_MAX) + 1);
         if let (None, Some(share)) = (surplus_stop, slide::share(start.clone())) {
-            return FromWorker::Story { story: Story { start, path: Path::Own(stops) }, share: Some(share) };
+            return FromWorker::Story { story: Story::untitled(start, Path::Own(stops)), share: Some(share) };
         }
         let with_screens = surplus_stop.map_or(usize::MAX, |stop| stop.actions.saturating_sub(1));
         let fitting = slide::commands_in_link(&start).min(with_screens);

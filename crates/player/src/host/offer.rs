@@ -63,7 +63,7 @@ impl Kind {
     pub fn destinations(self) -> &'static [Destination] {
         use Destination::*;
         match self {
-            Kind::Lecture => &[Present, PowerPoint, Code, Print, File],
+            Kind::Lecture => &[Present, PowerPoint, Code, Print, File, Link],
             Kind::Story => &[PowerPoint, Gif, Code, Link, File],
             _ => &[PowerPoint, Code, Link, File],
         }
@@ -108,6 +108,9 @@ pub struct Offer {
     /// The part of a lecture's link after the `#`, if its slides do not fit into the query.
     #[serde(skip_serializing)]
     pub fragment: Option<String>,
+    /// The lecture as another browser needs it, which knows nothing of the own slides but their items.
+    #[serde(skip_serializing)]
+    pub elsewhere: Option<Box<Offer>>,
     /// Whether the run does not fit into a link.
     #[serde(skip)]
     pub is_too_long: bool,
@@ -192,6 +195,12 @@ impl Offer {
     /// `page` is the URL of [`Offer::page`], here and below.
     pub fn link(&self, page: &str) -> String {
         if self.query.is_empty() { page.to_string() } else { with_parameters(page, &self.query) }
+    }
+
+    /// The link that presents a lecture.
+    pub fn link_in_theme(&self, page: &str, theme: &str) -> String {
+        let fragment = self.fragment.as_ref().map(|fragment| format!("#{fragment}")).unwrap_or_default();
+        with_parameters(&self.link(page), &format!("theme={theme}{fragment}"))
     }
 
     /// Projectors show a light picture best, whatever the lecturer's own system prefers.

@@ -38,6 +38,8 @@ pub struct Ask {
 pub struct StorySettings {
     pub path: Path,
     pub chapter: u8,
+    /// Only an own story has one.
+    pub title: String,
     /// The number of presses that the deck counts. Without it, each screen has one.
     pub presses: Option<u16>,
     /// The screen from which the presses count. The slide plays up to it by itself.
@@ -100,7 +102,9 @@ impl Reader<'_> {
             return None;
         }
         let path = Path::parse(self.values("story").next()?);
+        let title = self.values("title").next().filter(|_| path != Path::Main).unwrap_or_default();
         Some(StorySettings {
+            title: title.trim().to_string(),
             path,
             chapter: self.one("chapter", |value| value.parse().ok()).unwrap_or(0),
             presses: self.one("presses", Presses::parse_count),

@@ -88,9 +88,10 @@ fn number(frame: &Frame, words: &Words) -> Option<String> {
     Some(words.fill("story.number", &args([("number", plain(number)), ("of", plain(count))])))
 }
 
-/// The name of the lesson, or of home's story, or else of any run.
+/// The story's own title, or the name of its lesson, or of home's story, or else of any run.
 pub fn name(story: &Story, words: &Words) -> String {
     match (story.start.lesson, &story.path) {
+        _ if !story.title.is_empty() => story.title.clone(),
         (Some(lesson), _) => lesson_summary::name(lesson, words).to_string(),
         (None, Path::Main) => words.text("story.home").to_string(),
         (None, Path::Own(_)) => words.text("story.own").to_string(),
@@ -100,7 +101,7 @@ pub fn name(story: &Story, words: &Words) -> String {
 /// The title of a card or a file. Runs outside a lesson share one name, so their last question tells them apart.
 pub fn title(story: &Story, screens: &[Screen], words: &Words) -> String {
     match screens.last() {
-        Some(last) if story.start.lesson.is_none() && story.path != Path::Main => {
+        Some(last) if story.title.is_empty() && story.start.lesson.is_none() && story.path != Path::Main => {
             caption_on_the_way(story, &last.place, &last.frame, words).headline
         }
         _ => name(story, words),

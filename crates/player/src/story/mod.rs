@@ -49,7 +49,7 @@ impl Player {
             Path::Main => self.visit.start(),
             Path::Own(_) => Start { chapter: settings.chapter, ..self.opening.clone() },
         };
-        Some(Story { start, path: settings.path.clone() })
+        Some(Story { start, path: settings.path.clone(), title: settings.title.clone() })
     }
 
     pub fn is_story(&self) -> bool {

@@ -63,6 +63,13 @@ impl Draft {
         Some(Draft { listed, stride, lesson, ticks, shown, panels, own_title: None, point: String::new() })
     }
 
+    /// Takes over the words of the slide whose steps are listed.
+    pub fn with_words_of(self, presses: &Presses, words: &Words) -> Draft {
+        let of_topic = presses.topic.as_ref().and_then(|topic| words.get(&format!("topic.{topic}.point")));
+        let point = Some(presses.point.as_str()).filter(|it| !it.is_empty()).or(of_topic).unwrap_or_default();
+        Draft { own_title: presses.name(words).map(str::to_string), point: point.to_string(), ..self }
+    }
+
     pub fn edits(&self) -> Edits {
         let mut steps = Vec::new();
         if !self.ticks.iter().eq(&self.listed.chosen) {

@@ -29,8 +29,7 @@ impl Slide {
         let topic = parts.next().and_then(topics::parse);
         let panels = parts.next().map_or(Some(Panels::ALL), Panels::parse)?;
         let stops = Presses::parse_stops(parts.next().unwrap_or_default())?;
-        let mut text =
-            || parts.next().unwrap_or_default().replace("~1", ".").replace("~2", ",").replace("~0", "~");
+        let mut text = || unescape(parts.next().unwrap_or_default());
         Some(Slide {
             share,
             panels,
@@ -54,8 +53,7 @@ impl fmt::Display for Slide {
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
         let Slide { share, presses: presses @ Presses { count, stride, topic, title, point, .. }, panels } =
             self;
-        let [title, point] =
-            [title, point].map(|text| text.replace('~', "~0").replace('.', "~1").replace(',', "~2"));
+        let (title, point) = (escape(title), escape(point));
         let (stride, topic, stops) =
             (stride.into_str(), topic.as_deref().unwrap_or_default(), presses.stops_text());
         f.write_str(
@@ -63,6 +61,15 @@ impl fmt::Display for Slide {
                 .trim_end_matches('.'),
         )
     }
+}
+
+/// Writes a lecturer's text as a part of an item, without the separators of parts and of items.
+pub(crate) fn escape(text: &str) -> String {
+    text.replace('~', "~0").replace('.', "~1").replace(',', "~2")
+}
+
+pub(crate) fn unescape(part: &str) -> String {
+    part.replace("~1", ".").replace("~2", ",").replace("~0", "~")
 }
 
 /// Reads the name of a topic or a frame.

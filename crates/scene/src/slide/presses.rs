@@ -86,6 +86,11 @@ impl Presses {
         listed.last().unwrap_or(&0) + moves - listed.len() as u16
     }
 
+    /// The step of each press, from the first press on.
+    pub fn shown(&self) -> Vec<u16> {
+        (1..=self.count).map(|press| self.step(press)).collect()
+    }
+
     /// The values are not yet encoded for a URL.
     pub fn parameters(&self) -> Vec<(&'static str, String)> {
         if self.stride == Stride::Line {

@@ -6,14 +6,15 @@ use std::fmt;
 
 use model::frame::{Frame, LessonPart};
 use model::lesson::LessonId;
-use model::story::Path;
+use model::story::{Path, Story};
 use model::wire::Start;
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 
 pub use still::{HEADING_BOTTOM, Still, still};
 
 use crate::cluster::layout::{Form, Layout, seated_customers};
 use crate::rulebook::note::RuleNote;
-use crate::slide::parse_share;
+use crate::slide::{escape, parse_share, unescape};
 
 const TWO_BUTTONS: &str = "two-buttons";
 
@@ -47,7 +48,7 @@ impl Default for Progress {
     }
 }
 
-/// A story in the parameter `deck`: `story.<page>`, or `story.<page>.<stops>.<share string>[.<chapter>]`.
+/// A story in the parameter `deck`: `story.<page>`, or `story.<page>.<stops>.<share string>[.<chapter>[.<title>]]`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StoryItem {
     pub page: StoryPage,
@@ -55,6 +56,7 @@ pub struct StoryItem {
     /// The run. A main path has none.
     pub share: Option<String>,
     pub chapter: u8,
+    pub title: String,
     /// The screen from which its presses count.
     pub first: u16,
 }
@@ -102,11 +104,20 @@ impl StoryPage {
 
 impl StoryItem {
     /// The item `two-buttons`, whose presses are "Crash leader" and "Retry request".
-    pub const TWO_BUTTONS: StoryItem =
-        StoryItem { page: StoryPage::Home, path: Path::Main, share: None, chapter: 0, first: 1 };
+    pub const TWO_BUTTONS: StoryItem = {
+        let mut item = StoryItem::main(StoryPage::Home);
+        item.first = 1;
+        item
+    };
 
     pub const fn main(page: StoryPage) -> StoryItem {
-        StoryItem { page, path: Path::Main, share: None, chapter: 0, first: 0 }
+        StoryItem { page, path: Path::Main, share: None, chapter: 0, title: String::new(), first: 0 }
+    }
+
+    /// `share` is the story's run, unless it is a main path.
+    pub fn of(page: StoryPage, story: &Story, share: Option<String>) -> StoryItem {
+        let Story { start, path, title } = story;
+        StoryItem { page, path: path.clone(), share, chapter: start.chapter, title: title.clone(), first: 0 }
     }
 
     pub fn parse(item: &str) -> Option<StoryItem> {
@@ -122,6 +133,7 @@ impl StoryItem {
             path: Path::parse(stops),
             share,
             chapter: parts.next().map_or(Some(0), |it| it.parse().ok())?,
+            title: unescape(parts.next().unwrap_or_default()),
             first: 0,
         })
     }
@@ -131,6 +143,10 @@ impl StoryItem {
         let mut pairs = vec![format!("story={}", self.path), format!("presses={presses}")];
         pairs.extend((self.first > 0).then(|| format!("first={}", self.first)));
         pairs.extend((self.chapter > 0).then(|| format!("chapter={}", self.chapter)));
+        pairs.extend(
+            (!self.title.is_empty())
+                .then(|| format!("title={}", utf8_percent_encode(&self.title, NON_ALPHANUMERIC))),
+        );
         pairs.extend(self.share.as_ref().map(|share| format!("s={share}")));
         pairs.join("&")
     }
@@ -145,8 +161,11 @@ impl fmt::Display for StoryItem {
         if let Some(share) = &self.share {
             write!(f, ".{}.{share}", self.path)?;
         }
-        if self.chapter > 0 {
+        if self.chapter > 0 || !self.title.is_empty() {
             write!(f, ".{}", self.chapter)?;
+        }
+        if !self.title.is_empty() {
+            write!(f, ".{}", escape(&self.title))?;
         }
         Ok(())
     }

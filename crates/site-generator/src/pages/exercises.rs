@@ -70,7 +70,7 @@ pub(super) fn main(words: &Words) -> Html {
         (share_dialog::dialog(words, html! {
             div.preview.light {}
             div.preview-bar { a #slide .btn { (text("slide")) } (share_dialog::present(words)) }
-        }))
+        }, html! {}))
     }
 }
 
@@ -85,6 +85,8 @@ fn input(words: &Words) -> Html {
                 select #examples aria-label=(text("examples")) {
                     option value="" hidden { (text("examples")) }
                     @for (key, logs) in EXAMPLES { option value=(logs) { (text(&format!("example.{key}"))) } }
+                    option #last-exercise hidden { (text("last-exercise")) }
+                    optgroup #own-logs label=(text("own-logs")) hidden {}
                 }
             }
         }

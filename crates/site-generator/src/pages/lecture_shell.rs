@@ -28,9 +28,10 @@ pub(super) fn body(site: &Site, language: &Language) -> Result<Html> {
             }
         }
         nav.lecture-bar aria-label=(text("link")) hidden {
+            a #edit-lecture .press aria-label=(words.text("lecturers.edit")) title=(words.text("lecturers.edit")) { (icon("edit")) }
             button #step-back .press type="button" aria-label=(words.text("button.back")) { (icon("back")) }
             button #lecture-position .position type="button" aria-expanded="false" {}
-            ol.popup hidden {}
+            ol.popup hidden { li #how-to-edit { (text("how-to-edit")) } }
             button #step-forward .press type="button" aria-label=(words.text("button.step")) { (icon("step")) }
         }
         p.lecture-notice role="alert" {}

@@ -1,5 +1,5 @@
-//! Generates the lecturers' page: its decks, its cards, the lecture's bar, and its dialog's left side. `lecturers.js`,
-//! `lecture.js`, `lecture-outline.js` and `lecture-export.js` make it work.
+//! Generates the lecturers' page: its decks, its cards, the lecture's bar, and its dialog's left side. `lecturers.js`
+//! makes it work.
 
 use anyhow::Result;
 use maud::{Html, html};
@@ -28,7 +28,7 @@ impl TextPage<'_> {
         let story_count = stories.iter().filter(|card| !card.is_listed_if_chosen).count();
         Ok(html! {
             // It comes first, so that a card can open it while the rest of the page is still on its way.
-            (share_dialog::dialog(words, previews(words)))
+            (share_dialog::dialog(words, previews(words), keeping(words)))
             main #lecturers {
                 header {
                     div { (heading(words, PageKind::Lecturers)) }
@@ -45,7 +45,11 @@ impl TextPage<'_> {
                     (lecture_bar(words))
                     section #stories {
                         h2 { (text("errand.stories")) }
-                        p.build.live { (text("build")) }
+                        p.build.live {
+                            (text("build")) " "
+                            button #open-lecture .link type="button" { (text("open-file")) }
+                            input #lecture-file type="file" accept=".html,.htm" hidden;
+                        }
                         ul.cards { @for story in stories { (story.markup(words)) } }
                     }
                     section #animation {
@@ -87,12 +91,12 @@ fn ten_patterns(cards: &[Card], words: &Words) -> Html {
             p { (text("about")) }
             small { (words.fill("lecturers.patterns.length", &args([("minutes", plain(minutes))]))) }
             (picture_of(cards, "story.generation-clock"))
-            div.ways data-has-own-ends {
+            div.ways {
                 a.btn.main href={ "../lecture/?embed=1&deck=" (ids.join(",")) "&theme=light" } {
                     (icon("play")) (words.text("share.present"))
                 }
                 @for (destination, name) in [("powerpoint", words.text("share.to.powerpoint")), ("file", text("more"))] {
-                    button.btn.live type="button" aria-haspopup="dialog" data-lecture=(ids.join(" ")) data-destination=(destination) { (name) }
+                    button.btn.live type="button" aria-haspopup="dialog" data-lecture=(ids.join(",")) data-destination=(destination) { (name) }
                 }
             }
         }
@@ -101,8 +105,9 @@ fn ten_patterns(cards: &[Card], words: &Words) -> Html {
 
 fn raft_paper(slides: &[Card], words: &Words) -> Html {
     let text = |key: &str| words.text(&format!("lecturers.{key}"));
-    let button = |lecture: &str, name: &str| {
-        html! { button.btn type="button" aria-haspopup="dialog" data-lecture=(lecture) { (name) } }
+    let button = |cards: &str, name: &str| {
+        let deck = format!("opening,{},summary", cards.replace(' ', ","));
+        html! { button.btn type="button" aria-haspopup="dialog" data-lecture=(deck) { (name) } }
     };
     html! {
         section #raft-paper {
@@ -131,6 +136,7 @@ fn own_slides(words: &Words) -> Html {
         about: text("own-kept").to_string(),
         picture: icon("play"),
         in_lecture: Some((String::new(), 0)),
+        more: html! { button.link.edit-slide type="button" { (text("edit")) } },
         ..Card::default()
     };
     html! {
@@ -184,40 +190,67 @@ fn previews(words: &Words) -> Html {
     let text = |key: &str| words.text(&format!("lecturers.{key}"));
     html! {
         div.preview data-for="page slide story question" {}
-        div.preview-bar data-for="page slide story question" {
+        div.preview-bar.of-card data-for="page slide story question" {
             div.pager {
                 button.btn.icon type="button" data-turn="-1" aria-label=(words.text("share.previous")) { (icon("previous")) }
                 span aria-live="polite" {}
                 button.btn.icon type="button" data-turn="1" aria-label=(words.text("share.next")) { (icon("next")) }
             }
+            button.btn.plain.edit-slide type="button" { (text("edit")) }
             button.btn.plain.remove type="button" { (text("remove")) }
-            label.tick.adds data-for="slide story question" { input type="checkbox"; (words.text("make-slide.add")) }
+            label.tick.adds data-for="slide story question" { input type="checkbox"; span { (words.text("make-slide.add")) } }
             (share_dialog::present(words))
         }
         ol.cards.order data-for="lecture" {}
-        div.preview-bar data-for="lecture" {
+        div.preview-bar.of-lecture data-for="lecture" {
             button.btn.plain type="button" data-move="-1" { (icon("previous")) (text("earlier")) }
             button.btn.plain type="button" data-move="1" { (text("later")) (icon("next")) }
+            button.btn.plain.edit-slide type="button" { (text("edit")) }
             button.btn.plain.take-out type="button" { (text("move-out")) }
             label.tick.ends { input type="checkbox"; (text("with-ends")) }
         }
     }
 }
 
-/// The bar of the lecturer's own lecture. It shows once there is one.
+/// What the dialog of a lecture says above its main button.
+fn keeping(words: &Words) -> Html {
+    let text = |key: &str| words.text(&format!("lecturers.{key}"));
+    html! {
+        div.keeping data-for="lecture" {
+            (last_change(words))
+            p.of-draft hidden {
+                small { (text("is-draft")) }
+                button.btn type="button" { (text("keep")) }
+            }
+        }
+    }
+}
+
+fn last_change(words: &Words) -> Html {
+    html! {
+        p.last-change role="status" hidden {
+            span {} q {}
+            button.btn type="button" { (words.text("button.undo")) }
+        }
+    }
+}
+
+/// The bar of the lecturer's own lecture and of the draft. It shows once there is either.
 fn lecture_bar(words: &Words) -> Html {
     let text = |key: &str| words.text(&format!("lecturers.{key}"));
     html! {
-        section.lecture.live data-replace=(text("replace")) data-count=(text("count")) data-minutes=(text("short-minutes")) data-estimate=(text("estimate")) {
-            p #not-stored role="alert" hidden {
+        section.lecture.live data-count=(text("count")) data-minutes=(text("short-minutes")) data-estimate=(text("estimate"))
+            data-add=(words.text("make-slide.add")) data-add-to-draft=(text("add-to-draft"))
+            data-removed=(text("removed")) data-edited=(text("edited")) data-kept=(text("kept")) data-drafted=(text("drafted")) {
+            p #not-stored .warning role="alert" hidden {
                 span { (text("not-stored")) }
                 button.btn type="button" { (text("save-file")) }
             }
-            p #not-added role="alert" hidden { span { (text("not-added")) } }
-            p #removed role="status" hidden {
-                span { (text("removed")) " " q {} }
-                button.btn type="button" { (words.text("button.undo")) }
-            }
+            p #not-added .warning role="alert" hidden { span { (text("not-added")) } }
+            p #not-opened .warning role="alert" hidden { span { q {} ": " (text("not-opened")) } }
+            p #incomplete .warning role="alert" hidden { span { (text("incomplete")) } }
+            (last_change(words))
+            button #draft .btn type="button" aria-haspopup="dialog" hidden { b { (text("draft")) } " " span {} }
             button #my-lecture .btn.main type="button" aria-haspopup="dialog" hidden { b { (text("mine")) } " " span {} }
         }
     }

@@ -5,8 +5,8 @@ use maud::{Html, html};
 use model::words::Words;
 use scene::graphics::icons;
 
-/// `left` shows what the user gets.
-pub(super) fn dialog(words: &Words, left: Html) -> Html {
+/// `left` shows what the user gets, and `note` stands above the main button.
+pub(super) fn dialog(words: &Words, left: Html, note: Html) -> Html {
     // The main button with which each kind of offer opens.
     let buttons = [
         ("slide story question", "download", "powerpoint"),
@@ -22,6 +22,7 @@ pub(super) fn dialog(words: &Words, left: Html) -> Html {
             }
             div.what { (left) }
             div.destinations {
+                (note)
                 div.stand-in {
                     div.particulars {
                         p role="status" data-loading=(words.text("lecturers.loading")) data-failed=(words.text("lecturers.not-loaded")) {}

@@ -71,7 +71,7 @@ fn card(item: &StoryItem, words: &Words) -> Card<'static> {
 }
 
 fn main_story(page: StoryPage) -> Story {
-    Story { start: page.main_start(), path: Path::Main }
+    Story::untitled(page.main_start(), Path::Main)
 }
 
 /// Several pages in each language have the cards, so each story is played only once.
