@@ -1,8 +1,6 @@
 //! Parsers for vendor logs: the ordinary logs of products that embed Raft. Each vendor has a module that
-//! turns a line into a [`ParsedLine`]. Before anything is analyzed, [`events`] works out who wrote each line
-//! (`wrapper`, `writers`), drops `duplicates`, fills in `implied_roles`, finds out whom each name meant at that
-//! time (`directory`), and splits the lines into `clusters`, and those at each restore (`histories`). This module
-//! also holds the shared types and tokenizing helpers.
+//! turns a line into a [`ParsedLine`], and [`events`] lists the steps from those to events. This module also holds
+//! the shared types and tokenizing helpers.
 
 mod clusters;
 mod directory;
@@ -41,6 +39,7 @@ use implied_roles::ImpliedRole;
 use json_layout::Flattened;
 use order::Clock;
 use selection::Line;
+use writers::Writers;
 
 /// One cluster's events between two restores.
 type History = Vec<Event>;
@@ -215,6 +214,7 @@ pub(crate) fn events(
     texts: &[&str],
     remarks: &mut Vec<LocalizedText>,
 ) -> Result<Option<(Vec<History>, LogInfo)>, LocalizedText> {
+    // Find the lines of one product and one Raft group, and put them in order.
     let flattened: Vec<Flattened> = texts.iter().map(|text| json_layout::flatten(text)).collect();
     let texts: Vec<&str> = flattened.iter().map(|file| file.text.as_ref()).collect();
     exports::check(files, &texts)?;
@@ -226,47 +226,68 @@ pub(crate) fn events(
     let Some(log) = selection::select(&mut lines, remarks) else { return Ok(None) };
     remarks.extend(count_remark("other-lines", other_lines));
     remarks.extend(untimed_remark(lines.iter().filter(|line| line.time.is_none()).count(), lines.len()));
-    let mut clock = order::sort(&mut lines);
-    let mut writers = writers::assign(files, &mut lines, log);
-    let is_usable = |line: &Line| line.writer.is_some() && line.parsed.concerns_leadership();
-    if log.names_addresses() && !lines.iter().any(is_usable) {
-        return Err(localized(
-            "refused.mixed",
-            &[("file", files[usize::from(lines[0].source.file)].to_string())],
-        ));
-    }
-    remarks.append(&mut writers.remarks);
-    let copies = duplicates::join_copies(&mut lines, |label| writers.servers[label].is_empty());
-    writers.servers.retain(|label, _| !copies.contains(label));
+    let clock = order::sort(&mut lines);
+
+    // Find out who wrote each line, and keep one copy of it.
+    let writers = identify_writers(files, &mut lines, log, remarks)?;
     remarks.extend(count_remark("duplicates", duplicates::remove(&mut lines)));
     if log == Kind::Etcd {
         remarks.extend(count_remark("temporary", temporary::remove(&mut lines)));
     }
     clusters::check_ids(files, &texts, &lines)?;
+
+    // Add what a line says only together with others: its role, and whom its names mean.
     implied_roles::fill_in(&mut lines);
     mongodb::name_candidates(&mut lines);
     let directory = Directory::new(&writers, &by_time(&lines), log);
     implied_roles::mark_leaders(&mut lines, &directory);
-    let (mut events, mut other_names, mut starts) = (Vec::new(), Vec::new(), Vec::new());
+
+    // Terms can be compared only within one history of one cluster, so each gets its own events.
+    let mut info = LogInfo { log, clusters: 0, other_names: Vec::new(), clock };
+    let mut events = Vec::new();
+    let mut history_starts = Vec::new();
     for lines in clusters::split(lines, &directory) {
-        let (histories, mut own_starts) = (Histories::new(&by_time(&lines)), Vec::new());
+        let histories = Histories::new(&by_time(&lines));
+        let mut starts = Vec::new();
         for lines in clusters::group(lines, |line| histories.of(line)) {
-            let history = reconstruct::events(names, &mut other_names, &directory, lines, log)?;
-            own_starts.extend(history.iter().map(|event| event.at).min());
+            let history = reconstruct::events(names, &mut info.other_names, &directory, lines, log)?;
+            starts.extend(history.iter().map(|event| event.at).min());
             events.extend((!history.is_empty()).then_some(history));
         }
-        starts.push(own_starts);
+        history_starts.push(starts);
+        info.clusters += 1;
     }
+
+    // Times need a date only if they span several days.
     let times = || events.iter().flatten().map(|event| event.at);
     let (Some(first), Some(last)) = (times().min(), times().max()) else { return Ok(None) };
-    let utc_offset = clock.map_or(0, |clock| clock.utc_offset);
-    let day = |at: i64| (at + utc_offset).div_euclid(DAY);
-    if let Some(clock) = clock.as_mut().filter(|_| day(first) == day(last)) {
+    if let Some(clock) = &mut info.clock
+        && (first + clock.utc_offset).div_euclid(DAY) == (last + clock.utc_offset).div_euclid(DAY)
+    {
         clock.calendar = Calendar::TimeOnly;
     }
-    let info = LogInfo { log, clusters: starts.len(), other_names, clock };
-    remarks.extend(starts.iter().filter_map(|starts| restore_remark(starts, &info)));
+    remarks.extend(history_starts.iter().filter_map(|starts| restore_remark(starts, &info)));
     Ok(Some((events, info)))
+}
+
+/// Sets the writer of each line, or refuses a file whose writers cannot be told apart.
+fn identify_writers<'a>(
+    files: &[&str],
+    lines: &mut [Line<'a>],
+    log: Kind,
+    remarks: &mut Vec<LocalizedText>,
+) -> Result<Writers<'a>, LocalizedText> {
+    let mut writers = writers::assign(files, lines, log);
+    let is_usable = |line: &Line| line.writer.is_some() && line.parsed.concerns_leadership();
+    if log.names_addresses() && !lines.iter().any(is_usable) {
+        let file = files[usize::from(lines[0].source.file)];
+        return Err(localized("refused.mixed", &[("file", file.to_string())]));
+    }
+    remarks.append(&mut writers.remarks);
+
+    let copies = duplicates::join_copies(lines, |label| writers.servers[label].is_empty());
+    writers.servers.retain(|label, _| !copies.contains(label));
+    Ok(writers)
 }
 
 fn by_time<'l, 'a>(lines: &'l [Line<'a>]) -> Vec<&'l Line<'a>> {
