@@ -129,12 +129,8 @@ impl Event {
 
     /// Whether the line says that its server gives up the lead now.
     pub(crate) fn steps_down(&self) -> bool {
-        let shows_it = |symptom: Symptom| match symptom.kind {
-            SymptomKind::NoMajority => true,
-            SymptomKind::LosesLeader => symptom.other == Some(self.server),
-            _ => false,
-        };
-        self.hint == Some(Hint::StepsDown) || self.symptom.is_some_and(shows_it)
+        self.hint == Some(Hint::StepsDown)
+            || self.symptom.is_some_and(|it| it.kind == SymptomKind::NoMajority)
     }
 
     /// Returns the candidate that this server voted for. An outgoing vote takes precedence over the
@@ -214,6 +210,7 @@ pub(crate) struct Symptom<Server = Member> {
     pub kind: SymptomKind,
     /// The duration in microseconds, if the line gives it.
     pub duration_us: Option<i64>,
+    /// The peer that it concerns.
     pub other: Option<Server>,
 }
 
@@ -229,6 +226,8 @@ pub(crate) enum SymptomKind {
     NoMajority,
     /// The leader gave up its role after an internal error.
     Resigns,
+    /// The server has heard of a higher term, which deposes a leader.
+    NewerTerm,
     LosesPeer,
     /// The server stopped following its leader.
     LosesLeader,
@@ -261,6 +260,7 @@ impl SymptomKind {
             SymptomKind::ElectionTimeout => "silence",
             SymptomKind::NoMajority => "no-majority",
             SymptomKind::Resigns => "resigns",
+            SymptomKind::NewerTerm => "newer-term",
             SymptomKind::LosesPeer => "loses-peer",
             SymptomKind::LosesLeader => "loses-leader",
             SymptomKind::TransfersLeadership => "hands-over",

@@ -74,6 +74,10 @@ pub(super) fn find_symptom(
         return request;
     }
 
+    // The old leader may hear of the term and of its leader in one line.
+    let is_deposed = |nth: &usize| {
+        Some(events[*nth].server) == previous && events[*nth].symptom.is_some_and(|it| it.kind == NewerTerm)
+    };
     let troubles = [Resigns, SlowDisk, LateHeartbeat, NoMajority];
     (of(previous, Stops).or_else(|| of(previous, Sealed)).or(request))
         .or_else(|| troubles.into_iter().find_map(|kind| of(previous, kind)))
@@ -83,6 +87,7 @@ pub(super) fn find_symptom(
         .or_else(|| of(previous, SlowRequest))
         .or(timeout)
         .or_else(|| latest(&|_, it| matches!(it.kind, LosesLeader | ElectionTimeout) && it.other == previous))
+        .or_else(|| (begins..=between.end).rfind(is_deposed))
 }
 
 impl LeaderChange {

@@ -62,9 +62,11 @@ impl Change {
         let candidate = after.vote.filter(|vote| *vote != event.server);
         let candidate = candidate.filter(|vote| before.vote != Some(*vote) || before.term < term);
         let falls = Change::CommitFalls { from: before.commit, to: entry };
-        // Kafka reports the loss of a leader and the campaign in one line.
+        // Kafka reports the loss of a leader and the campaign in one line. A new term has its own line.
         let campaigns = begins(Role::Candidate) || begins(Role::PreCandidate);
-        let is_implied = |symptom: &Symptom| campaigns && symptom.kind == SymptomKind::LosesLeader;
+        let is_implied = |symptom: &Symptom| {
+            symptom.kind == SymptomKind::NewerTerm || (campaigns && symptom.kind == SymptomKind::LosesLeader)
+        };
         if let Some(symptom) =
             event.symptom.filter(|symptom| event.kind != Kind::Starts && !is_implied(symptom))
         {

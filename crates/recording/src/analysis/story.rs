@@ -189,13 +189,15 @@ impl<'a> Story<'a> {
     }
 
     fn see_trouble(&mut self, nth: usize, event: &Event) {
-        use SymptomKind::{NoMajority, Resigns, Sealed, Stops, TransfersLeadership};
+        use SymptomKind::{NewerTerm, NoMajority, Resigns, Sealed, Stops, TransfersLeadership};
         let Some(mut kind) = event.symptom.map(|symptom| symptom.kind) else { return };
         // Vault also seals itself when it shuts down.
         if kind == Sealed && self.trouble(event) == Some(Stops) {
             kind = Stops;
         }
-        if matches!(kind, NoMajority | Resigns | Sealed | Stops | TransfersLeadership) {
+        // A newer term also follows a transfer, and is then no news.
+        let is_deposed = kind == NewerTerm && self.trouble(event).is_none();
+        if is_deposed || matches!(kind, NoMajority | Resigns | Sealed | Stops | TransfersLeadership) {
             self.writer(event.server).trouble = Some((event.at, kind));
         }
 

@@ -5,6 +5,7 @@ use std::sync::LazyLock;
 
 use model::words::{Words, toml_loader};
 
+use super::maintenance::{log, plain};
 use super::*;
 
 const CONSUL_LOSES_MAJORITY: &str = r#"
@@ -552,4 +553,75 @@ fn kafkas_controller_log_is_read_unless_the_raft_layer_tells_the_same() {
     let server = kafka("00:00", 1, "Leader(epoch=7)", "CandidateState(epoch=7)")
         + &kafka("05:00", 1, "FollowerState(epoch=8, leader=3)", "Leader(epoch=7)");
     assert_eq!(story_of(&[&server, &controller]), story_of(&[&server]));
+}
+
+#[test]
+fn a_deposed_leader_is_told_as_such() {
+    let etcd = [
+        "00:00 1a became leader at term 7",
+        "30:00 1a [term: 7] received a MsgHeartbeatResp message with higher term from 3c [term: 9]",
+        "30:00 1a became follower at term 9",
+        "30:00 raft.node: 1a lost leader 1a at term 9",
+        "30:03 raft.node: 1a elected leader 2b at term 10",
+    ];
+    let hashicorp = [
+        r#"00:00 entering leader state: leader="Node at 10.0.0.1:1 [Leader]""#,
+        "30:00 peer has newer term, stopping replication",
+        "30:00 entering follower state",
+        "30:03 rejecting vote request since we have a leader: leader=10.0.0.2:1",
+    ];
+    let kafka = [
+        "00:00 [RaftManager id=1] Completed transition to Leader(epoch=7) from CandidateState(epoch=7)",
+        "30:00 [RaftManager id=1] Completed transition to Unattached(epoch=9) from Leader(epoch=7)",
+        "30:03 [RaftManager id=1] Completed transition to FollowerState(epoch=9, leader=2) from Unattached",
+    ];
+    let mongodb = [
+        "00:00 I REPL [a] This node is a:1 in the config",
+        "00:00 I REPL [a] election succeeded, assuming primary role in term 7",
+        "30:00 I REPL [a] stepping down from primary, because a new term has begun: 9",
+        "30:00 I REPL [a] transition to SECONDARY from PRIMARY",
+        "30:03 I REPL [a] Member b:1 is now in state PRIMARY",
+    ];
+    for lines in [&etcd[..], &hashicorp, &kafka, &mongodb] {
+        let story = story_of(&[&log(lines, plain)]);
+        assert!(story[2].starts_with("10:30:00: A hears of a newer term and steps down."), "{story:#?}");
+        assert!(story[3].ends_with("Before that, the old leader, A, heard of a newer term."), "{story:#?}");
+    }
+
+    let at_once =
+        [etcd[0], "30:00 1a [term: 7] received a MsgApp message with higher term from 2b [term: 9]"];
+    assert!(story_of(&[&log(&at_once, plain)])[2].ends_with("the old leader, A, heard of a newer term."));
+}
+
+#[test]
+fn no_server_loses_itself() {
+    let etcd = "00:00 1a became leader at term 7";
+    let hashicorp = r#"00:00 entering leader state: leader="Node at 10.0.0.1:1 [Leader]""#;
+    for lines in [
+        [
+            etcd,
+            "30:00 raft.node: 1a lost leader 1a at term 9",
+            "30:03 raft.node: 1a elected leader 2b at term 9",
+        ],
+        [
+            etcd,
+            "30:00 raft.node: 1a changed leader from 1a to 2b at term 9",
+            "30:03 2b became leader at term 10",
+        ],
+        [
+            hashicorp,
+            "30:00 heartbeat timeout reached, starting election: last-leader-addr=10.0.0.1:1",
+            "30:03 rejecting vote request since we have a leader: leader=10.0.0.2:1",
+        ],
+    ] {
+        let mut recording = open(log(&lines, plain));
+        let at = recording.run().end();
+        let listed = frame(&mut recording, ToWorker::Seek { at }).lines;
+        let mut sentences = story_of(&[&log(&lines, plain)]);
+        sentences.extend(
+            listed.into_iter().map(|line| english(&LocalizedText { text: line.text, args: line.args })),
+        );
+        let text = sentences.join("\n");
+        assert!(["its leader, A", "from A", "follows A"].iter().all(|it| !text.contains(it)), "{text}");
+    }
 }

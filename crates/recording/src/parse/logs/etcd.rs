@@ -4,7 +4,6 @@
 
 use model::frame::{MessageKind, Role};
 
-use super::implied_roles::ImpliedRole;
 use super::{Kind, Name, ParsedLine, VoteMessage, after, duration_after, list_after, number, offset, words};
 use crate::event::{Hint, Symptom, SymptomKind};
 
@@ -114,9 +113,13 @@ fn parse_election<'a>(line: &str, words: &[&'a str], nth: usize) -> Option<Parse
         leader: Some(leader.into()),
         ..ParsedLine::with_hint(Hint::Leader(leader.into()))
     };
-    let with_symptom = |kind: SymptomKind, other: Option<&'a str>| {
-        let symptom = Symptom { kind, duration_us: None, other: other.map(Name::from) };
-        about(ParsedLine { symptom: Some(symptom), ..ParsedLine::default() })
+    let with_symptom = |kind, other| about(ParsedLine::default().with_symptom(kind, other));
+    let hears_leader = |leader, term| {
+        at(
+            term,
+            ParsedLine { role: Some(Role::Follower), ..follows(leader) }
+                .with_symptom(SymptomKind::NewerTerm, None),
+        )
     };
     match *rest {
         ["became", role, "at", "term", term, ..] => {
@@ -163,29 +166,28 @@ fn parse_election<'a>(line: &str, words: &[&'a str], nth: usize) -> Option<Parse
         ["received", "a", "MsgApp" | "MsgHeartbeat" | "MsgSnap", "message", ..] => {
             let from = rest.iter().position(|word| *word == "from")?;
             let [_, leader, "term", term, ..] = rest[from..] else { return None };
-            at(term, ParsedLine { role: Some(Role::Follower), ..follows(leader) })
+            hears_leader(leader, term)
         }
         ["received", "a", "message", "with", "higher", "term", "from", leader, ..]
             if ["MsgAppend", "MsgHeartbeat", "MsgSnapshot"].iter().any(|kind| line.contains(kind))
                 && !line.contains("Response") =>
         {
-            at(after(rest, &["message_term"])?, ParsedLine { role: Some(Role::Follower), ..follows(leader) })
+            hears_leader(leader, after(rest, &["message_term"])?)
         }
+        ["received", "a", _, "message", "with", "higher", ..]
+        | ["received", "a", "message", "with", "higher", ..] => with_symptom(SymptomKind::NewerTerm, None),
         ["no", "leader", "at", "term", ..] => about(ParsedLine::with_hint(Hint::NoLeader)),
         ["elected", "leader", leader, "at", "term", term, ..] => at(term, follows(leader)),
         ["changed", "leader", "from", before, "to", leader, "at", "term", term, ..] => {
-            let symptom =
-                Symptom { kind: SymptomKind::LosesLeader, duration_us: None, other: Some(before.into()) };
-            at(term, ParsedLine { symptom: Some(symptom), ..follows(leader) })
-        }
-        ["lost", "leader", leader, "at", "term", ..] => {
-            let parsed = with_symptom(SymptomKind::LosesLeader, Some(leader))?;
-            if server() != Some(leader) {
-                return Some(parsed);
+            if server() == Some(before) {
+                return at(term, ParsedLine { hint: Some(Hint::StepsDown), ..follows(leader) });
             }
-            let implied_role = Some(ImpliedRole::Confirmed(Role::Follower));
-            Some(ParsedLine { hint: Some(Hint::StepsDown), implied_role, ..parsed })
+            at(term, follows(leader).with_symptom(SymptomKind::LosesLeader, Some(before)))
         }
+        ["lost", "leader", leader, "at", "term", ..] if server() == Some(leader) => {
+            about(ParsedLine { hint: Some(Hint::StepsDown), ..ParsedLine::confirming(Role::Follower) })
+        }
+        ["lost", "leader", leader, "at", "term", ..] => with_symptom(SymptomKind::LosesLeader, Some(leader)),
         ["is", "starting", "a", "new", "election", ..] | ["starting", "a", "new", "election", ..] => {
             with_symptom(SymptomKind::ElectionTimeout, None)
         }

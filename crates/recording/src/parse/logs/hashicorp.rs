@@ -7,7 +7,7 @@ use model::frame::{MessageKind, Role};
 use super::{
     Name, ParsedLine, VoteMessage, after, begins_statement, is_address, number, offset, prefix, words,
 };
-use crate::event::{Hint, Symptom, SymptomKind};
+use crate::event::{Hint, SymptomKind};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Program {
@@ -104,10 +104,7 @@ fn program(line: &str, words: &[&str]) -> Option<Program> {
 /// Fields are found by their names, because JSON sorts them and puts the logger and the time before them.
 fn parse_message<'a>(line: &str, words: &[&'a str]) -> Option<ParsedLine<'a>> {
     let term = || after(words, &["term"]).and_then(number);
-    let with_symptom = |kind, other: Option<&'a str>| {
-        let symptom = Symptom { kind, duration_us: None, other: other.map(Name::from) };
-        Some(ParsedLine { symptom: Some(symptom), ..ParsedLine::default() })
-    };
+    let with_symptom = |kind, other| Some(ParsedLine::default().with_symptom(kind, other));
     let address_after = |names: &[&str]| address(line, words, names);
     // Client agents write these lines too.
     let of_any_agent = |parsed| Some(ParsedLine { may_be_observer: true, ..parsed });
@@ -154,7 +151,7 @@ fn parse_message<'a>(line: &str, words: &[&'a str]) -> Option<ParsedLine<'a>> {
             Some(ParsedLine::announcing(Role::Follower))
         }
         ["peer", "has", "newer", "term", ..] | ["peer", _, "has", "newer", "term", ..] => {
-            Some(ParsedLine::announcing(Role::Follower))
+            Some(ParsedLine::announcing(Role::Follower).with_symptom(SymptomKind::NewerTerm, None))
         }
         ["vote" | "Vote", "granted", ..] => {
             let voter = after(words, &["from"])?;

@@ -79,13 +79,13 @@ fn is_announced(line: &Line, announcement: &Line) -> bool {
 
 fn stand_in(parsed: &mut ParsedLine, role: Role) {
     parsed.role = Some(role);
-    if role == Role::Follower && parsed.symptom.is_none() {
+    if role == Role::Follower && !parsed.has_symptom(SymptomKind::NoMajority) {
         parsed.hint = Some(Hint::StepsDown);
     }
 }
 
 fn has_other_facts(parsed: &ParsedLine) -> bool {
-    parsed.symptom.is_some() || parsed.is_about_pre_vote
+    parsed.symptom.is_some() || parsed.hint.is_some() || parsed.is_about_pre_vote
 }
 
 /// A server's role, as far as its earlier log lines reveal it.

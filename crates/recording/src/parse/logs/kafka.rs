@@ -7,7 +7,7 @@ use model::frame::Role;
 
 use super::selection::{Line, remove_marked};
 use super::{Kind, Name, ParsedLine, after, duration_after, list_after, number, words};
-use crate::event::{Hint, Symptom, SymptomKind};
+use crate::event::{Hint, SymptomKind};
 
 const CONTROLLER_MESSAGES: [&str; 3] =
     ["n the new epoch", "Renouncing the leadership", "Creating new QuorumController"];
@@ -36,22 +36,24 @@ pub(super) fn read(line: &str) -> Option<ParsedLine<'_>> {
             let ends = rest.iter().position(|word| *word == "from").unwrap_or(rest.len());
             let (parsed, before) = (transition(line, server, state, &rest[..ends])?, &rest[ends..]);
             let previous = before.get(1).map(|state| state.trim_end_matches("State"));
-            let is_same_epoch = after(before, &["epoch"]).and_then(number) == parsed.term;
+            let previous_epoch = after(before, &["epoch"]).and_then(number);
             let hint = match previous {
                 Some("Leader") => Some(Hint::StepsDown),
                 // After a failed pre-vote, a server tries its previous leader again, even a dead one.
-                Some("Prospective") if is_same_epoch && parsed.leader.is_some() => None,
+                Some("Prospective") if previous_epoch == parsed.term && parsed.leader.is_some() => None,
                 _ => parsed.hint.clone(),
             };
             let has_lost =
                 previous == Some("Follower") && matches!(hint, Some(Hint::Campaigns | Hint::NoLeader));
-            let symptom = leader(before).filter(|_| has_lost).map(|lost| Symptom {
-                kind: SymptomKind::LosesLeader,
-                duration_us: None,
-                other: Some(lost),
-            });
+            let is_deposed =
+                previous == Some("Leader") && previous_epoch.is_some_and(|it| Some(it) < parsed.term);
             let may_be_observer = parsed.may_be_observer && previous != Some("Leader");
-            ParsedLine { starts: previous == Some("null"), hint, symptom, may_be_observer, ..parsed }
+            let parsed = ParsedLine { starts: previous == Some("null"), hint, may_be_observer, ..parsed };
+            match leader(before) {
+                Some(lost) if has_lost => parsed.with_symptom(SymptomKind::LosesLeader, Some(lost)),
+                None if is_deposed => parsed.with_symptom(SymptomKind::NewerTerm, None),
+                _ => parsed,
+            }
         }
         ["Election", "timed", "out", ..] | ["Election", "has", "timed", ..] => {
             ParsedLine::with_hint(Hint::NoLeader)
@@ -68,11 +70,8 @@ pub(super) fn read(line: &str) -> Option<ParsedLine<'_>> {
                 () if line.contains("Beginning graceful shutdown") => SymptomKind::Stops,
                 () => return None,
             };
-            ParsedLine {
-                symptom: Some(Symptom { kind, duration_us: None, other: None }),
-                may_be_observer: matches!(kind, SymptomKind::Stops | SymptomKind::ElectionTimeout),
-                ..ParsedLine::default()
-            }
+            let may_be_observer = matches!(kind, SymptomKind::Stops | SymptomKind::ElectionTimeout);
+            ParsedLine { may_be_observer, ..ParsedLine::default() }.with_symptom(kind, None)
         }
     };
     Some(ParsedLine { server: Some((*server).into()), ..parsed })
@@ -85,7 +84,7 @@ fn active_controller<'a>(words: &[&'a str]) -> Option<ParsedLine<'a>> {
         _ => None,
     })?;
     let term = number(after(words, &["epoch"])?)?;
-    Some(ParsedLine { server: Some(server), term: Some(term), ..ParsedLine::confirming(Role::Leader) })
+    Some(ParsedLine { server: Some(server.into()), term: Some(term), ..ParsedLine::confirming(Role::Leader) })
 }
 
 /// Parses the other lines about elections in `controller.log`, such as `[QuorumController id=1] In the new
@@ -166,14 +165,11 @@ pub(super) fn confirm_leaders(lines: &mut [Line]) {
 }
 
 /// The server ID that `pattern` finds first in a state's fields.
-fn find_id<'a>(fields: &[&'a str], pattern: impl Fn(&[&'a str]) -> Option<&'a str>) -> Option<Name<'a>> {
-    (0..fields.len())
-        .find_map(|nth| pattern(&fields[nth..]))
-        .filter(|id| number(id).is_some())
-        .map(Name::from)
+fn find_id<'a>(fields: &[&'a str], pattern: impl Fn(&[&'a str]) -> Option<&'a str>) -> Option<&'a str> {
+    (0..fields.len()).find_map(|nth| pattern(&fields[nth..])).filter(|id| number(id).is_some())
 }
 
-fn leader<'a>(fields: &[&'a str]) -> Option<Name<'a>> {
+fn leader<'a>(fields: &[&'a str]) -> Option<&'a str> {
     find_id(fields, |fields| match *fields {
         // Some versions put the leader's address before its ID.
         ["leader", _, "id", leader, ..] | ["leaderId", "OptionalInt", leader, ..] => Some(leader),
@@ -203,7 +199,7 @@ fn transition<'a>(line: &str, server: &'a str, state: &str, fields: &[&'a str]) 
         && vote.is_none()
         && !state.starts_with("Resigned")
         && voters.iter().all(|voter| voter != server);
-    let leader = leader(fields);
+    let leader = leader(fields).map(Name::from);
     let term = number(after(fields, &["epoch"])?);
     let election_timeout = duration_after(fields, &["fetchTimeoutMs"]).map(|ms| ms / 1_000);
     let hint = match (role, &leader) {
@@ -216,7 +212,7 @@ fn transition<'a>(line: &str, server: &'a str, state: &str, fields: &[&'a str]) 
         hint,
         may_be_observer,
         term,
-        vote,
+        vote: vote.map(Name::from),
         leader,
         voters,
         election_timeout,

@@ -137,6 +137,13 @@ impl<'a> ParsedLine<'a> {
         ParsedLine { hint: Some(hint), ..ParsedLine::default() }
     }
 
+    fn with_symptom(self, kind: SymptomKind, other: Option<&'a str>) -> ParsedLine<'a> {
+        ParsedLine {
+            symptom: Some(Symptom { kind, duration_us: None, other: other.map(Name::from) }),
+            ..self
+        }
+    }
+
     fn announcing(role: Role) -> ParsedLine<'a> {
         ParsedLine { implied_role: Some(ImpliedRole::Announced(role)), ..ParsedLine::default() }
     }

@@ -74,6 +74,9 @@ fn parse_message<'a>(line: &str, words: &[&'a str]) -> Option<ParsedLine<'a>> {
         ["transition" | "Transition", "to", "primary", "complete", ..] => {
             Some(ParsedLine { term: value(&["term"]), ..ParsedLine::confirming(Role::Leader) })
         }
+        ["stepping" | "Stepping", "down", "from", "primary", "because", "a", "new", "term", ..] => {
+            Some(ParsedLine::announcing(Role::Follower).with_symptom(SymptomKind::NewerTerm, None))
+        }
         ["stepping" | "Stepping", "down", "from", "primary", ..] => {
             Some(ParsedLine::announcing(Role::Follower))
         }

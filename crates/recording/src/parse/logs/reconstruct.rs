@@ -306,9 +306,12 @@ impl<'a> Reconstructor<'a, '_> {
             duration_us.or(current.election_timeout.filter(|_| *kind == SymptomKind::ElectionTimeout));
         let other = other.as_ref().and_then(|other| self.directory.peer(other, at));
         let other = other.map(|other| self.names.member(&other)).transpose()?;
+        // A former leader may still name itself as the leader that it has lost.
+        let other = other.filter(|other| *other != server);
         let latest = self.symptoms.get(&(server, *kind, other));
-        // Each of these is a change of role.
-        let may_repeat = !matches!(kind, SymptomKind::NoMajority | SymptomKind::LosesLeader);
+        // Each of these is a change of role or term.
+        let may_repeat =
+            !matches!(kind, SymptomKind::NoMajority | SymptomKind::LosesLeader | SymptomKind::NewerTerm);
         if may_repeat
             && latest.is_some_and(|(before, previous_us)| {
                 (*before..before + REPEAT_SUPPRESSION_US).contains(&at) && duration_us <= *previous_us

@@ -152,6 +152,7 @@ impl Judge<'_> {
             "leader-change.names" | "leader-change.names-term" => has_followed,
             "loss.steps-down" => steps_down,
             "loss.steps-down-no-majority" => steps_down && !was_told(&["transfer", "term"]),
+            "loss.steps-down-newer-term" => steps_down && !was_told(&["term"]),
             "loss.steps-down-hands-over" => steps_down && was_told(&["transfer", "term"]),
             "loss.steps-down-stops" | "loss.steps-down-sealed" => steps_down && was_told(&["term"]),
             "loss.stops" | "loss.sealed" => was_told(&["term"]),
@@ -254,6 +255,7 @@ impl Judge<'_> {
             "stops" => &["signal", "shutdown triggered"],
             "sealed" => &["marked as sealed"],
             "no-majority" => &["quorum", "majority"],
+            "newer-term" => &["higher term", "newer term", "new term"],
             "slow-disk-for" => &["sync"],
             "slow-request-for" => &["took too long"],
             "late-heartbeat-for" => &["heartbeat on time"],
@@ -268,6 +270,7 @@ impl Judge<'_> {
             |other: &str| self.cluster.servers.iter().any(|(name, it)| it == other && line.contains(name));
         phrases.iter().any(|phrase| line.contains(phrase))
             && self.server(detail, "other").is_none_or(is_named)
+            && self.server(detail, "other") != self.server(detail, "server")
     }
 
     /// The first second at which the picture shows a leader that is none.
