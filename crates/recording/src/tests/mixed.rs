@@ -108,3 +108,25 @@ fn a_mongodb_router_is_no_server() {
     let lines = [r#"00:01 Election succeeded, assuming primary role|"term":1"#, "05:00 Received signal"];
     assert_eq!(story(&lines.map(|line| log(&[line], mongodb))), ["A = log0", "10:00:01: A wins term 1."]);
 }
+
+#[test]
+fn the_peers_in_a_servers_own_message_are_no_wrapper() {
+    let messages = [
+        r#"Adding LAN server: server="consul-PEER (Addr: tcp/10.0.0.PEER:8300) (DC: dc1)""#,
+        r#"RPC failed to server: server=10.0.0.PEER:8300 error="rpc error: No cluster leader""#,
+        r#"Request error: error="No cluster leader, asked host=consul-PEER in vain""#,
+    ];
+    let texts =
+        messages.map(|message| format!("2026-03-01T10:00:0PEER.000Z [INFO]  agent.server: {message}"));
+    let record = r#"{"@message":"RPC failed","@timestamp":"2026-03-01T10:00:0PEER.000Z","error":"No cluster leader","server":"10.0.0.PEER:8300"}"#;
+    let wrappers: [fn(&str) -> String; 2] =
+        [|line| line.to_string(), |line| serde_json::json!({ "log": line }).to_string()];
+    for line in texts.iter().map(String::as_str).chain([record]) {
+        for wrapper in wrappers {
+            let mut lines = ["1", "2", "3"].map(|peer| line.replace("PEER", peer)).to_vec();
+            lines.push(plain("2026-03-01T10:00:09.000Z", "New leader elected: payload=consul-2"));
+            let text: String = lines.iter().map(|line| wrapper(line) + "\n").collect();
+            assert_eq!(Recording::open(&[file(text)]).err(), None, "{}", wrapper(line));
+        }
+    }
+}

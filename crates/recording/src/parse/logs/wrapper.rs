@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use model::frame::recording::LocalizedText;
 use serde_json::Value;
 
-use super::{ParsedLine, json_layout, prefix};
+use super::{ParsedLine, is_address, json_layout, prefix};
 use crate::event::Members;
 use crate::parse::timestamp::{self, MONTHS, Timestamp};
 use crate::text::localized;
@@ -66,9 +66,9 @@ pub(super) fn unwrap(line: &str) -> Unwrapped {
     let record = json_layout::first_value(own).filter(Value::is_object).unwrap_or_default();
     let mut fields = Vec::new();
     text_fields(&record, "", &mut fields);
-    // A text line may have fields such as `pod=vault-0`, and so may the text after a record.
-    let pairs = own.split_whitespace().filter_map(|word| word.split_once('='));
-    fields.extend(pairs.map(|(key, text)| (plain_key(key), text.trim_matches('"'))));
+    fields.extend(pairs_outside_quotes(line));
+    // Consul and Nomad give the address of the server that they have called.
+    fields.retain(|(key, text)| key != "server" || !is_address(text));
     let pods = fields_named(&fields, &POD_KEYS);
     names.extend(if pods.is_empty() { fields_named(&fields, &HOST_KEYS) } else { pods });
 
@@ -131,6 +131,23 @@ fn text_fields<'v>(value: &'v Value, key: &str, fields: &mut Vec<(String, &'v st
         }
         _ => {}
     }
+}
+
+/// The fields such as `pod=vault-0` of a text line, or after a record. Quoted text is the program's own message.
+fn pairs_outside_quotes(line: &str) -> Vec<(String, &str)> {
+    let mut pairs = Vec::new();
+    let mut is_quoted = false;
+    for word in line.split_whitespace() {
+        let has_odd_quotes = (word.matches('"').count() - word.matches("\\\"").count()) % 2 == 1;
+        if let Some((key, text)) = word.split_once('=')
+            && !is_quoted
+            && !has_odd_quotes
+        {
+            pairs.push((plain_key(key), text.trim_matches('"')));
+        }
+        is_quoted ^= has_odd_quotes;
+    }
+    pairs
 }
 
 fn plain_key(key: &str) -> String {
