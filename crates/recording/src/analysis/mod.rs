@@ -282,7 +282,11 @@ impl Run {
 
     fn clock(&self, nth: usize, log: &Log) -> String {
         let clock = log.info.as_ref().and_then(|info| info.format_time(self.events[nth].at));
-        clock.unwrap_or_else(|| self.time(nth).to_string())
+        match clock {
+            Some(clock) if self.events[nth].has_timestamp => clock,
+            Some(_) => "??:??:??".to_string(),
+            None => self.time(nth).to_string(),
+        }
     }
 
     /// The time of day at which the run begins, if it is a vendor log with timestamps.

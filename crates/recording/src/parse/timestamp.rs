@@ -52,6 +52,11 @@ impl Timestamp {
         }
     }
 
+    /// Whether it gives a day, and no year that has lost its first digits.
+    pub(crate) fn has_date(self) -> bool {
+        self.calendar > Calendar::TimeOnly && self.local_us >= 0
+    }
+
     /// Chooses between this time, which the program wrote, and one that a tool has put around the line. The tool's
     /// counts only if it says more about the date. It may also reveal the program's zone.
     pub(crate) fn or_wrapping(self, outer: Timestamp) -> Timestamp {

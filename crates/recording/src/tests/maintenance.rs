@@ -3,6 +3,7 @@
 
 use super::stories::story_of;
 use super::*;
+use crate::parse::logs::{json_layout, selection};
 
 /// Gives each line, which begins with its minute and second, a date.
 pub(super) fn log(lines: &[&str], format: fn(&str, &str) -> String) -> String {
@@ -303,7 +304,8 @@ fn slow_requests_are_thinned_out() {
         .chain([300, 200, 300, 900, 400].map(slow))
         .collect();
     let text = log(&lines.iter().map(String::as_str).collect::<Vec<_>>(), plain);
-    assert_eq!(crate::parse::logs::selection::election_lines(&["a"], &[&text]).unwrap().0.len(), 3);
+    let flattened = [json_layout::flatten(&text)];
+    assert_eq!(selection::election_lines(&["a"], &flattened, &mut Default::default()).unwrap().len(), 3);
 }
 
 #[test]

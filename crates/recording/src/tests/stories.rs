@@ -177,8 +177,11 @@ fn a_gap_has_a_length_only_between_two_timestamps() {
         (early, "", "how long this lasts."),
         ("", late, "how long this lasts."),
     ] {
-        let story = story_of(&[&format!("{first}{begins}\n{last}{ends}\n")]);
+        // Among lines that mostly have a time, one without would count as damaged.
+        let untimed = "[RaftManager id=5] Beginning graceful shutdown";
+        let story = story_of(&[&format!("{first}{begins}\n{last}{ends}\n{untimed}\n")]);
         assert!(story[1].ends_with(end), "{story:?}");
+        assert_eq!(story[2].starts_with("??:??:??"), first != last && last.is_empty(), "{story:?}");
     }
 }
 

@@ -11,7 +11,7 @@ use serde_json::Value;
 const NESTING_MAX: usize = 4;
 
 /// A file with one record per line.
-pub(super) struct Flattened<'a> {
+pub(crate) struct Flattened<'a> {
     pub text: Cow<'a, str>,
     /// Where each record, and each stretch of other text, came from.
     origins: Vec<Origin>,
@@ -31,7 +31,7 @@ impl Flattened<'_> {
     }
 }
 
-pub(super) fn flatten(file: &str) -> Flattened<'_> {
+pub(crate) fn flatten(file: &str) -> Flattened<'_> {
     let mut writer =
         Writer { file, text: String::new(), origins: Vec::new(), done: 0, line: 1, file_line: 1 };
     for (range, record) in (Records { file, at: 0, enclosing_ends: Vec::new() }) {

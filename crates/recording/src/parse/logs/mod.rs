@@ -3,6 +3,7 @@
 //! the shared types and tokenizing helpers.
 
 mod clusters;
+mod damage;
 mod directory;
 mod duplicates;
 mod etcd;
@@ -10,7 +11,7 @@ mod exports;
 mod hashicorp;
 mod histories;
 mod implied_roles;
-mod json_layout;
+pub(crate) mod json_layout;
 mod kafka;
 mod labels;
 mod mongodb;
@@ -38,7 +39,7 @@ use histories::Histories;
 use implied_roles::ImpliedRole;
 use json_layout::Flattened;
 use order::Clock;
-use selection::Line;
+use selection::{Line, Skipped};
 use writers::Writers;
 
 /// One cluster's events between two restores.
@@ -164,6 +165,11 @@ impl<'a> ParsedLine<'a> {
         self.symptom.as_ref().is_some_and(|symptom| symptom.kind == kind)
     }
 
+    /// Whether a program may write this line without a time.
+    fn is_banner(&self) -> bool {
+        self.precedes_start || self.is_shutdown_banner
+    }
+
     fn begins_process(&self) -> bool {
         self.starts || self.precedes_start
     }
@@ -225,13 +231,12 @@ pub(crate) fn events(
     let flattened: Vec<Flattened> = texts.iter().map(|text| json_layout::flatten(text)).collect();
     let texts: Vec<&str> = flattened.iter().map(|file| file.text.as_ref()).collect();
     exports::check(files, &texts)?;
-    let (mut lines, other_lines) = selection::election_lines(files, &texts)?;
-    let other_lines = other_lines + kafka::remove_repetitions(&mut lines);
-    for line in &mut lines {
-        line.number = flattened[usize::from(line.source.file)].file_line(line.number);
-    }
+    let mut skipped = Skipped::default();
+    let mut lines = selection::election_lines(files, &flattened, &mut skipped)?;
+    let other_lines = skipped.other_lines + kafka::remove_repetitions(&mut lines);
     let Some(log) = selection::select(&mut lines, remarks) else { return Ok(None) };
     remarks.extend(count_remark("other-lines", other_lines));
+    remarks.extend(skipped.damage_remark());
     remarks.extend(untimed_remark(lines.iter().filter(|line| line.time.is_none()).count(), lines.len()));
     let clock = order::sort(&mut lines);
 

@@ -114,7 +114,7 @@ impl<'a> Reconstructor<'a, '_> {
         let position = (line.source.file, line.number);
         let state = Event {
             at,
-            has_timestamp: !line.lacks_own_time,
+            has_timestamp: line.time.is_some() && !parsed.is_shutdown_banner,
             position,
             server,
             kind,

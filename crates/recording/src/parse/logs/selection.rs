@@ -7,9 +7,10 @@ use model::frame::recording::LocalizedText;
 use model::words::word;
 
 use super::hashicorp::Program;
+use super::json_layout::Flattened;
 use super::reconstruct::REPEAT_SUPPRESSION_US;
-use super::wrapper::{self, Columns};
-use super::{Kind, Name, ParsedLine, prefix};
+use super::wrapper::{self, Columns, Unwrapped};
+use super::{Kind, Name, ParsedLine, damage, prefix};
 use crate::event::SymptomKind;
 use crate::parse::input::{RECORDS_MAX, too_many_records};
 use crate::parse::timestamp::{self, Timestamp};
@@ -17,9 +18,6 @@ use crate::text::localized;
 
 /// Only the start of a longer line is parsed. The rest is a payload, such as a request.
 const LINE_BYTES_MAX: usize = 16_384;
-
-/// How many of the following lines may give the time of a line that has none.
-const TIME_LOOKAHEAD: usize = 3;
 
 /// Where a line comes from. Usually one server writes each source.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -38,8 +36,6 @@ pub(crate) struct Line<'a> {
     pub number: u32,
     /// The time as it is written.
     pub time: Option<Timestamp>,
-    /// `time` is missing, or only borrowed from a later line. A banner's is close enough to count as its own.
-    pub lacks_own_time: bool,
     /// The time in microseconds since 1970, set by [`super::order`].
     pub at: i64,
     /// The first time of the line's stretch, which is a part of a file that is in order.
@@ -52,83 +48,126 @@ pub(crate) struct Line<'a> {
     pub has_copy: bool,
 }
 
-/// Parses the files and returns the lines that concern elections, with the number of other lines.
-pub(crate) fn election_lines<'a>(
-    files: &[&str],
-    texts: &[&'a str],
-) -> Result<(Vec<Line<'a>>, usize), LocalizedText> {
-    let (mut lines, mut other_lines) = (Vec::<Line>::new(), 0);
-    for (file, text) in (0..).zip(texts) {
-        let (mut rest, mut sources) =
-            ((1..).zip(text.lines().map(truncate)), BTreeMap::<&str, Option<usize>>::new());
+/// The lines that are left out while the files are read.
+#[derive(Default)]
+pub(crate) struct Skipped<'f> {
+    pub other_lines: usize,
+    /// The file and the number of each.
+    damaged: Vec<(&'f str, u32)>,
+}
+
+impl Skipped<'_> {
+    pub(super) fn damage_remark(&self) -> Option<LocalizedText> {
+        let (file, number) = self.damaged.first()?;
+        let count = self.damaged.len().to_string();
+        Some(localized(
+            "remark.damaged",
+            &[("count", count), ("file", file.to_string()), ("line", number.to_string())],
+        ))
+    }
+}
+
+/// Parses the files and returns the lines that concern elections. Refuses a file whose only such lines are damaged.
+pub(crate) fn election_lines<'a, 'f>(
+    files: &[&'f str],
+    texts: &'a [Flattened],
+    skipped: &mut Skipped<'f>,
+) -> Result<Vec<Line<'a>>, LocalizedText> {
+    let mut all = Vec::new();
+    for ((file, name), flattened) in (0..).zip(files).zip(texts) {
+        let mut lines: Vec<Line> = Vec::new();
+        let mut damaged = Vec::new();
+        // By prefix: the position of its latest slow request.
+        let mut prefixes: BTreeMap<&str, Option<usize>> = BTreeMap::new();
         let mut columns: BTreeMap<Source, Columns> = BTreeMap::new();
-        while let Some((number, line)) = rest.next() {
+        let text = flattened.text.as_ref();
+        let mut rest = (1..).zip(text.lines()).peekable();
+        while let Some((number, whole)) = rest.next() {
+            let line = truncate(whole);
             let Some((log, parsed)) = super::read(line) else {
-                other_lines += 1;
+                skipped.other_lines += 1;
                 continue;
             };
-            let following = || rest.clone().take(TIME_LOOKAHEAD).find_map(|(_, line)| timestamp::find(line));
-            // A banner has no time, so its prefix is known only from the lines before.
-            let known = || {
-                sources.keys().rfind(|known| {
-                    line.strip_prefix(**known).is_some_and(|rest| rest.starts_with([' ', ':']))
-                })
-            };
-            let prefix =
-                Some(prefix::of(line)).filter(|prefix| !prefix.is_empty()).or_else(|| known().copied());
-            let prefix = prefix.unwrap_or_default();
-            let source = Source { file, prefix, program: prefix::program(line, prefix), part: 0 };
-            let unwrapped = wrapper::unwrap(line);
-            columns.entry(source).or_default().add(unwrapped.names, &parsed);
-            let own_time = unwrapped.time;
-            let time = own_time.or_else(|| following().filter(|_| !parsed.precedes_start));
-            let mut same_record =
-                rest.clone().take(TIME_LOOKAHEAD).take_while(|(_, line)| super::read(line).is_none());
-            let lacks_own_time = time.is_none()
-                || parsed.is_shutdown_banner
-                || (own_time.is_none() && same_record.all(|(_, line)| timestamp::find(line).is_none()));
-            let (writer, has_copy) = (None, false);
+            let number = flattened.file_line(number);
+            let lacks_line_break = rest.peek().is_none() && !text.ends_with('\n');
+            let latest_term = || lines.iter().rev().find_map(|line| line.parsed.term);
+            if damage::is_broken(whole)
+                || (lacks_line_break && damage::ends_early(whole, &parsed, text, latest_term()))
+            {
+                damaged.push(number);
+                continue;
+            }
+
+            let source = source(file, line, prefixes.keys().copied());
+            let Unwrapped { time, names } = wrapper::unwrap(line);
+            columns.entry(source).or_default().add(names, &parsed);
             let line = Line {
                 source,
                 number,
                 time,
-                lacks_own_time,
                 at: 0,
                 stretch_start: 0,
                 log,
                 parsed,
-                writer,
-                has_copy,
+                writer: None,
+                has_copy: false,
             };
-            let slow_request = sources.entry(source.prefix).or_default();
+
+            let slow_request = prefixes.entry(source.prefix).or_default();
             if slow_duration(&line).is_some() {
                 if slow_request.is_some_and(|before| adds_nothing(&line, &lines[before])) {
                     continue;
                 }
                 *slow_request = Some(lines.len());
             }
-            if lines.len() == RECORDS_MAX {
-                return Err(too_many_records(files[usize::from(file)]));
+            if all.len() + lines.len() == RECORDS_MAX {
+                return Err(too_many_records(name));
             }
             lines.push(line);
         }
-        columns.values().try_for_each(|columns| columns.check(files[usize::from(file)]))?;
+
+        damaged.extend(damage::remove_tails(&mut lines));
+        damaged.sort_unstable();
+        if let Some(number) = damaged.first()
+            && lines.is_empty()
+        {
+            return Err(localized(
+                "refused.damaged",
+                &[("file", name.to_string()), ("line", number.to_string())],
+            ));
+        }
+        columns.values().try_for_each(|columns| columns.check(name))?;
+        skipped.damaged.extend(damaged.into_iter().map(|number| (*name, number)));
+        date_banners(&mut lines);
+        // The first file often has all the lines, which are then not copied.
+        if all.is_empty() {
+            all = lines;
+        } else {
+            all.append(&mut lines);
+        }
     }
-    date_banners(&mut lines);
-    Ok((lines, other_lines))
+    Ok(all)
 }
 
-/// Gives the banner of a starting process the time of its next election line. The lines in between are no
-/// help, because they contain other dates, such as that of the build.
+/// A banner has no time, so its prefix is recognized only among the `known` ones of the lines before.
+fn source<'a>(file: u16, line: &'a str, mut known: impl DoubleEndedIterator<Item = &'a str>) -> Source<'a> {
+    let begins_line =
+        |known: &&str| line.strip_prefix(*known).is_some_and(|rest| rest.starts_with([' ', ':']));
+    let prefix = match prefix::of(line) {
+        "" => known.rfind(begins_line).unwrap_or_default(),
+        prefix => prefix,
+    };
+    Source { file, prefix, program: prefix::program(line, prefix), part: 0 }
+}
+
+/// Gives a banner the time of its server's next election line. The lines in between are no help, because they contain
+/// other dates, such as that of the build.
 fn date_banners(lines: &mut [Line]) {
     let mut next_times = BTreeMap::new();
     for line in lines.iter_mut().rev() {
         match line.time {
             Some(time) => _ = next_times.insert(line.source, time),
-            None if line.parsed.precedes_start => {
-                line.time = next_times.get(&line.source).copied();
-                line.lacks_own_time = line.time.is_none();
-            }
+            None if line.parsed.is_banner() => line.time = next_times.get(&line.source).copied(),
             None => {}
         }
     }

@@ -27,6 +27,8 @@ const STARTUP_S: f64 = 9.0;
 /// The picture keeps a role for this long after its last line.
 const GRACE_S: f64 = 2.0;
 
+const NEWER_TERM: [&str; 3] = ["higher term", "newer term", "new term"];
+
 struct Judge<'a> {
     cluster: &'a Cluster,
     logs: &'a Logs,
@@ -152,7 +154,12 @@ impl Judge<'_> {
             "leader-change.names" | "leader-change.names-term" => has_followed,
             "loss.steps-down" => steps_down,
             "loss.steps-down-no-majority" => steps_down && !was_told(&["transfer", "term"]),
-            "loss.steps-down-newer-term" => steps_down && !was_told(&["term"]),
+            "loss.steps-down-newer-term" => {
+                let is_now =
+                    |line: &&str| clock_of(line).is_some_and(|it| (seconds(it) - at).abs() <= TOLERANCE_S);
+                let mut lines = self.logs[server].lines().filter(is_now);
+                steps_down && lines.any(|line| NEWER_TERM.iter().any(|phrase| line.contains(phrase)))
+            }
             "loss.steps-down-hands-over" => steps_down && was_told(&["transfer", "term"]),
             "loss.steps-down-stops" | "loss.steps-down-sealed" => steps_down && was_told(&["term"]),
             "loss.stops" | "loss.sealed" => was_told(&["term"]),
@@ -255,7 +262,7 @@ impl Judge<'_> {
             "stops" => &["signal", "shutdown triggered"],
             "sealed" => &["marked as sealed"],
             "no-majority" => &["quorum", "majority"],
-            "newer-term" => &["higher term", "newer term", "new term"],
+            "newer-term" => &NEWER_TERM,
             "slow-disk-for" => &["sync"],
             "slow-request-for" => &["took too long"],
             "late-heartbeat-for" => &["heartbeat on time"],
