@@ -299,6 +299,7 @@ fn identify_writers<'a>(
 
     let copies = duplicates::join_copies(lines, |label| writers.servers[label].is_empty());
     writers.servers.retain(|label, _| !copies.contains(label));
+    writers::check_parts(files, lines)?;
     Ok(writers)
 }
 

@@ -105,6 +105,31 @@ impl<'a> Writers<'a> {
     }
 }
 
+/// Refuses a file whose jumps in time have given more servers than its cluster has ever had, as after `sort -u` on JSON.
+/// A member that was replaced, or has moved, counts twice.
+pub(super) fn check_parts(files: &[&str], lines: &[Line]) -> Result<(), LocalizedText> {
+    let configurations = || lines.iter().map(|line| &line.parsed).filter(|parsed| !parsed.voters.is_empty());
+    let with_ids: BTreeSet<_> = configurations().flat_map(|parsed| &parsed.aliases).collect();
+    let hosts: BTreeSet<_> = configurations().flat_map(|parsed| &parsed.hosts).collect();
+    let members = with_ids.len() + hosts.len();
+
+    let mut writers: BTreeMap<Source, BTreeSet<&Name>> = BTreeMap::new();
+    for line in lines.iter().filter(|line| line.source.part > 0) {
+        writers.entry(Source { part: 0, ..line.source }).or_default().extend(&line.writer);
+    }
+    // Those that have named themselves are no guess.
+    let named: BTreeSet<&Name> = lines.iter().filter_map(own_name).collect();
+    for (source, writers) in writers {
+        if members > 0 && writers.len() > members && !writers.is_subset(&named) {
+            let file = files[usize::from(source.file)].to_string();
+            let args =
+                [("file", file), ("count", writers.len().to_string()), ("members", members.to_string())];
+            return Err(localized("refused.unordered", &args));
+        }
+    }
+    Ok(())
+}
+
 /// A wildcard address such as `0.0.0.0:8300` identifies no server.
 fn own_name<'l, 'a>(line: &'l Line<'a>) -> Option<&'l Name<'a>> {
     line.parsed

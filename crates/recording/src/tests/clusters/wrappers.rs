@@ -137,3 +137,25 @@ fn merged_lines_without_any_name_are_refused() {
     let merged: String = lines.into_iter().map(|(_, line)| line).collect();
     assert_eq!(Recording::open(&[file(merged)]).err().unwrap().text, "recording.refused.mixed");
 }
+
+#[test]
+fn a_file_is_not_split_into_more_servers_than_the_cluster_has_had() {
+    let cluster = clusters().into_iter().find(|cluster| cluster.name.ends_with("vault-json")).unwrap();
+    let refusal = |text: String| Recording::open(&[file(text)]).err().map(|why| why.text);
+    let unordered = Some("recording.refused.unordered".to_string());
+    for log in cluster.logs.values() {
+        let mut lines: Vec<&str> = log.split_inclusive('\n').collect();
+        lines.sort_unstable();
+        assert_eq!(refusal(lines.concat()), unordered);
+    }
+
+    let joined: String = cluster.logs.values().cloned().collect();
+    assert_eq!(refusal(joined.clone()), None);
+    let fourth = r#"{"@message":"entering follower state","@module":"raft","@timestamp":"2027-01-04T11:43:30.123456Z"}"#;
+    assert_eq!(refusal(format!("{joined}{fourth}\n")), unordered);
+    let replacement = fourth.replace(
+        r#""entering follower state""#,
+        r#""updating configuration","servers":"[{Suffrage:Voter ID:vault-4 Address:127.0.0.1:4}]""#,
+    );
+    assert_eq!(refusal(format!("{joined}{replacement}\n{fourth}\n")), None);
+}
