@@ -79,6 +79,8 @@ pub(crate) struct Event {
     pub standing: Option<Standing>,
     /// A vendor log's line itself gives the term. Otherwise `term` is only a lower bound.
     pub states_term: bool,
+    /// A vendor log's line does not show who wrote it, and is only taken for that of its file's server.
+    pub is_writer_guessed: bool,
     /// The event was inferred, usually from another server's file.
     pub is_inferred: bool,
 }

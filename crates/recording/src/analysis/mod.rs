@@ -103,8 +103,7 @@ pub(crate) struct Run {
 impl Run {
     pub(crate) fn analyze(events: Vec<Event>, files: &Log) -> Run {
         let (servers, log) = (files.names.len(), files.info.as_ref().map(|info| info.log));
-        let tell =
-            |events: &[Event]| files.info.as_ref().map_or_else(Vec::new, |it| story(events, &it.other_names));
+        let tell = |events: &[Event]| files.info.as_ref().map_or_else(Vec::new, |info| story(events, info));
         let events = if log.is_some() {
             let ends = outages(&tell(&events)).into_iter().map(|it| (it.start, events[it.end].at)).collect();
             shown_roles::limit(events, &ends)

@@ -12,6 +12,7 @@ use super::gap::{Cause, End, Gap};
 use super::leader_changes::{LeaderChange, find_symptom};
 use super::starts::{self, Starts};
 use crate::event::{Event, Hint, Kind, Member, Members, SAME_MOMENT_US, Standing, SymptomKind};
+use crate::parse::logs::LogInfo;
 
 /// Servers that lose the same leader notice that within this time of each other.
 const NOTICE_US: i64 = 10_000_000;
@@ -112,13 +113,12 @@ struct Story<'a> {
     first_open: usize,
 }
 
-/// `other_names` are the names that [`Hint::UnknownLeader`] refers to.
-pub(crate) fn story(events: &[Event], other_names: &[String]) -> Vec<Turn> {
+pub(crate) fn story(events: &[Event], info: &LogInfo) -> Vec<Turn> {
     let wins: Vec<usize> =
         (0..events.len()).filter(|nth| events[*nth].standing == Some(Standing::Wins)).collect();
     let mut story = Story {
         events,
-        other_names,
+        other_names: &info.other_names,
         known_terms: wins.iter().filter_map(|nth| events[*nth].shown_leader()).collect(),
         wins,
         leaders: BTreeMap::new(),
@@ -137,11 +137,26 @@ pub(crate) fn story(events: &[Event], other_names: &[String]) -> Vec<Turn> {
         story.see(nth, event);
     }
 
+    let writers: Members =
+        events.iter().filter(|event| !event.is_inferred).map(|event| event.server).collect();
+    let majority = majority(events, info);
+    if writers.count() < majority {
+        story.withdraw_guessed_outages();
+    }
+
     let mut turns: Vec<Turn> = starts::find(events).into_iter().map(Turn::Starts).collect();
     turns.extend(notable(story.gaps, events).into_iter().map(Turn::Gap));
     turns.extend(story.changes.into_iter().map(Turn::Leader));
     turns.sort_by_key(Turn::nth);
     turns
+}
+
+/// It is at least two, because a lone log may not mention its peers.
+fn majority(events: &[Event], info: &LogInfo) -> u32 {
+    let mut mentioned = Members::default();
+    events.iter().for_each(|event| mentioned.join(event.mentioned_servers()));
+    let members = if info.voters_max > 0 { info.voters_max as u32 } else { mentioned.count() };
+    (members / 2 + 1).max(2)
 }
 
 /// Leaves out ordinary elections, and the followers that only notice what another gap tells.
@@ -169,6 +184,19 @@ fn notable(mut gaps: Vec<Gap>, events: &[Event]) -> Vec<Gap> {
 impl<'a> Story<'a> {
     fn writer(&mut self, server: Member) -> &mut Writer {
         &mut self.writers[usize::from(server)]
+    }
+
+    /// An outage is proven only if the server that steps down is the one that has won. A file that is given without
+    /// those of its peers may hold their lines too.
+    fn withdraw_guessed_outages(&mut self) {
+        for gap in &mut self.gaps {
+            let End::Outage(win) = gap.end else { continue };
+            let earlier = &self.changes[..self.changes.partition_point(|change| change.nth < gap.nth)];
+            let mut proof = earlier.last().map(|change| change.nth).into_iter().chain([gap.nth]);
+            if proof.any(|nth| self.events[nth].is_writer_guessed) {
+                gap.end = End::Win(win);
+            }
+        }
     }
 
     fn see(&mut self, nth: usize, event: &Event) {

@@ -157,6 +157,7 @@ fn event(
         hint: None,
         standing: None,
         states_term: false,
+        is_writer_guessed: false,
         is_inferred: false,
     }))
 }

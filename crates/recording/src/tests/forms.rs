@@ -52,6 +52,7 @@ const KAFKA: [&[Record]; 1] = [&[
 ]];
 
 const MONGODB: [&[Record]; 1] = [&[
+    ("00:00", "Found self in config", &[("hostAndPort", "db-1:27017")]),
     ("03:00", "Election succeeded, assuming primary role", &[("term", "3")]),
     ("05:00", "Can't see a majority of the set, relinquishing primary", &[]),
     ("05:07", "Election succeeded, assuming primary role", &[("term", "4")]),

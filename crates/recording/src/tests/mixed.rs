@@ -130,3 +130,27 @@ fn the_peers_in_a_servers_own_message_are_no_wrapper() {
         }
     }
 }
+
+#[test]
+fn an_outage_does_not_rest_on_a_guess_of_who_wrote_a_line() {
+    let wins = "00:00 election won: term=3 tally=2";
+    let leads = r#"00:00 entering leader state: leader="Node at 10.0.0.1:1 [Leader]""#;
+    let steps_down = "00:05 failed to contact quorum of nodes, stepping down";
+    let follows = r#"00:05 entering follower state: follower="Node at 10.0.0.1:1 [Follower]""#;
+    let wins_again = "20:05 election won: term=4 tally=2";
+    let nameless = [wins, steps_down, wins_again];
+    let peer = log(&["00:01 entering follower state"], plain);
+    for (files, is_proven) in [
+        (vec![log(&nameless, plain)], false),
+        (vec![log(&nameless, plain), "a file without elections".to_string()], false),
+        (vec![log(&[wins, leads, steps_down, wins_again], plain)], false),
+        (vec![log(&[wins, steps_down, follows, wins_again], plain)], false),
+        (vec![log(&[wins, leads, steps_down, follows, wins_again], plain)], true),
+        (vec![log(&nameless, |time, text| format!("node-1 | {}", plain(time, text)))], true),
+        (vec![log(&nameless, plain), peer], true),
+    ] {
+        let story = story(&files);
+        let expected = if is_proven { "no leader for at least" } else { "The next win in these files" };
+        assert!(story[2].contains(expected), "{files:#?} {story:#?}");
+    }
+}

@@ -201,6 +201,8 @@ pub(crate) struct LogInfo {
     pub log: Kind,
     /// The number of clusters, apart from servers that mention no other.
     pub clusters: usize,
+    /// The most voters that a configuration lists, or 0 if the files have none.
+    pub voters_max: usize,
     /// The names of leaders that may be aliases of any server, and therefore get no letter.
     pub other_names: Vec<String>,
     /// How to print times, or `None` if the files have none.
@@ -255,7 +257,8 @@ pub(crate) fn events(
     implied_roles::mark_leaders(&mut lines, &directory);
 
     // Terms can be compared only within one history of one cluster, so each gets its own events.
-    let mut info = LogInfo { log, clusters: 0, other_names: Vec::new(), clock };
+    let voters_max = lines.iter().map(|line| line.parsed.voters.len()).max().unwrap_or(0);
+    let mut info = LogInfo { log, clusters: 0, voters_max, other_names: Vec::new(), clock };
     let mut events = Vec::new();
     let mut history_starts = Vec::new();
     for lines in clusters::split(lines, &directory) {

@@ -9,7 +9,7 @@ use model::frame::{MessageKind, Role};
 use super::directory::Directory;
 use super::implied_roles::ImpliedRole;
 use super::selection::Line;
-use super::{Kind as LogKind, Name, ParsedLine, VoteMessage, kafka, pre_votes};
+use super::{Kind as LogKind, Name, ParsedLine, VoteMessage, kafka, pre_votes, writers};
 use crate::event::{Event, Hint, Kind, Member, Members, Message, Standing, Symptom, SymptomKind};
 use crate::parse::server_names::Names;
 
@@ -130,6 +130,7 @@ impl<'a> Reconstructor<'a, '_> {
             commit: None,
             last: None,
             message: None,
+            is_writer_guessed: writers::is_guessed(line),
             is_inferred: false,
         };
         let voted = before.as_ref().filter(|before| before.term == term).and_then(|before| before.vote);

@@ -130,6 +130,12 @@ pub(super) fn check_parts(files: &[&str], lines: &[Line]) -> Result<(), Localize
     Ok(())
 }
 
+/// Whether nothing but its file tells a line's writer. MongoDB names itself only once, which counts for all its lines.
+pub(super) fn is_guessed(line: &Line) -> bool {
+    let has_named_itself = line.log == Kind::MongoDb && line.writer.as_deref().is_some_and(is_address);
+    own_name(line).is_none() && line.source.prefix.is_empty() && !has_named_itself
+}
+
 /// A wildcard address such as `0.0.0.0:8300` identifies no server.
 fn own_name<'l, 'a>(line: &'l Line<'a>) -> Option<&'l Name<'a>> {
     line.parsed
