@@ -100,6 +100,11 @@ impl Event {
         }
     }
 
+    /// Whether a vendor log's line says anything about leadership or trouble.
+    pub(crate) fn is_news(&self) -> bool {
+        self.standing.is_some() || self.symptom.is_some() || self.hint.is_some()
+    }
+
     /// Returns all servers that this event mentions, including its own.
     pub(crate) fn mentioned_servers(&self) -> Members {
         let ends = self.message.iter().flat_map(|message| [message.from, message.to]);

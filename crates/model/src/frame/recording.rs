@@ -60,9 +60,10 @@ pub struct LeaderChange {
     pub at: Time,
     /// A sentence that describes the change.
     pub message: LocalizedText,
-    /// A second sentence: the event that preceded a new leader, or the time until the files show the next leader.
+    /// A second sentence: the event that preceded a new leader, the time until the files show the next leader, or their
+    /// silence before a start.
     pub detail: Option<LocalizedText>,
-    /// The files show no leader for a long time afterwards.
+    /// The detail tells a long time in which the cluster seems to have had no leader.
     pub is_long: bool,
     /// The source lines of the detail, and last the one of the change.
     pub proof: Vec<SourceLine>,

@@ -5,16 +5,15 @@
 //! room for one. Otherwise its sentence gives the distance between two lines of these files.
 
 use model::frame::recording::LocalizedText;
-use model::words::{plain, word};
 
 use crate::event::{Event, Member, SAME_MOMENT_US, SymptomKind};
-use crate::text::{format_seconds, localized};
+use crate::text::{localized, with_length};
 
 /// A shorter gap is an ordinary handover or election, and is not listed.
-const ORDINARY_US: i64 = 900_000;
+pub(super) const ORDINARY_US: i64 = 900_000;
 
-/// A gap of this length is marked.
-const LONG_US: i64 = 5_000_000;
+/// Only a gap or a silence of this length can be marked.
+pub(super) const LONG_US: i64 = 5_000_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Gap {
@@ -22,6 +21,8 @@ pub(crate) struct Gap {
     pub nth: usize,
     pub cause: Cause,
     pub end: End,
+    /// It is long, and more than one follower's view. [`mod@super::story`] decides that at its end.
+    pub is_marked: bool,
 }
 
 /// The reason why a server has no leader, according to the first line of a gap.
@@ -67,6 +68,10 @@ impl Cause {
 }
 
 impl Gap {
+    pub(crate) fn open(nth: usize, cause: Cause) -> Gap {
+        Gap { nth, cause, end: End::Open(nth), is_marked: false }
+    }
+
     /// Moves its beginning to a later event, unless it has ended by then.
     pub(crate) fn begin_later(&mut self, nth: usize) {
         if matches!(self.end, End::Open(_)) {
@@ -99,8 +104,9 @@ impl Gap {
         (first.has_timestamp && last.has_timestamp).then_some(last.at - first.at)
     }
 
+    /// Whether it is long, and no line of its own server has ended it. Such a line says nothing about the others.
     pub(crate) fn is_long(&self, events: &[Event]) -> bool {
-        self.length_us(events) >= Some(LONG_US)
+        !matches!(self.end, End::Named(_) | End::Lapsed(_)) && self.length_us(events) >= Some(LONG_US)
     }
 
     pub(crate) fn is_worth_telling(&self, events: &[Event]) -> bool {
@@ -162,20 +168,6 @@ impl Gap {
         };
 
         let Some(length_us) = length_us else { return Some(localized("gap.untimed", &[])) };
-        let (amount, unit) = amount_and_unit(length_us);
-        let mut text = localized(&format!("gap.{key}"), &args);
-        text.args.insert("amount".to_string(), plain(amount));
-        text.args.insert("unit".to_string(), word(format!("recording.unit.{unit}")));
-        Some(text)
-    }
-}
-
-/// Rounds down, so that a lower bound stays one.
-fn amount_and_unit(us: i64) -> (String, &'static str) {
-    match us / 1_000_000 {
-        0 => (format_seconds(us - us % 10_000), "seconds"),
-        1..120 => (format_seconds(us - us % 100_000), "seconds"),
-        seconds @ 120..7_200 => (format_seconds(seconds / 6 * 100_000), "minutes"),
-        seconds => (format_seconds(seconds / 360 * 100_000), "hours"),
+        Some(with_length(localized(&format!("gap.{key}"), &args), length_us))
     }
 }

@@ -303,7 +303,10 @@ impl Run {
         let name = |member| self.shown_servers.name(member);
         let clock = |nth| self.clock(nth, log);
         let (message, detail, other_lines) = match turn {
-            Turn::Starts(starts) => (starts.describe(events, clock, name), None, starts.0[1..].to_vec()),
+            Turn::Starts(starts) => {
+                let silence = log.info.as_ref().and_then(|info| starts.describe_silence(info));
+                (starts.describe(events, clock, name), silence, starts.events[1..].to_vec())
+            }
             Turn::Gap(gap) => {
                 let cause = gap.describe_cause(events, clock(nth), name);
                 (cause, gap.describe_end(events, name), Vec::from_iter(gap.last()))
@@ -314,7 +317,7 @@ impl Run {
                 (leader, change.describe_symptom(events, name), Vec::from_iter(change.symptom))
             }
         };
-        let is_long = matches!(turn, Turn::Gap(gap) if gap.is_long(events));
+        let is_long = turn.marked_us(events).is_some();
         let proof = other_lines.into_iter().chain([nth]).map(|nth| self.proof(nth, None, log));
         LeaderChange { at: self.time(nth), message, detail, is_long, proof: proof.collect() }
     }

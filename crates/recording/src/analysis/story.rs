@@ -12,7 +12,7 @@ use super::gap::{Cause, End, Gap};
 use super::leader_changes::{LeaderChange, find_symptom};
 use super::starts::{self, Starts};
 use crate::event::{Event, Hint, Kind, Member, Members, SAME_MOMENT_US, Standing, SymptomKind};
-use crate::parse::logs::LogInfo;
+use crate::parse::logs::{Kind as LogKind, LogInfo};
 
 /// Servers that lose the same leader notice that within this time of each other.
 const NOTICE_US: i64 = 10_000_000;
@@ -34,30 +34,29 @@ impl Turn {
     /// The index of the event that shows it.
     pub(crate) fn nth(&self) -> usize {
         match self {
-            Turn::Starts(starts) => starts.0[0],
+            Turn::Starts(starts) => starts.events[0],
             Turn::Gap(gap) => gap.nth,
             Turn::Leader(change) => change.nth,
         }
     }
+
+    /// The length of its gap or its silence, if that is marked.
+    pub(crate) fn marked_us(&self, events: &[Event]) -> Option<i64> {
+        match self {
+            Turn::Starts(Starts { silence: Some(silence), is_marked: true, .. }) => {
+                Some(silence.end - silence.start)
+            }
+            Turn::Gap(gap) if gap.is_marked => gap.length_us(events),
+            _ => None,
+        }
+    }
 }
 
-/// The turn to show first: the longest gap, or else the last turn that is no start and no shutdown. A gap that
-/// may be only one server's ranks behind the others, as does a follower's that ends with a leader's later one.
+/// The turn to show first: the longest that is marked, or else the last that is no start and no shutdown.
 pub(crate) fn highlight<'s>(story: &'s [Turn], events: &[Event]) -> Option<&'s Turn> {
-    let leaders_end = |turn: &Turn| match turn {
-        Turn::Gap(gap) if gap.cause.is_of_leader() => gap.ended_by(),
-        _ => None,
-    };
-    let leaders_ends: BTreeSet<usize> = story.iter().filter_map(leaders_end).collect();
-    story.iter().max_by_key(|turn| match turn {
-        Turn::Gap(gap) if gap.is_long(events) => {
-            let began_under_leader =
-                !gap.cause.is_of_leader() && gap.ended_by().is_some_and(|end| leaders_ends.contains(&end));
-            let is_one_view = began_under_leader || matches!(gap.end, End::Named(_) | End::Lapsed(_));
-            (if is_one_view { 2 } else { 3 }, gap.length_us(events))
-        }
-        Turn::Starts(_) | Turn::Gap(Gap { cause: Cause::Leaves(_), .. }) => (0, None),
-        Turn::Gap(_) | Turn::Leader(_) => (1, None),
+    story.iter().max_by_key(|turn| {
+        let is_routine = matches!(turn, Turn::Starts(_) | Turn::Gap(Gap { cause: Cause::Leaves(_), .. }));
+        (turn.marked_us(events), !is_routine)
     })
 }
 
@@ -139,29 +138,42 @@ pub(crate) fn story(events: &[Event], info: &LogInfo) -> Vec<Turn> {
 
     let writers: Members =
         events.iter().filter(|event| !event.is_inferred).map(|event| event.server).collect();
-    let majority = majority(events, info);
+    let members = count_members(events, info);
+    let majority = members / 2 + 1;
     if writers.count() < majority {
         story.withdraw_guessed_outages();
     }
+    // A follower of HashiCorp's library rarely names its leader, so a server without a file could lead unseen.
+    let would_show_leader =
+        writers.count() >= if info.log == LogKind::Hashicorp { members } else { majority };
 
-    let mut turns: Vec<Turn> = starts::find(events).into_iter().map(Turn::Starts).collect();
-    turns.extend(notable(story.gaps, events).into_iter().map(Turn::Gap));
+    let mut turns: Vec<Turn> = starts::find(events, info, majority).into_iter().map(Turn::Starts).collect();
+    turns.extend(notable(story.gaps, events, would_show_leader).into_iter().map(Turn::Gap));
     turns.extend(story.changes.into_iter().map(Turn::Leader));
     turns.sort_by_key(Turn::nth);
     turns
 }
 
 /// It is at least two, because a lone log may not mention its peers.
-fn majority(events: &[Event], info: &LogInfo) -> u32 {
+fn count_members(events: &[Event], info: &LogInfo) -> u32 {
     let mut mentioned = Members::default();
     events.iter().for_each(|event| mentioned.join(event.mentioned_servers()));
     let members = if info.voters_max > 0 { info.voters_max as u32 } else { mentioned.count() };
-    (members / 2 + 1).max(2)
+    members.max(2)
 }
 
 /// Leaves out ordinary elections, and the followers that only notice what another gap tells.
-fn notable(mut gaps: Vec<Gap>, events: &[Event]) -> Vec<Gap> {
+///
+/// It also marks the long gaps. A server that is cut off has no leader while the others have one. So unless the terms
+/// prove an outage, a mark needs files that would show any leader, and the word of the former one or of two followers.
+fn notable(mut gaps: Vec<Gap>, events: &[Event], would_show_leader: bool) -> Vec<Gap> {
     gaps.retain(|gap| gap.is_worth_telling(events));
+    for gap in &mut gaps {
+        let is_of_cluster =
+            matches!(gap.end, End::Outage(_)) || (would_show_leader && gap.cause.is_of_leader());
+        gap.is_marked = is_of_cluster && gap.is_long(events);
+    }
+
     gaps.sort_by_key(|gap| gap.nth);
     gaps.dedup_by(|gap, before| {
         let apart = events[gap.nth].at - events[before.nth].at;
@@ -169,7 +181,11 @@ fn notable(mut gaps: Vec<Gap>, events: &[Event]) -> Vec<Gap> {
             return false;
         }
         if !gap.cause.is_of_leader() {
-            return apart <= NOTICE_US;
+            let is_same_loss = apart <= NOTICE_US;
+            let has_two_views = is_same_loss && events[gap.nth].server != events[before.nth].server;
+            before.is_marked |=
+                would_show_leader && has_two_views && gap.is_long(events) && before.is_long(events);
+            return is_same_loss;
         }
         // A follower's campaign has caused this step-down.
         let is_better = !before.cause.is_of_leader() && apart <= ANNOUNCEMENT_US && gap.ended_by().is_some();
@@ -236,7 +252,7 @@ impl<'a> Story<'a> {
             self.let_loss_lapse(event.server);
         } else if event.has_timestamp && self.open_gap(event.server).is_none() {
             self.lost_at = Some(event.at);
-            self.add_gap(Gap { nth, cause: Cause::Leaves(kind), end: End::Open(nth) });
+            self.add_gap(Gap::open(nth, Cause::Leaves(kind)));
         }
     }
 
@@ -401,7 +417,7 @@ impl<'a> Story<'a> {
         }
 
         // One sentence is enough for a shutdown, unless the next line is that of the restart.
-        let gap = Gap { nth, cause, end };
+        let gap = Gap { end, ..Gap::open(nth, cause) };
         let is_shutdown = matches!(self.trouble(event), Some(SymptomKind::Stops | SymptomKind::Sealed))
             && event.kind != Kind::Starts;
         match self.open_gap(server).filter(|before| is_shutdown && matches!(before.cause, Cause::Leaves(_))) {
@@ -446,7 +462,7 @@ impl<'a> Story<'a> {
         if self.in_office.is_some() || self.lost_at.is_none() {
             self.lost_at = Some(event.at);
         }
-        self.add_gap(Gap { nth, cause, end: End::Open(nth) });
+        self.add_gap(Gap::open(nth, cause));
     }
 
     /// Returns the reason why the event's server has no leader, if the event gives one.

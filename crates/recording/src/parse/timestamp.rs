@@ -96,6 +96,8 @@ pub(super) fn timestamp(text: &str) -> Option<i64> {
 /// Finds a line's timestamp. Tools often prepend their own, so prefer one with a year, and then the most
 /// precise.
 pub(super) fn find(line: &str) -> Option<Timestamp> {
+    // If a tool has sorted MongoDB's keys, the dates in the attributes come first.
+    let line = line.find(r#""t":{"$date""#).map_or(line, |at| &line[at..]);
     let bytes = line.as_bytes();
     let before = |at: usize| at.checked_sub(1).map_or(b' ', |before| bytes[before]);
     let begins = |at: &usize| match bytes[*at] {

@@ -29,7 +29,11 @@ fn a_forced_etcd_is_skipped_if_it_is_discarded_and_otherwise_has_its_own_history
         "02:02 ID became follower at term 6",
         "02:02 newRaft ID [peers: [1,2,3], term: 6, commit: 9]",
     ];
-    let story = |lines: &[&str]| story(&["2", "3"].map(|id| log(lines, plain).replace("ID", id)));
+    let story = |lines: &[&str]| -> Vec<String> {
+        // The lines that are skipped still end a silence.
+        let story = story(&["2", "3"].map(|id| log(lines, plain).replace("ID", id)));
+        story.iter().map(|line| line.split(" Before that, these files").take(1).collect()).collect()
+    };
     assert_eq!(
         story(&lines)[1..],
         ["10:00:01: B names A as its leader in term 6.", "10:02:02: B and C start."]

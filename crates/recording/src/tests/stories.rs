@@ -401,7 +401,7 @@ fn older_versions_show_a_restart_only_by_their_banner() {
         "Registered kafka:type=kafka.Log4jController MBean\n".to_string() + &states.map(line).concat()
     };
     for log in [nomad(1) + &nomad(5), kafka(1) + &kafka(5)] {
-        assert_eq!(story_of(&[&log])[3], "10:05:00: A has started by now.");
+        assert!(story_of(&[&log])[3].starts_with("10:05:00: A has started by now."));
     }
 }
 
@@ -548,7 +548,7 @@ fn kafkas_controller_log_is_read_unless_the_raft_layer_tells_the_same() {
             "10:00:00: A acts as the leader of term 7.",
             "10:05:00: A steps down. In these files, A next names a leader 7 s later.",
             "10:05:07: A names C as its leader in term 8.",
-            "10:07:01: A has started by now.",
+            "10:07:01: A has started by now. Before that, these files are silent for 113 s, from 10:05:07 on.",
             "10:09:00: A names B as its leader in term 19.",
         ]
     );

@@ -25,6 +25,7 @@ mod wrapper;
 mod writers;
 
 use std::borrow::Cow;
+use std::ops::Range;
 
 use model::frame::recording::LocalizedText;
 use model::frame::{MessageKind, Role};
@@ -212,12 +213,20 @@ pub(crate) struct LogInfo {
 impl LogInfo {
     /// The time of day in the files' zone, in microseconds.
     pub(crate) fn time_of_day(&self, at: i64) -> Option<i64> {
-        self.clock.map(|clock| (at + clock.utc_offset).rem_euclid(DAY))
+        self.clock.as_ref().map(|clock| (at + clock.utc_offset).rem_euclid(DAY))
     }
 
     /// Formats a time in the files' zone, with the date if the events span several days.
     pub(crate) fn format_time(&self, at: i64) -> Option<String> {
-        self.clock.map(|clock| format_clock(at + clock.utc_offset, clock.calendar))
+        self.clock.as_ref().map(|clock| format_clock(at + clock.utc_offset, clock.calendar))
+    }
+
+    /// The longest time without any line in the files, among those that end after `from` and no later than `until`.
+    pub(crate) fn longest_silence(&self, from: i64, until: i64) -> Option<Range<i64>> {
+        let times = &self.clock.as_ref()?.line_times;
+        let count = |at: i64| times.partition_point(|time| *time <= at);
+        let silences = times.get(count(from).saturating_sub(1)..count(until))?.array_windows();
+        silences.map(|[before, after]| *before..*after).max_by_key(|silence| silence.end - silence.start)
     }
 }
 
@@ -240,7 +249,7 @@ pub(crate) fn events(
     remarks.extend(count_remark("other-lines", other_lines));
     remarks.extend(skipped.damage_remark());
     remarks.extend(untimed_remark(lines.iter().filter(|line| line.time.is_none()).count(), lines.len()));
-    let clock = order::sort(&mut lines);
+    let clock = order::sort(&texts, &mut lines);
 
     // Find out who wrote each line, and keep one copy of it.
     let writers = identify_writers(files, &mut lines, log, remarks)?;

@@ -3,24 +3,25 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::selection::{Line, Source};
+use super::selection::{Line, Source, truncate};
 use crate::parse::clock_skew::reverse_if_descending;
-use crate::parse::timestamp::{Calendar, Timestamp};
+use crate::parse::timestamp::{self, Calendar, Timestamp};
 
 /// Where the time jumps back by more than this, another log begins. Smaller jumps come from threads and
 /// from clock adjustments.
 const JUMP_US: i64 = 2_000_000;
 
 /// How the files write their times.
-#[derive(Clone, Copy)]
 pub(super) struct Clock {
     /// The UTC offset in microseconds.
     pub utc_offset: i64,
     pub calendar: Calendar,
+    /// See [`all_times`].
+    pub line_times: Vec<i64>,
 }
 
 /// Sets the time of each line and sorts the lines. Returns `None` if no line has a timestamp.
-pub(super) fn sort(lines: &mut [Line]) -> Option<Clock> {
+pub(super) fn sort(texts: &[&str], lines: &mut [Line]) -> Option<Clock> {
     let reference = most_complete(lines);
     let utc_offset = utc_offset(lines).unwrap_or(0);
     let mut before = reference.map_or(0, |time| time.resolve(None, utc_offset));
@@ -31,9 +32,10 @@ pub(super) fn sort(lines: &mut [Line]) -> Option<Clock> {
         mark_stretches(file);
         mark_parts(file);
     }
+    let line_times = all_times(texts, lines, utc_offset);
     // The cached sort is stable, and needs no copy of the lines.
     lines.sort_by_cached_key(|line| line.stretch_start);
-    reference.map(|time| Clock { utc_offset, calendar: time.calendar })
+    reference.map(|time| Clock { utc_offset, calendar: time.calendar, line_times })
 }
 
 /// Returns the first of the timestamps that say the most about the date.
@@ -45,16 +47,37 @@ fn utc_offset(lines: &[Line]) -> Option<i64> {
     lines.iter().find_map(|line| line.time?.utc_offset)
 }
 
-/// Completes the timestamps of one file from its other lines and, failing that, from the other files.
-/// Returns the last time.
-fn set_times(file: &mut [Line], before: i64, other_offset: i64) -> i64 {
+/// The sorted times of all lines, whatever they say. Only a start needs them, to tell the silence before it.
+fn all_times(texts: &[&str], lines: &[Line], other_offset: i64) -> Vec<i64> {
+    let Some(start) = lines.iter().find(|line| line.parsed.begins_process()) else { return Vec::new() };
+    let mut times: Vec<i64> = lines.iter().filter(|line| line.time.is_some()).map(|line| line.at).collect();
+    let mut rest = lines;
+    for (file, text) in (0..).zip(texts) {
+        let own;
+        (own, rest) = rest.split_at(rest.partition_point(|line| line.source.file == file));
+        let resolve = resolver(own, other_offset);
+        let written = text.lines().map(truncate).filter_map(timestamp::find);
+        times.extend(written.map(|time| resolve(time, start.at)));
+    }
+    times.sort_unstable();
+    times
+}
+
+/// Returns a function that completes a timestamp of this file. It takes the year and the day from a time nearby.
+fn resolver(file: &[Line], other_offset: i64) -> impl Fn(Timestamp, i64) -> i64 + use<> {
     let utc_offset = utc_offset(file).unwrap_or(other_offset);
     // A line may have only the time that the journal added, whose zone can differ from the program's.
     let prefix_lead = file.iter().find_map(|line| line.time?.prefix_lead).unwrap_or(0);
-    let resolve = |time: Timestamp, before| {
+    move |time, nearby| {
         let is_prefix = time.utc_offset.is_none() && time.prefix_lead.is_none();
-        time.resolve(Some(before), utc_offset + if is_prefix { prefix_lead } else { 0 })
-    };
+        time.resolve(Some(nearby), utc_offset + if is_prefix { prefix_lead } else { 0 })
+    }
+}
+
+/// Completes the timestamps of one file from its other lines and, failing that, from the other files.
+/// Returns the last time.
+fn set_times(file: &mut [Line], before: i64, other_offset: i64) -> i64 {
+    let resolve = resolver(file, other_offset);
     let before = most_complete(file).map_or(before, |time| resolve(time, before));
     let first = file.iter().enumerate().find_map(|(nth, line)| Some((nth as i64, line.time?)));
     // A line without a timestamp is placed 1 ms after the previous one.

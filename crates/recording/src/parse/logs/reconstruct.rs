@@ -147,8 +147,7 @@ impl<'a> Reconstructor<'a, '_> {
             let (kind, vote) = if *is_sent { (Kind::Sends, vote) } else { (Kind::Receives, voted) };
             self.events.push(Event { kind, vote, message: Some(message), ..state.clone() });
         }
-        let is_news = standing.is_some() || symptom.is_some() || hint.is_some();
-        if self.events.len() == first && (is_news || before.as_ref() != self.states.get(&server)) {
+        if self.events.len() == first && (state.is_news() || before.as_ref() != self.states.get(&server)) {
             self.events.push(state);
         }
         // Timestamps have a resolution of milliseconds or even seconds, so break ties by the order of an

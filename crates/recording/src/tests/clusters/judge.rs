@@ -45,6 +45,15 @@ fn kind(text: &LocalizedText) -> &str {
     text.text.trim_start_matches("recording.")
 }
 
+/// Whether a text gives this length in seconds, which is known to within `blur`.
+fn is_length(text: &LocalizedText, length: f64, blur: f64) -> bool {
+    argument(text, "amount").is_some_and(|amount| {
+        let unit = if argument(text, "unit").unwrap().ends_with("minutes") { 60.0 } else { 1.0 };
+        let shortfall = length - unit * amount.parse::<f64>().unwrap();
+        (-blur..unit * ROUNDING + blur).contains(&shortfall)
+    })
+}
+
 pub(super) fn letters<'a>(
     cluster: &'a Cluster,
     recording: &Recording,
@@ -207,6 +216,9 @@ impl Judge<'_> {
     fn is_true_detail(&self, detail: &LocalizedText, change: &LeaderChange) -> bool {
         let (other, own) = (&change.proof[0], change.proof.last().unwrap());
         let (since, until) = (self.time(own), self.time(other));
+        if kind(detail) == "starts.silence" {
+            return self.is_true_silence(detail, since);
+        }
         let is_by_subject = self.server(detail, "server").is_some_and(|it| other.file == format!("{it}.log"));
         if kind(detail).starts_with("before.") {
             return is_by_subject
@@ -217,11 +229,7 @@ impl Judge<'_> {
         // A line with whole seconds is no earlier than the more exact line before it.
         let has_whole_seconds = |cited| clock_of(self.line(cited)).is_some_and(|it| !it.contains('.'));
         let blur = if has_whole_seconds(own) || has_whole_seconds(other) { 1.0 } else { 0.002 };
-        let is_exact = argument(detail, "amount").is_some_and(|amount| {
-            let unit = if argument(detail, "unit").unwrap().ends_with("minutes") { 60.0 } else { 1.0 };
-            let shortfall = until - since - unit * amount.parse::<f64>().unwrap();
-            (-blur..unit * ROUNDING + blur).contains(&shortfall)
-        });
+        let is_exact = is_length(detail, until - since, blur);
         let wins = self.logs.values().flat_map(|log| log.lines()).filter(|line| won_term(line).is_some());
         let is_next = !wins.filter_map(clock_of).any(|it| (since + 0.1..until - 0.1).contains(&seconds(it)));
         let between = since + TOLERANCE_S / 2.0..until - TOLERANCE_S / 4.0;
@@ -252,6 +260,18 @@ impl Judge<'_> {
             "gap.unended" => true,
             _ => false,
         }
+    }
+
+    /// Whether a line has the time at which it begins, and the next line in any file ends it, before the start.
+    fn is_true_silence(&self, detail: &LocalizedText, start: f64) -> bool {
+        // The time in Vault's banner is that of its build.
+        let lines = self.logs.values().flat_map(|log| log.lines()).filter(|line| !line.contains(", built "));
+        let mut times: Vec<f64> = lines.filter_map(clock_of).map(seconds).collect();
+        times.sort_by(f64::total_cmp);
+        let since = seconds(&argument(detail, "since").unwrap());
+        times.array_windows().any(|[before, after]| {
+            before.floor() == since && *after <= start + 1.0 && is_length(detail, after - before, 0.002)
+        })
     }
 
     /// Whether a line says what a sentence about a symptom does.

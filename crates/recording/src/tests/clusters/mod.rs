@@ -13,11 +13,17 @@ use crate::Recording;
 use judge::{argument, false_statements, letters};
 use truth::{clusters, files, seconds};
 
-/// Everything that `replay` prints.
+/// Everything that `replay` prints, except the length of a silence. A tool gives a time to the lines that have none, such
+/// as banners, and so may shorten it.
 fn report(recording: &Recording) -> Vec<String> {
     let sentence = |change: &LeaderChange| {
         let cited = change.proof.last().unwrap();
-        let detail = change.detail.as_ref().map(english).unwrap_or_default();
+        let detail = change
+            .detail
+            .as_ref()
+            .filter(|it| !it.text.ends_with("starts.silence"))
+            .map(english)
+            .unwrap_or_default();
         format!("{}:{}: {} {detail} {}", cited.file, cited.number, english(&change.message), change.is_long)
     };
     let remarks = [recording.run_remarks().concat(), recording.file_remarks().to_vec()].concat();
@@ -61,9 +67,27 @@ fn complete_logs_show_every_leader_and_mark_every_long_interruption() {
         }
         assert!(interruptions > 0, "{}", cluster.name);
 
-        let opens_at =
-            seconds(&recording.run().start_of_clock(&recording.log).unwrap().after(recording.at, 1));
-        let is_led = cluster.during(opens_at + 2.0..opens_at + 5.0).any(|period| period.is_tenure());
-        assert!(!is_led, "{} opens at {opens_at}, which is no interruption", cluster.name);
+        // Each mark is on a time at whose end nobody leads, and each start of all servers at once has one.
+        for change in changes.iter().filter(|change| change.is_long) {
+            let at = seconds(&argument(&change.message, "clock").unwrap());
+            let is_silence = change.message.text.contains("starts");
+            let time = if is_silence { at - 4.0..at } else { at + 2.0..at + 5.0 };
+            assert!(
+                !cluster.during(time).any(|it| it.is_tenure()),
+                "{}: {}",
+                cluster.name,
+                english(&change.message)
+            );
+        }
+        let starts: Vec<_> = cluster.actions.iter().filter(|action| action.name == "start").collect();
+        let [first, ..] = starts.array_windows().find(|[first, _, third]| third.at - first.at < 2.0).unwrap();
+        let is_of_all = |change: &&LeaderChange| {
+            let at = seconds(&argument(&change.message, "clock").unwrap());
+            change.message.text.contains("starts") && (at - first.at).abs() < 5.0
+        };
+        assert!(changes.iter().find(is_of_all).unwrap().is_long, "{}", cluster.name);
+
+        let opens_at_mark = changes.iter().any(|change| change.at == recording.at && change.is_long);
+        assert!(opens_at_mark, "{}", cluster.name);
     }
 }
