@@ -438,3 +438,17 @@ fn utf_16_without_a_byte_order_mark_is_refused_with_the_remedy() {
         assert!(code == Some(2) && output.contains("save it as UTF-8"), "{output}");
     }
 }
+
+#[test]
+fn solve_reads_a_file_and_names_it_in_errors() {
+    temporary_file("impossible.csv", "A,2,1\nB,1,\nC,1,\n");
+    temporary_file("no-table.csv", "1\nx y\n1\n");
+    for (file, expected, start) in [
+        ("impossible.csv", 1, "Impossible."),
+        ("no-table.csv", 2, "replay: no-table.csv: Line 2"),
+        ("missing.csv", 2, "replay: missing.csv: no such file."),
+    ] {
+        let (code, output) = replay_in(env!("CARGO_TARGET_TMPDIR"), &["solve", file]);
+        assert!(code == Some(expected) && output.starts_with(start), "{output}");
+    }
+}
