@@ -2,7 +2,7 @@
 
 use driver::script::Script;
 use model::command::Command;
-use model::frame::{Frame, Role, Stride};
+use model::frame::{Fact, Frame, Role, Stride};
 use model::ids::ServerId;
 use model::time::Time;
 use model::wire::{Start, ToWorker};
@@ -11,8 +11,9 @@ use scene::Scene;
 use scene::cluster::layout::Form;
 use scene::story_view::books::LastRow;
 use scene::story_view::{describe_story, draw};
+use scene::text::episode::{EpisodeView, Prominence};
 use search::parallel_for_each;
-use tests::{CHEOLSU, World, rule};
+use tests::{CHEOLSU, World, rule, sample_size};
 
 use crate::support::hands::WORDS;
 use crate::support::home_presses::Button::{self, Back, Buy, Crash, Retry};
@@ -106,6 +107,65 @@ fn the_amount_is_that_of_the_committed_orders_whatever_is_pressed_and_whenever()
             visit(&sequences[nth as usize], seconds);
         }
     });
+}
+
+/// Waits for this many seconds after each press, and for the answer after the last. Returns the frames before and
+/// after that press.
+fn around_last_press(buttons: &[Button], seconds: u32) -> [Frame; 2] {
+    let mut screen = Screen::at("home");
+    screen.frame_ms = 100.0;
+    let mut press = |action, seconds| {
+        screen.press(action);
+        (0..10 * seconds).for_each(|_| _ = screen.tick());
+        Frame::clone(&screen.frame)
+    };
+    let (last, earlier) = buttons.split_last().expect("a press");
+    let mut before = press(Action::Play, 12);
+    for button in earlier {
+        before = press(button.action(), if *button == Crash { 8 } else { seconds });
+    }
+    [before, press(last.action(), 60)]
+}
+
+fn committed_orders(frame: &Frame) -> Vec<u64> {
+    let mut numbers = Vec::new();
+    for server in &frame.servers {
+        let committed = server.log.iter().filter(|entry| entry.index <= server.commit_index);
+        numbers.extend(committed.filter_map(|entry| entry.number));
+    }
+    numbers
+}
+
+#[test]
+fn the_lines_that_say_why_the_books_have_fallen_are_the_last_to_give_way() {
+    let mut cases = vec![vec![Retry, Buy, Buy], vec![Buy, Retry, Buy, Buy]];
+    cases.extend(sequences(sample_size(2, 3)));
+    parallel_for_each(0..cases.len() as u32, |nth| {
+        let buttons = [&[Crash; 3], &cases[nth as usize][..], &[Back]].concat();
+        for seconds in [0, 3, 15] {
+            let [before, after] = around_last_press(&buttons, seconds);
+            let view = EpisodeView::of(&after, &WORDS).expect("an episode");
+            let lines = &after.episode.as_ref().expect("an episode").lines;
+            let is_commit = |nth: &usize| matches!(lines[*nth].fact, Fact::Commits { .. });
+            let dispensable = view.dispensable_lines();
+            let last_to_go = dispensable.iter().rev().copied().take_while(is_commit);
+            let deciding =
+                lines.iter().position(|it| view.prominence(it.event_number) == Prominence::Deciding);
+            let shown: Vec<usize> = last_to_go.chain(deciding).collect();
+
+            let known = committed_orders(&before);
+            for number in committed_orders(&after).into_iter().filter(|number| !known.contains(number)) {
+                let is_told = shown.iter().any(|nth| lines[*nth].is_about(CHEOLSU, number));
+                assert!(is_told, "{buttons:?}, {seconds} s, #{number}: {shown:?} of {:#?}", view.lines);
+            }
+        }
+    });
+}
+
+#[test]
+fn the_answer_to_a_retry_names_the_new_orders_in_the_books() {
+    let [_, frame] = around_last_press(&[Crash, Crash, Crash, Retry, Buy, Buy, Back], 3);
+    assert_eq!(EpisodeView::of(&frame, &WORDS).unwrap().takeaway, "No. #1 is paid once. #2–3 are new.");
 }
 
 #[test]

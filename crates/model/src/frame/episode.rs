@@ -239,8 +239,8 @@ pub enum Takeaway {
     /// A repeated order was charged once, and the line about that is no cache hit of Cheolsu's.
     PaidOnce {
         number: u64,
-        /// A later order that has been charged too, if there is exactly one.
-        newer: Option<u64>,
+        /// The first and the last of the later orders that have been charged too, if those follow each other.
+        newer: Option<(u64, u64)>,
     },
     SaleSurvived,
     /// The new leader lacks his newest order.

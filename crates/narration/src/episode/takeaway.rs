@@ -182,7 +182,9 @@ impl Episodes {
             return Some(Takeaway::SavedReceipt);
         }
         let newer: Vec<u64> = others.into_iter().filter(|other| *other > number).collect();
-        Some(Takeaway::PaidOnce { number, newer: if let [only] = newer[..] { Some(only) } else { None } })
+        let has_gap = newer.array_windows().any(|[one, next]| one + 1 != *next);
+        let range = newer.first().copied().zip(newer.last().copied());
+        Some(Takeaway::PaidOnce { number, newer: if has_gap { None } else { range } })
     }
 
     /// The outcome of the swords that Cheolsu has ordered in this episode.

@@ -84,6 +84,7 @@ fn text_name(takeaway: Takeaway, episode: &Episode, frame: &Frame) -> &'static s
         Takeaway::Agree if episode.lines.iter().any(|line| line.kind == EventKind::Duplicate) => {
             "stored-once"
         }
+        Takeaway::PaidOnce { newer: Some((first, last)), .. } if first < last => "paid-once-and-several-new",
         Takeaway::PaidOnce { newer: Some(_), .. } => "paid-once-and-new",
         Takeaway::Bought { count: 2.. } => "bought-several",
         Takeaway::PaidAgain { times: 2, first, last, .. } if first == last => "paid-twice",
@@ -97,7 +98,8 @@ fn text_name(takeaway: Takeaway, episode: &Episode, frame: &Frame) -> &'static s
 fn values(takeaway: Takeaway, question: Question, frame: &Frame, words: &Words) -> Args {
     match takeaway {
         Takeaway::PaidOnce { number, newer } => {
-            args([("number", plain(number)), ("newer", plain(newer.unwrap_or(0)))])
+            let (first, last) = newer.unwrap_or_default();
+            args([("number", plain(number)), ("newer", plain(first)), ("last", plain(last))])
         }
         Takeaway::Bought { count } => args([("count", plain(count))]),
         Takeaway::PaidAgain { client, first, last, times } => args([

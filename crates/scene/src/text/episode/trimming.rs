@@ -1,7 +1,7 @@
 //! Chooses the lines of free play that stay in sight. The others remain in the list, for screen readers, the keyboard
 //! and the Timeline.
 
-use model::frame::{Episode, EpisodeLine, EventKind, Fact, Origin, Question, Rank, Reach, Takeaway};
+use model::frame::{Episode, EpisodeLine, EventKind, Fact, Orders, Origin, Question, Rank, Reach, Takeaway};
 use strum::IntoStaticStr;
 
 /// The current line or step comes on top of these.
@@ -48,11 +48,13 @@ impl Trimming {
                 || [asking_press, newest_press, deciding].contains(&Some(line))
         };
         let mut room = KEPT_LINES.saturating_sub(episode.lines.iter().filter(is_essential).count());
-        let commit = commit_of_newer_order(episode).filter(|_| room > 0);
-        room -= usize::from(commit.is_some());
+        let mut commits = commits_of_other_orders(episode);
+        commits.drain(..commits.len().saturating_sub(room));
+        room -= commits.len();
         let detour = if room > 0 { detour(episode) } else { None };
 
-        let mut foremost = vec![detour, commit, newest_press, asking_press];
+        let mut foremost = vec![detour, newest_press, asking_press];
+        foremost.extend(commits.into_iter().map(Some));
         foremost.extend(watched.iter().map(|kind| episode.lines.iter().rfind(|line| line.kind == *kind)));
         let is_other = |line: &&EpisodeLine| !foremost.contains(&Some(line)) && Some(*line) != deciding;
         let mut others: Vec<_> = episode.lines.iter().filter(is_other).collect();
@@ -103,10 +105,16 @@ impl Trimming {
     }
 }
 
-/// It explains the second charge that the answer mentions.
-fn commit_of_newer_order(episode: &Episode) -> Option<&EpisodeLine> {
-    let is_mentioned = matches!(episode.takeaway, Some(Takeaway::PaidOnce { newer: Some(_), .. }));
-    episode.lines.iter().rfind(|line| is_mentioned && matches!(line.fact, Fact::Commits { .. }))
+/// The commits since the question that the deciding line does not cover. They say why the books have fallen.
+fn commits_of_other_orders(episode: &Episode) -> Vec<&EpisodeLine> {
+    let Some(deciding) = episode.deciding_line() else { return Vec::new() };
+    let is_other =
+        |orders: &Orders| orders.numbers.iter().any(|number| !deciding.is_about(orders.client, *number));
+    let commits = episode
+        .lines
+        .iter()
+        .filter(|line| line.event_number >= episode.asked_by && matches!(line.fact, Fact::Commits { .. }));
+    commits.filter(|line| line.orders.as_ref().is_some_and(is_other)).collect()
 }
 
 /// The first obstacle between the question and the line that decides it.
