@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use driver::counterexample;
+use model::frame::{self, Client, Request};
 use model::ids::{EntryId, Index, ServerId, Term};
 use model::promise::PromiseId;
 use model::rules::Rule;
@@ -356,7 +357,7 @@ fn the_verdict_on_each_wrong_rule_and_wrong_answer_is_true_of_its_run() {
 
 #[test]
 #[ignore = "slow; `cargo xtask test --full` runs it"]
-fn the_last_stop_of_a_lost_purchase_shows_its_customer_harmed() {
+fn the_last_stop_of_a_lost_purchase_shows_its_customer_without_it() {
     let mut losses = 0;
     for (code, found) in GRADED.iter() {
         let Some(found) = found.as_ref().filter(|found| found.promise == PromiseId::DoneIsKept) else {
@@ -364,7 +365,14 @@ fn the_last_stop_of_a_lost_purchase_shows_its_customer_harmed() {
         };
         losses += 1;
         let outcome = counterexample::chain(found).unwrap().stops.pop().unwrap().wrong;
-        assert!(outcome.clients.iter().any(|client| client.account.has_violation), "{code}");
+        // An order without a reply may have gone through.
+        let lacks_purchase = |client: &Client| {
+            let may_own =
+                |it: &&Request| matches!(it.answer, Some(frame::Answer::Done | frame::Answer::Unknown));
+            let count: u32 = client.requests.iter().filter(may_own).map(|request| request.count).sum();
+            client.account.has_violation && client.account.items.values().sum::<i64>() < count.into()
+        };
+        assert!(outcome.clients.iter().any(lacks_purchase), "{code}");
     }
     assert!(losses > 0);
 }

@@ -14,7 +14,7 @@ use super::books::BooksTracker;
 use super::operations::OperationTracker;
 use super::steps::state;
 use raft::shop::{Goods, Shop, Trade};
-use raft::{Entry, Note, Payload};
+use raft::{Entry, Node, Note, Payload};
 use simulation::order_tracker::{self, Order, OrderId, Orders, Sale};
 use simulation::promise::{has_entry_or_request, has_request, retains_entry};
 use simulation::sim::{Answer, Cause, Client, Detail, Sim, TraceEvent};
@@ -180,8 +180,8 @@ impl Ledger {
         }
         // After a loss, use the new leader's state even if it has not caught up yet. Its log lacks the
         // lost purchase, whatever it applies later.
-        let of_leader = || sim.leader().filter(|_| has_violation).and_then(|leader| sim.node(leader));
-        let Some(shop) = newest_shop(sim).or_else(|| Some(of_leader()?.shop())) else { return };
+        let leader = if has_violation { self.leader_after_loss(sim) } else { None };
+        let Some(shop) = newest_shop(sim).or(leader.map(Node::shop)) else { return };
         for client in sim.clients().iter().take(DETAILED_CLIENTS_MAX) {
             // A lesson's ending is about what has happened to the account, whether or not its owner knows.
             let is_unsure = client.requests.last().is_some_and(|it| it.answer == Some(Answer::Unknown));
@@ -195,6 +195,13 @@ impl Ledger {
                 }
             }
         }
+    }
+
+    /// The newest leader. Of two winners of one term, it is the one that lacks a confirmed purchase.
+    fn leader_after_loss<'s>(&self, sim: &'s Sim) -> Option<&'s Node> {
+        let lacks_purchase =
+            |leader| self.orders.iter().any(|(id, order)| order.is_lost && self.is_lost(sim, leader, *id));
+        sim.leaders().max_by_key(|(id, node)| (node.term(), lacks_purchase(*id))).map(|(_, node)| node)
     }
 
     /// Returns whether the server was the leader.
