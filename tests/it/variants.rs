@@ -3,6 +3,7 @@
 use driver::counterexample::{self, chain};
 use model::chain::Chain;
 use model::lesson::LessonId;
+use model::promise::PromiseId;
 use model::rules::Rule;
 use model::wire::{Counterexample, HuntStatus};
 use model::words::Words;
@@ -42,7 +43,10 @@ fn texts(book: &RulebookState, found: &Counterexample, chain: &Chain, words: &Wo
     texts.extend(
         ["search.shrinking", "chain.name", "condition.elsewhere"].map(|key| words.text(key).to_string()),
     );
-    texts.push(Invitation::of(book, words).heading);
+    // Before the search, the card asks what can go wrong under any rule that is no variant.
+    if book.rules.are_correct() {
+        texts.push(Invitation::of(book, words).heading);
+    }
     for nth in 0..chain.stops.len() {
         texts.push(scene::chain::label(chain, nth, words));
         texts.extend(scene::chain::heading(chain, nth, words).into_texts());
@@ -54,12 +58,20 @@ fn texts(book: &RulebookState, found: &Counterexample, chain: &Chain, words: &Wo
     texts
 }
 
-#[test]
-fn a_correct_variant_has_a_cost_and_no_failure() {
+fn assert_blames_nothing(book: &RulebookState, found: &Counterexample, chain: &Chain) {
     let blames = [
         ("en", &["bug", "failure", "counterexample", "violat", "wrong"][..]),
         ("ko", &["버그", "실패", "반례", "위반", "잘못", "문제"][..]),
     ];
+    for (language, blames) in blames {
+        for text in texts(book, found, chain, &words(language)) {
+            assert!(!blames.iter().any(|blame| text.contains(blame)), "{}: {text}", book.query());
+        }
+    }
+}
+
+#[test]
+fn a_correct_variant_has_a_cost_and_no_failure() {
     parallel_for_each(1..sample_size(4, 8), |nth| {
         let book = RulebookState { rules: correct_rules(nth), ..RulebookState::default() };
         let Some((found, chain)) = found(&book) else {
@@ -69,12 +81,21 @@ fn a_correct_variant_has_a_cost_and_no_failure() {
                 book.rules.non_default()
             );
         };
-        let chain = chain.expect("a decision causes the cost");
-        for (language, blames) in blames {
-            for text in texts(&book, &found, &chain, &words(language)) {
-                assert!(!blames.iter().any(|blame| text.contains(blame)), "{}: {text}", book.query());
-            }
-        }
+        assert_blames_nothing(&book, &found, &chain.expect("a decision causes the cost"));
+    });
+}
+
+#[test]
+fn a_rule_that_costs_only_latency_is_no_bug() {
+    let rules: Vec<Rule> = Rule::all_wrong().filter(|rule| rule.costs_only_latency()).collect();
+    parallel_for_each(0..sample_size(2, rules.len() as u32), |nth| {
+        let rule = rules[nth as usize];
+        let book = RulebookState { rules: rule.into(), ..RulebookState::default() };
+        let Some((found, chain)) = found(&book) else {
+            return assert!(matches!(rule, Rule::Bug(_)), "{rule}");
+        };
+        assert_eq!(found.clause.promise(), PromiseId::WaitsLonger, "{rule}");
+        assert_blames_nothing(&book, &found, &chain.expect("a decision causes the cost"));
     });
 }
 

@@ -1,5 +1,5 @@
-//! The words of the rulebook's card about a run that the search has found. A correct variant has a cost, and only a
-//! mistake has a counterexample.
+//! The words of the rulebook's card about a run that the search has found. A correct variant or a slow rule has a
+//! cost, and only a harmful one has a counterexample.
 
 use model::rules::Reads;
 use model::wire::Counterexample;

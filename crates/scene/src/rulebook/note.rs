@@ -48,9 +48,14 @@ pub fn mistakes(rules: &Rules) -> Vec<Rule> {
     rules.non_default().into_iter().filter(|rule| !rule.is_variant()).collect()
 }
 
-/// Whether this is what a correct variant costs, and no failure. Leases break safety if a clock drifts too far.
+/// Whether this is what a correct variant or a slow rule costs, and no failure. Leases break safety if a clock drifts too
+/// far.
 pub fn is_cost(rules: &Rules, clause: Clause) -> bool {
-    mistakes(rules).is_empty() && clause.promise().kind() != PromiseKind::Safety
+    match clause.promise().kind() {
+        PromiseKind::Latency => mistakes(rules).into_iter().all(Rule::costs_only_latency),
+        PromiseKind::Liveness => mistakes(rules).is_empty(),
+        PromiseKind::Safety => false,
+    }
 }
 
 /// The name of a correct setting. `None` for the default rules, and if any rule is wrong.
