@@ -222,29 +222,16 @@ impl Run {
     }
 
     pub(crate) fn promises(&self) -> Vec<Promise> {
-        let broken = |name| self.violations.iter().find(|found| found.kind.promise() == name);
-        let promise = |name| match broken(name) {
-            Some(found) => Promise {
+        let promise = |name| {
+            let broken = self.violations.iter().find(|found| found.kind.promise() == name);
+            let unbroken = if self.checked.contains(&name) { Verdict::Kept } else { Verdict::NotVisible };
+            Promise {
                 name,
-                verdict: Verdict::Broken,
-                broken_at: found.proof.last().map(|nth| self.time(*nth)),
-                failed_clause: Some(Clause::Whole(name)),
+                verdict: if broken.is_some() { Verdict::Broken } else { unbroken },
+                broken_at: broken.and_then(|found| found.proof.last()).map(|nth| self.time(*nth)),
+                failed_clause: broken.map(|_| Clause::Whole(name)),
                 not_checked: None,
-            },
-            None if self.checked.contains(&name) => Promise {
-                name,
-                verdict: Verdict::Kept,
-                broken_at: None,
-                failed_clause: None,
-                not_checked: None,
-            },
-            None => Promise {
-                name,
-                verdict: Verdict::NotVisible,
-                broken_at: None,
-                failed_clause: None,
-                not_checked: None,
-            },
+            }
         };
         CHECKED.into_iter().chain(UNCHECKABLE).map(promise).collect()
     }
