@@ -12,16 +12,19 @@ pub(super) fn is_broken(line: &str) -> bool {
     if lacks_start || line.trim_start_matches('\0').contains('\0') {
         return true;
     }
-    let Some(record) = line.find("{\"").map(|start| &line[start..]) else { return false };
     // A cell of a CSV file doubles its quotes.
-    if record.starts_with("{\"\"") || read(truncate(record)).is_none() {
+    let Some(record) = line.find("{\"").map(|start| &line[start..]).filter(|it| !it.starts_with("{\"\""))
+    else {
         return false;
-    }
+    };
 
+    let has_statement = |part: &str| read(truncate(part)).is_some();
     let mut values = serde_json::Deserializer::from_str(record).into_iter::<IgnoredAny>();
-    let is_whole = matches!(values.next(), Some(Ok(_)));
+    if !matches!(values.next(), Some(Ok(_))) {
+        return has_statement(record);
+    }
     let (first, rest) = record.split_at(values.byte_offset());
-    !is_whole || [first, rest].iter().all(|part| read(truncate(part)).is_some())
+    has_statement(rest) && has_statement(first)
 }
 
 /// Whether a last line without a line break seems cut off. An excerpt often ends so too, and is trusted unless the
@@ -49,19 +52,22 @@ pub(super) fn remove_tails(lines: &mut Vec<Line>) -> Vec<u32> {
     let statements = || lines.iter().filter(|line| !line.parsed.is_banner());
     let has_date = |line: &Line| line.time.is_some_and(|time| time.has_date());
     let has_dates = 2 * statements().filter(|line| has_date(line)).count() >= statements().count();
-    let has_cut_prefix = |first: &Line| {
-        let own = first.source.prefix;
-        let others = || statements().skip(1).map(|line| line.source.prefix).filter(|other| *other != own);
-        let is_unique = others().count() == statements().count() - 1;
-        is_unique && others().any(|other| other.is_empty() || other.ends_with(own))
-    };
-    let is_tail = |line: &Line| {
-        !line.parsed.is_banner()
-            && ((has_dates && !has_date(line)) || (line.number == 1 && has_cut_prefix(line)))
-    };
+    let mut marks: Vec<bool> =
+        lines.iter().map(|line| has_dates && !has_date(line) && !line.parsed.is_banner()).collect();
 
-    let numbers = lines.iter().filter(|line| is_tail(line)).map(|line| line.number).collect();
-    let marks = lines.iter().map(is_tail).collect();
+    // The end of a host's name, or of a tool's time, would pass for another server.
+    if let [first, others @ ..] = &lines[..]
+        && first.number == 1
+        && !first.parsed.is_banner()
+    {
+        let own = first.source.prefix;
+        let prefixes =
+            || others.iter().filter(|line| !line.parsed.is_banner()).map(|line| line.source.prefix);
+        marks[0] |= prefixes().all(|it| it != own) && prefixes().any(|it| it.is_empty() || it.ends_with(own));
+    }
+
+    let numbers =
+        lines.iter().zip(&marks).filter(|(_, is_tail)| **is_tail).map(|(line, _)| line.number).collect();
     remove_marked(lines, marks);
     numbers
 }
