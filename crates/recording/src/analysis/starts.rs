@@ -27,8 +27,9 @@ pub(crate) struct Starts {
     pub is_marked: bool,
 }
 
-/// `majority` is a number of servers.
-pub(super) fn find(events: &[Event], info: &LogInfo, majority: u32) -> Vec<Starts> {
+/// `majority` is a number of servers. Unless the files `would_show_leader`, one may lead between two distant starts.
+pub(super) fn find(events: &[Event], info: &LogInfo, majority: u32, would_show_leader: bool) -> Vec<Starts> {
+    let within_us = if would_show_leader { RECOVERY_US } else { TOGETHER_US };
     let mut found: Vec<Starts> = Vec::new();
     let mut former_leaders = Members::default();
     for (nth, event) in events.iter().enumerate() {
@@ -41,7 +42,7 @@ pub(super) fn find(events: &[Event], info: &LogInfo, majority: u32) -> Vec<Start
 
         if !found.last().is_some_and(|starts| starts.can_take(event, events)) {
             let is_long = silence_before(events, nth, info).is_some_and(|it| it.end - it.start >= LONG_US);
-            let is_marked = is_long && count_restarts(&events[nth..]) >= majority;
+            let is_marked = is_long && count_restarts(&events[nth..], within_us) >= majority;
             found.push(Starts { events: Vec::new(), silence: None, is_marked });
         }
         let starts = found.last_mut().expect("there are starts");
@@ -64,9 +65,9 @@ fn silence_before(events: &[Event], nth: usize, info: &LogInfo) -> Option<Range<
 
 /// An idle cluster is silent too. So this counts the servers that start after a silence, before a line shows a leader
 /// or a server that has kept running.
-fn count_restarts(after: &[Event]) -> u32 {
+fn count_restarts(after: &[Event], within_us: i64) -> u32 {
     let mut started = Members::default();
-    for event in after.iter().take_while(|event| event.at - after[0].at <= RECOVERY_US) {
+    for event in after.iter().take_while(|event| event.at - after[0].at <= within_us) {
         if event.kind == Kind::Starts {
             started.add(event.server);
         } else if event.shown_leader().is_some() || (event.is_news() && !started.has(event.server)) {

@@ -147,7 +147,8 @@ pub(crate) fn story(events: &[Event], info: &LogInfo) -> Vec<Turn> {
     let would_show_leader =
         writers.count() >= if info.log == LogKind::Hashicorp { members } else { majority };
 
-    let mut turns: Vec<Turn> = starts::find(events, info, majority).into_iter().map(Turn::Starts).collect();
+    let mut turns: Vec<Turn> =
+        starts::find(events, info, majority, would_show_leader).into_iter().map(Turn::Starts).collect();
     turns.extend(notable(story.gaps, events, would_show_leader).into_iter().map(Turn::Gap));
     turns.extend(story.changes.into_iter().map(Turn::Leader));
     turns.sort_by_key(Turn::nth);
