@@ -16,7 +16,7 @@ pub fn print_recording(recording: &Recording) -> Result<Outcome> {
     let words = english()?.with_recording_overrides();
     let lines =
         |texts: &[LocalizedText]| texts.iter().map(|text| fill(text, &words) + "\n").collect::<String>();
-    let (remarks, stories, findings) =
+    let (remarks, leader_changes, findings) =
         (recording.run_remarks(), recording.leader_changes(), recording.findings());
     let of_run = |nth: usize, what: String| match findings.len() {
         1 => what,
@@ -25,16 +25,16 @@ pub fn print_recording(recording: &Recording) -> Result<Outcome> {
     };
     // The runs of a test suite usually have the same servers, which are then named once.
     let is_uniform = findings.len() == 1
-        || stories.iter().all(Vec::is_empty) && remarks.iter().all(|of_run| *of_run == remarks[0]);
+        || leader_changes.iter().all(Vec::is_empty) && remarks.iter().all(|of_run| *of_run == remarks[0]);
     let mut report =
         if is_uniform { lines(&remarks[0]) } else { String::new() } + &lines(recording.file_remarks());
-    for (nth, (story, findings)) in stories.iter().zip(findings).enumerate() {
+    for (nth, (changes, findings)) in leader_changes.iter().zip(findings).enumerate() {
         if !is_uniform {
             report += &format!("\n{}", of_run(nth, lines(&remarks[nth])));
-        } else if !story.is_empty() {
+        } else if !changes.is_empty() {
             report += "\n";
         }
-        report.extend(story.iter().map(|change| change_text(change, &words)));
+        report.extend(changes.iter().map(|change| change_text(change, &words)));
         for finding in findings {
             report += &format!("\n{}\n", of_run(nth, finding_text(finding, &words)));
             report

@@ -1,5 +1,5 @@
 //! A gap: the time from a line that shows the loss of a leader to the next line that shows one.
-//! [`mod@super::story`] decides where one begins and ends.
+//! [`mod@super::report`] decides where one begins and ends.
 //!
 //! A leader whose lines are missing may have come in between, so a gap is an outage only if the terms leave no
 //! room for one. Otherwise its sentence gives the distance between two lines of these files.
@@ -21,7 +21,7 @@ pub(crate) struct Gap {
     pub nth: usize,
     pub cause: Cause,
     pub end: End,
-    /// It is long, and more than one follower's view. [`mod@super::story`] decides that at its end.
+    /// It is long, and more than one follower's view. [`mod@super::report`] decides that at its end.
     pub is_marked: bool,
 }
 

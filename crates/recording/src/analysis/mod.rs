@@ -6,11 +6,11 @@ pub(crate) mod checker;
 pub(crate) mod gap;
 pub(crate) mod leader_changes;
 pub(crate) mod log_terms;
+pub(crate) mod report;
 pub(crate) mod server_state;
 mod shown_roles;
 pub(crate) mod starts;
 pub(crate) mod state_change;
-pub(crate) mod story;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -29,9 +29,9 @@ use crate::parse::logs::Kind as LogKind;
 use crate::text::{list_files, localized};
 use checker::{CHECKED, Checker, UNCHECKABLE, Violation, ViolationKind};
 use gap::{End, Gap};
+use report::{Turn, report};
 use server_state::{ServerState, StateTracker};
 use state_change::Change;
-use story::{Turn, story};
 
 /// The servers shown on the stage, which has room for nine.
 pub(crate) struct ShownServers {
@@ -91,7 +91,7 @@ pub(crate) struct Run {
     pub median_delay: Option<Span>,
     /// The leader changes, gaps and starts. Only for vendor logs, because tests force leader changes on
     /// purpose.
-    pub story: Vec<Turn>,
+    pub report: Vec<Turn>,
     /// By server: the files that have its lines.
     files: Vec<BTreeSet<u16>>,
     /// Servers that are mentioned but wrote no lines.
@@ -103,7 +103,7 @@ pub(crate) struct Run {
 impl Run {
     pub(crate) fn analyze(events: Vec<Event>, files: &Log) -> Run {
         let (servers, log) = (files.names.len(), files.info.as_ref().map(|info| info.log));
-        let tell = |events: &[Event]| files.info.as_ref().map_or_else(Vec::new, |info| story(events, info));
+        let tell = |events: &[Event]| files.info.as_ref().map_or_else(Vec::new, |info| report(events, info));
         let events = if log.is_some() {
             let ends = outages(&tell(&events)).into_iter().map(|it| (it.start, events[it.end].at)).collect();
             shown_roles::limit(events, &ends)
@@ -147,7 +147,7 @@ impl Run {
             proof.chain(silent.iter().copied()).collect(),
         );
         let wrote = spans(&events, servers);
-        let story = tell(&events);
+        let report = tell(&events);
         let mut own_files = vec![BTreeSet::new(); servers];
         for event in events.iter().filter(|event| !event.is_inferred) {
             own_files[usize::from(event.server)].insert(event.position.0);
@@ -167,7 +167,7 @@ impl Run {
             checked,
             shown_servers,
             median_delay,
-            story,
+            report,
             files: own_files,
             silent,
             wrote,
@@ -282,7 +282,7 @@ impl Run {
 
     /// The periods in which the terms prove that there was no leader.
     pub(crate) fn outages(&self) -> Vec<Range<Time>> {
-        outages(&self.story).into_iter().map(|it| self.time(it.start)..self.time(it.end)).collect()
+        outages(&self.report).into_iter().map(|it| self.time(it.start)..self.time(it.end)).collect()
     }
 
     pub(crate) fn describe(&self, turn: &Turn, log: &Log) -> LeaderChange {
@@ -405,7 +405,7 @@ impl Run {
     /// starts in the middle of a run.
     pub(crate) fn remarks(&self, log: &Log) -> Vec<LocalizedText> {
         let (names, mut remarks) = (&log.names, vec![self.legend(log)]);
-        if log.info.is_some() && self.story.iter().all(|turn| matches!(turn, Turn::Starts(_))) {
+        if log.info.is_some() && self.report.iter().all(|turn| matches!(turn, Turn::Starts(_))) {
             remarks.push(localized("remark.no-story", &[]));
         }
         if !self.silent.is_empty() {
@@ -426,12 +426,12 @@ impl Run {
 }
 
 /// The first and the last event of each outage.
-fn outages(story: &[Turn]) -> Vec<Range<usize>> {
+fn outages(report: &[Turn]) -> Vec<Range<usize>> {
     let outage = |turn: &Turn| match turn {
         Turn::Gap(Gap { nth, end: End::Outage(win), .. }) => Some(*nth..*win),
         _ => None,
     };
-    story.iter().filter_map(outage).collect()
+    report.iter().filter_map(outage).collect()
 }
 
 /// Whether a vendor log has lines that could contradict each other about this promise.

@@ -1,7 +1,7 @@
 //! Tests that a damaged line is skipped and counted, or its file refused, and that whole lines are not.
 
-use super::maintenance::{log, plain, story};
-use super::stories::english;
+use super::maintenance::{log, plain, report};
+use super::reports::english;
 use super::{Recording, file};
 
 const WHOLE: [&str; 3] = [
@@ -37,7 +37,7 @@ fn a_damaged_line_changes_nothing_but_a_remark() {
     ];
     let at_start = first_lines.into_iter().map(|line| (line + &whole, 1));
     for (text, number) in at_start.chain(last_lines.into_iter().map(|line| (whole.clone() + &line, 4))) {
-        assert_eq!(story(std::slice::from_ref(&text)), story(std::slice::from_ref(&whole)), "{text}");
+        assert_eq!(report(std::slice::from_ref(&text)), report(std::slice::from_ref(&whole)), "{text}");
         let remark = damage_remark(&text).unwrap_or_default();
         assert!(
             remark.starts_with("Skipped 1 line") && remark.contains(&format!("line {number} of")),

@@ -5,7 +5,7 @@ use model::frame::{Role, Verdict};
 use model::time::Time;
 use model::wire::ToWorker;
 
-use super::maintenance::{log, mongodb, plain, story};
+use super::maintenance::{log, mongodb, plain, report};
 use super::{Recording, file, frame, open};
 use crate::FromWorker;
 
@@ -144,11 +144,11 @@ fn any_one_line_that_proves_a_fact_is_enough() {
             }
         }
         for log in logs {
-            let story = story(std::slice::from_ref(&log));
-            let clocks: Vec<&str> = story[1..].iter().map(|line| &line[3..8]).collect();
-            assert_eq!(clocks, ["00:01", "03:00", "03:08", "05:00", "05:07"], "{log}{story:#?}");
-            assert!(story[2].contains(" 8 s") && story[4].contains(" 7 s"), "{log}{story:#?}");
-            assert!(story[4].contains("A cannot reach a majority and steps down."), "{log}{story:#?}");
+            let report = report(std::slice::from_ref(&log));
+            let clocks: Vec<&str> = report[1..].iter().map(|line| &line[3..8]).collect();
+            assert_eq!(clocks, ["00:01", "03:00", "03:08", "05:00", "05:07"], "{log}{report:#?}");
+            assert!(report[2].contains(" 8 s") && report[4].contains(" 7 s"), "{log}{report:#?}");
+            assert!(report[4].contains("A cannot reach a majority and steps down."), "{log}{report:#?}");
         }
     }
 }
@@ -158,7 +158,7 @@ fn a_win_takes_the_term_of_a_campaign_only_if_no_other_fits_in_between() {
     for (won, expected) in [("00:01", "10:00:01: A wins term 4."), ("00:09", "10:00:09: A wins an election.")]
     {
         let lines = ["00:00 entering candidate state: term=4", &format!("{won} election won: tally=2")];
-        assert_eq!(story(&[log(&lines, plain)]).last().unwrap(), expected);
+        assert_eq!(report(&[log(&lines, plain)]).last().unwrap(), expected);
     }
 }
 
@@ -167,7 +167,7 @@ fn a_follower_proves_a_win_that_the_leaders_log_lacks() {
     let leader = ["00:00 a1 became candidate at term 2", "05:00 a1 became follower at term 2"];
     let follower = ["00:01 b2 elected leader a1 at term 2"];
     assert_eq!(
-        story(&[log(&leader, plain), log(&follower, plain)])[1],
+        report(&[log(&leader, plain), log(&follower, plain)])[1],
         "10:00:01: B names A as its leader in term 2."
     );
 }
@@ -181,10 +181,10 @@ fn a_server_that_loses_its_leader_twice_had_one_in_between() {
         format!("01:00 {timeout}"),
         "01:01 election won: term=3 tally=2".to_string(),
     ];
-    let story = story(&[log(&lines.each_ref().map(String::as_str), plain)]);
-    assert!(story[1].contains("Another line shows B without a leader 5 s later."), "{story:?}");
+    let report = report(&[log(&lines.each_ref().map(String::as_str), plain)]);
+    assert!(report[1].contains("Another line shows B without a leader 5 s later."), "{report:?}");
     assert!(
-        story[2].starts_with("10:01:00: B loses its leader, A. The next win in these files is 1 s later")
+        report[2].starts_with("10:01:00: B loses its leader, A. The next win in these files is 1 s later")
     );
 }
 
@@ -198,7 +198,7 @@ fn a_late_confirmation_is_no_second_change() {
         "00:04 cluster leadership lost",
     ];
     let without = [lines[0], lines[1], lines[3]];
-    assert_eq!(story(&[log(&lines, plain)]), story(&[log(&without, plain)]));
+    assert_eq!(report(&[log(&lines, plain)]), report(&[log(&without, plain)]));
 }
 
 fn warning(time: &str, text: &str) -> String {
@@ -224,7 +224,7 @@ fn warnings_show_who_leads_but_no_outage() {
         "10:00:06: B loses its leader, A. These files next show a new leader 4.9 min later.",
         "10:05:00: C acts as the leader. Before that, B stopped hearing from A.",
     ];
-    assert_eq!(story(std::slice::from_ref(&text)), expected);
+    assert_eq!(report(std::slice::from_ref(&text)), expected);
 
     let mut recording = open(text);
     assert!(recording.promises().iter().all(|promise| promise.verdict == Verdict::NotVisible));
@@ -244,14 +244,14 @@ fn a_follower_that_has_not_heard_of_a_step_down_elects_nobody() {
         "10:05:00: A cannot reach a majority and steps down. These files don’t show how long this lasts.",
         "10:05:04: B names A as its leader.",
     ];
-    assert_eq!(story(&[log(&lines, warning)]), expected);
+    assert_eq!(report(&[log(&lines, warning)]), expected);
 }
 
 #[test]
 fn a_leader_whose_win_is_before_its_log_is_no_second_server() {
     let leader = log(&["00:00 failed to contact: server-id=n3", "00:01 compacting logs"], plain);
     let follower = log(&["00:05 rejecting vote request since we have a leader: leader=10.0.0.1:1"], plain);
-    assert_eq!(story(&[leader, follower])[0], "A = log0, B = log1");
+    assert_eq!(report(&[leader, follower])[0], "A = log0, B = log1");
 }
 
 #[test]

@@ -1,8 +1,8 @@
-//! Tests that the same events give the same story in every form that a log can have.
+//! Tests that the same events give the same report in every form that a log can have.
 
 use serde_json::{Map, Value, json};
 
-use super::maintenance::{changes, story};
+use super::maintenance::{changes, report};
 use super::{Recording, file};
 
 /// The minute and second, the message, and the fields.
@@ -131,7 +131,7 @@ const LAYOUTS: [(&str, Layout); 7] = [
 ];
 
 #[test]
-fn the_same_events_give_the_same_story_in_every_form() {
+fn the_same_events_give_the_same_report_in_every_form() {
     type Writer<T> = fn(&Record, &str) -> T;
     type Product<'a> = (&'a [&'a [Record]], Writer<String>, Writer<Value>, &'a [&'a str]);
     let mongodb_text: Writer<String> = |record, _| text(record, "").replace("[INFO] ", "I REPL [thread]");
@@ -172,11 +172,11 @@ fn an_export_on_one_line_is_refused_and_its_remedy_works() {
     ] {
         let why = Recording::open(&[file(export.to_string())]).err().map(|why| why.text);
         assert_eq!(why.as_deref(), Some("recording.refused.export"), "{export}");
-        assert_eq!(story(&[format!("{export:#}")])[1..], ONE_SERVER, "{export}");
+        assert_eq!(report(&[format!("{export:#}")])[1..], ONE_SERVER, "{export}");
     }
 
     let one_per_line: String = lines.iter().map(|line| format!("{}\n", hit(line))).collect();
-    assert_eq!(story(&[one_per_line])[1..], ONE_SERVER);
+    assert_eq!(report(&[one_per_line])[1..], ONE_SERVER);
 }
 
 #[test]
@@ -190,7 +190,7 @@ fn a_column_after_the_message_adds_no_server() {
             r#"I REPL [a] New replica set config in use: { members: [ { host: "a:1" } ] }"#,
         ],
     ] {
-        let with = |column: &str| story(&[lines.map(|line| format!("10:00:00 {line}{column}\n")).concat()]);
+        let with = |column: &str| report(&[lines.map(|line| format!("10:00:00 {line}{column}\n")).concat()]);
         for column in [",1772359200000000000", "\t7", ",10.0.0.9:9100", " 10.0.0.9:9100", " host=node-1:9100"]
         {
             assert_eq!(with(column), with(""), "{lines:?}{column}");

@@ -1,7 +1,7 @@
 //! Feeds randomly damaged traces and logs to the parser, and plays whatever it accepts. Nothing may
 //! panic or hang. `cargo xtask test --all` sets `FUZZ_FACTOR` to try more inputs.
 
-use super::stories::SAMPLES;
+use super::reports::SAMPLES;
 use super::*;
 
 /// Values that are at the edge of what a field can hold, or that change the structure of a line.

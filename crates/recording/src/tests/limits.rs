@@ -25,7 +25,7 @@ fn too_many_files_or_lines_are_refused() {
 }
 
 #[test]
-fn a_frame_lists_only_the_part_of_a_long_story_around_the_playback_position() {
+fn a_frame_lists_only_the_part_of_a_long_report_around_the_playback_position() {
     let wins = (1..=450).map(|term| format!("{} a1 became leader at term {term}\n", 1_700_000_000 + term));
     let mut recording = open(wins.collect::<String>());
     for (second, listed) in [(0, 50), (100, 200), (449, 200)] {

@@ -44,7 +44,7 @@ fn leaders(recording: &Recording) -> Vec<(f64, String, u64)> {
         let name = recording.log.names[usize::from(leader)].clone();
         Some((run.time(change.nth).ms() as f64 / 1e3, name, term))
     };
-    run.story.iter().filter_map(change).collect()
+    run.report.iter().filter_map(change).collect()
 }
 
 fn headline(recording: &mut Recording) -> String {

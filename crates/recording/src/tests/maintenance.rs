@@ -1,7 +1,7 @@
 //! Tests that routine maintenance, and the ways in which logs are collected, lead to no false statement, and
 //! that real violations are still found.
 
-use super::stories::story_of;
+use super::reports::report_of;
 use super::*;
 use crate::parse::logs::{json_layout, selection};
 
@@ -31,13 +31,13 @@ pub(super) fn mongodb(time: &str, text: &str) -> String {
     )
 }
 
-pub(super) fn story(files: &[String]) -> Vec<String> {
-    story_of(&files.iter().map(String::as_str).collect::<Vec<_>>())
+pub(super) fn report(files: &[String]) -> Vec<String> {
+    report_of(&files.iter().map(String::as_str).collect::<Vec<_>>())
 }
 
-/// The story without the names and the starts.
+/// The report without the names and the starts.
 pub(super) fn changes(files: &[String]) -> Vec<String> {
-    story(files).into_iter().skip(1).filter(|line| !line.contains(" start")).collect()
+    report(files).into_iter().skip(1).filter(|line| !line.contains(" start")).collect()
 }
 
 fn violations(files: &[String]) -> Vec<PromiseId> {
@@ -71,11 +71,11 @@ pub(super) fn second_term_2(restored: &[&str]) -> [String; 3] {
 
 #[test]
 fn a_restore_begins_a_new_history_but_one_forgetful_server_is_a_contradiction() {
-    let story = story(&second_term_2(&["a1", "b2", "c3"]));
+    let report = report(&second_term_2(&["a1", "b2", "c3"]));
     assert!(
-        story.iter().any(|line| line.ends_with("A wins term 2."))
-            && story.contains(&"10:05:03: B wins term 2.".to_string()),
-        "{story:?}"
+        report.iter().any(|line| line.ends_with("A wins term 2."))
+            && report.contains(&"10:05:03: B wins term 2.".to_string()),
+        "{report:?}"
     );
     assert!(violations(&second_term_2(&["c3"])).contains(&PromiseId::OneLeaderPerTerm));
 }
@@ -113,19 +113,19 @@ const HANDOVER: [&str; 4] = [
 
 #[test]
 fn servers_that_never_name_themselves_count_once() {
-    let story = story(&handover_in_json());
-    assert_eq!(story[0], "A = log0, B = log1, C = log2");
-    assert_eq!(story[1..], HANDOVER);
+    let report = report(&handover_in_json());
+    assert_eq!(report[0], "A = log0, B = log1, C = log2");
+    assert_eq!(report[1..], HANDOVER);
 }
 
 #[test]
 fn a_cluster_that_is_set_up_again_may_repeat_a_term_and_a_wiped_follower_changes_nothing() {
     let mut files = handover_in_json();
     files[2] += &log(&[EMPTY], json);
-    assert_eq!(story(&files)[1..], [&HANDOVER[..], &["10:09:00: C starts."]].concat());
+    assert_eq!(report(&files)[1..], [&HANDOVER[..], &["10:09:00: C starts."]].concat());
     files[2] += &log(&[r#"09:01 entering candidate state|"term":2"#, "09:02 entering leader state"], json);
     files[..2].iter_mut().for_each(|file| *file += &log(&[EMPTY], json));
-    assert_eq!(story(&files).last().unwrap(), "10:09:02: C wins term 2.");
+    assert_eq!(report(&files).last().unwrap(), "10:09:02: C wins term 2.");
 }
 
 #[test]
@@ -140,7 +140,7 @@ fn a_combined_file_needs_a_prefix_of_any_kind() {
         lines.sort_by_key(|(_, line)| line.split("@timestamp").nth(1).map(|rest| &rest[..27]));
         lines.into_iter().map(|(nth, line)| format!("{}{line}\n", prefix(nth))).collect::<String>()
     };
-    assert_eq!(story(&[combined(|nth| format!("vault-{nth} vault "))])[1..], HANDOVER);
+    assert_eq!(report(&[combined(|nth| format!("vault-{nth} vault "))])[1..], HANDOVER);
     assert_eq!(
         Recording::open(&[file(combined(|_| String::new()))]).err().unwrap().text,
         "recording.refused.mixed"
@@ -150,7 +150,7 @@ fn a_combined_file_needs_a_prefix_of_any_kind() {
 #[test]
 fn a_line_in_two_files_counts_once() {
     let files = handover_in_json();
-    assert_eq!(story(&[&files[..], &files[..2]].concat()), story(&files));
+    assert_eq!(report(&[&files[..], &files[..2]].concat()), report(&files));
 }
 
 /// The line in which the HashiCorp server at `10.0.0.<host>` takes a role.
@@ -169,13 +169,13 @@ fn a_server_keeps_its_letter_when_two_swap_their_addresses() {
         &role("00:00", "follower", 3),
         "09:00 rejecting vote request since we have a leader: leader=10.0.0.1:1",
     ];
-    let story = story(&[log(&first, plain), log(&second, plain), log(&third, plain)]);
+    let report = report(&[log(&first, plain), log(&second, plain), log(&third, plain)]);
     assert_eq!(
-        (story.len(), story[0].as_str()),
+        (report.len(), report[0].as_str()),
         (6, "A = 10.0.0.1:1, B = 10.0.0.2:1, C = 10.0.0.3:1"),
-        "{story:?}"
+        "{report:?}"
     );
-    assert_eq!(story[5], "10:05:12: B wins an election. Before that, A was told to shut down.");
+    assert_eq!(report[5], "10:05:12: B wins an election. Before that, A was told to shut down.");
 }
 
 #[test]
@@ -184,8 +184,8 @@ fn a_merged_log_may_call_a_server_by_its_new_address() {
     let moved =
         [&role("00:02", "leader", 1), "05:00 shutting down server", restart, &role("05:10", "follower", 9)];
     let merged = [role("06:00", "follower", 2), role("06:01", "candidate", 9), role("06:02", "leader", 9)];
-    let story = story(&[log(&moved, plain), log(&merged.each_ref().map(String::as_str), plain)]);
-    assert_eq!(story[0], "A = 10.0.0.1:1, B = 10.0.0.2:1", "{story:?}");
+    let report = report(&[log(&moved, plain), log(&merged.each_ref().map(String::as_str), plain)]);
+    assert_eq!(report[0], "A = 10.0.0.1:1, B = 10.0.0.2:1", "{report:?}");
 }
 
 #[test]
@@ -243,8 +243,8 @@ fn words_inside_another_message_are_no_statement() {
         ),
         log(&["00:01 a1 became leader at term 2", &format!("05:00 {quoted}")], plain),
     ] {
-        let story = story(&[file]);
-        assert!(story.len() == 2 && story[1].starts_with("10:00:01: A wins"), "{story:?}");
+        let report = report(&[file]);
+        assert!(report.len() == 2 && report[1].starts_with("10:00:01: A wins"), "{report:?}");
     }
 }
 
@@ -255,7 +255,7 @@ fn a_broker_that_does_not_know_the_voters_yet_is_no_server() {
         line(1, "FollowerState(epoch=1, leader=2, voters=[1, 2, 3])"),
         line(101, "UnattachedState(epoch=0, voters=[])"),
     ];
-    assert!(!story(&files.map(|line| log(&[&line], plain)))[0].contains("101"));
+    assert!(!report(&files.map(|line| log(&[&line], plain)))[0].contains("101"));
 }
 
 #[test]
@@ -271,11 +271,11 @@ fn handovers_and_seals_are_named() {
         ),
         ("04:59 core: marked as sealed", "A was sealed."),
     ] {
-        let story = changes(&[
+        let report = changes(&[
             log(&[wins], plain),
             log(&[leads, line, "06:00 initial configuration: index=1"], plain),
         ]);
-        assert_eq!(story.last().unwrap(), &format!("10:05:00: B wins an election. Before that, {expected}"));
+        assert_eq!(report.last().unwrap(), &format!("10:05:00: B wins an election. Before that, {expected}"));
     }
     let excerpt = log(
         &[
@@ -284,7 +284,10 @@ fn handovers_and_seals_are_named() {
         ],
         plain,
     );
-    assert_eq!(story(&[excerpt])[1..], ["10:05:00: B wins term 6. Before that, A asked B to become leader."]);
+    assert_eq!(
+        report(&[excerpt])[1..],
+        ["10:05:00: B wins term 6. Before that, A asked B to become leader."]
+    );
     let excerpt = log(
         &[
             "00:00 Adding LAN server one (Addr: tcp/10.0.0.1:1)",
@@ -293,7 +296,7 @@ fn handovers_and_seals_are_named() {
         ],
         plain,
     );
-    assert_eq!(story(&[excerpt])[1..], ["10:05:00: A acts as the leader."]);
+    assert_eq!(report(&[excerpt])[1..], ["10:05:00: A acts as the leader."]);
 }
 
 #[test]
@@ -309,7 +312,7 @@ fn slow_requests_are_thinned_out() {
 }
 
 #[test]
-fn a_failed_transfer_changes_nothing_in_the_story() {
+fn a_failed_transfer_changes_nothing_in_the_report() {
     type Format = fn(&str, &str) -> String;
     // The old leader's win and its request, and the new leader's timeout and its win.
     let products: [(Format, [&str; 4]); 3] = [
@@ -345,11 +348,11 @@ fn a_failed_transfer_changes_nothing_in_the_story() {
         let (leads, asks) = (format!("00:01 {leads}"), format!("05:00 {asks}"));
         for at in ["05:03", "05:20"] {
             let new = log(&[&format!("{at} {times_out}"), &format!("{at} {wins}")], format);
-            let told = story(&[log(&[&leads, &asks], format), new.clone()]);
-            assert_eq!(told, story(&[log(&[&leads], format), new]));
+            let told = report(&[log(&[&leads, &asks], format), new.clone()]);
+            assert_eq!(told, report(&[log(&[&leads], format), new]));
             assert!(told.concat().contains("Before that, B "), "{told:?}");
         }
-        let told = story(&[log(&[&leads, &asks], format), log(&[&format!("05:00 {wins}")], format)]);
+        let told = report(&[log(&[&leads, &asks], format), log(&[&format!("05:00 {wins}")], format)]);
         assert!(told.concat().contains("transfer leadership"), "{told:?}");
     }
 }
@@ -362,8 +365,8 @@ fn a_leader_that_removes_itself_steps_down() {
         log(&["00:01 entering leader state", "05:00 removed ourself, transitioning to follower"], plain),
         log(&[r#"00:01 Election succeeded, assuming primary role|"term":1"#, removed], mongodb),
     ] {
-        let story = story(&[file]);
-        assert!(story.last().unwrap().starts_with("10:05:00: A steps down."), "{story:?}");
+        let report = report(&[file]);
+        assert!(report.last().unwrap().starts_with("10:05:00: A steps down."), "{report:?}");
     }
 }
 
@@ -374,8 +377,8 @@ fn mongodb_declines_an_election_also_while_it_has_a_primary() {
         [("not an electable single node", false), ("shutting down", false), ("not electable", true)]
     {
         let declines = format!("05:00 Not starting an election, since we are {reason}");
-        let story = story(&[log(&[follows, &declines], mongodb)]);
-        assert_eq!(story.concat().contains("no leader"), is_outage, "{story:?}");
+        let report = report(&[log(&[follows, &declines], mongodb)]);
+        assert_eq!(report.concat().contains("no leader"), is_outage, "{report:?}");
     }
 }
 
@@ -386,8 +389,8 @@ fn starts_are_told_with_their_times_and_a_later_member_changes_nothing() {
     };
     let files = [("a1", "05:00"), ("b2", "05:02"), ("c3", "05:04"), ("d4", "06:00")].map(start);
     let expected = ["10:05:00: A, B and C start between 10:05:00 and 10:05:04.", "10:06:00: D starts."];
-    assert_eq!(story(&files[..3])[1..], expected[..1]);
-    assert_eq!(story(&files)[1..], expected);
+    assert_eq!(report(&files[..3])[1..], expected[..1]);
+    assert_eq!(report(&files)[1..], expected);
 }
 
 #[test]
@@ -398,12 +401,12 @@ fn a_prefix_that_several_servers_have_is_not_their_name() {
     let [first, second, third] = handover_in_json();
     let second = second.replace("00:00.000Z", "00:00.500Z");
     let all = [&first, &second, &third].map(|file| prefixed("vault-1", file));
-    assert_eq!(story(&all), story(&handover_in_json()));
+    assert_eq!(report(&all), report(&handover_in_json()));
 
     let some = [prefixed("vault-1", &first), prefixed("vault-1", &second), prefixed("vault-2", &third)];
-    assert_eq!(story(&some)[0], "A = log0, B = log1, C = log2");
+    assert_eq!(report(&some)[0], "A = log0, B = log1, C = log2");
 
     let later = log(&["09:00 initial configuration|\"index\":9,\"servers\":\"[]\""], json);
     let rotated = [prefixed("vault-1", &first), prefixed("vault-1", &later), prefixed("vault-2", &second)];
-    assert_eq!(story(&rotated)[0], "A = log0, B = log2");
+    assert_eq!(report(&rotated)[0], "A = log0, B = log2");
 }

@@ -1,7 +1,7 @@
 //! Tests which gaps and silences get the mark "long gap".
 
-use super::maintenance::{log, plain, story};
-use super::stories::english;
+use super::maintenance::{log, plain, report};
+use super::reports::english;
 use super::{Recording, file};
 
 /// The marked sentences, without their details.
@@ -58,15 +58,15 @@ fn a_former_leaders_file_alone_earns_a_mark_only_by_its_terms() {
 fn a_silence_is_measured_between_any_lines() {
     let lines = ["05:00 saved snapshot", "39:57 reading the configuration", &starts("40:00")];
     let expected = "10:40:00: A starts. Before that, these files are silent for 34.9 min, from 10:05:00 on.";
-    assert_eq!(story(&[server("1", &lines)])[2], expected);
+    assert_eq!(report(&[server("1", &lines)])[2], expected);
 
     // The journal's clock is nine hours ahead, and one of its lines has no other.
     let in_journal = |line: &str| format!("Mar 01 19:{} host etcd[7]: {line}\n", &line[14..19]);
     let journal: String = server("1", &lines).lines().map(in_journal).collect();
-    assert_eq!(story(&[journal.replace("2026-03-01T10:05:00.000Z", "")])[2], expected);
+    assert_eq!(report(&[journal.replace("2026-03-01T10:05:00.000Z", "")])[2], expected);
 
     let busy = log(&["39:50 compacted"], plain);
-    assert!(story(&[server("1", &lines), busy])[2].contains("34.8 min"));
+    assert!(report(&[server("1", &lines), busy])[2].contains("34.8 min"));
 }
 
 #[test]

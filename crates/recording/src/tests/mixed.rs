@@ -1,8 +1,8 @@
 //! Tests that the lines of different clusters and programs are never taken for one history, and how a
 //! remaining contradiction is reported.
 
-use super::maintenance::{log, mongodb, plain, second_term_2, story};
-use super::stories::{english, kafka};
+use super::maintenance::{log, mongodb, plain, report, second_term_2};
+use super::reports::{english, kafka};
 use super::*;
 
 #[test]
@@ -29,18 +29,18 @@ fn a_forced_etcd_is_skipped_if_it_is_discarded_and_otherwise_has_its_own_history
         "02:02 ID became follower at term 6",
         "02:02 newRaft ID [peers: [1,2,3], term: 6, commit: 9]",
     ];
-    let story = |lines: &[&str]| -> Vec<String> {
+    let report = |lines: &[&str]| -> Vec<String> {
         // The lines that are skipped still end a silence.
-        let story = story(&["2", "3"].map(|id| log(lines, plain).replace("ID", id)));
-        story.iter().map(|line| line.split(" Before that, these files").take(1).collect()).collect()
+        let report = report(&["2", "3"].map(|id| log(lines, plain).replace("ID", id)));
+        report.iter().map(|line| line.split(" Before that, these files").take(1).collect()).collect()
     };
     assert_eq!(
-        story(&lines)[1..],
+        report(&lines)[1..],
         ["10:00:01: B names A as its leader in term 6.", "10:02:02: B and C start."]
     );
-    assert_eq!(story(&[&lines[..1], &lines[2..]].concat()), story(&lines));
-    assert_eq!(story(&lines[5..]), ["A = 1, B = 2, C = 3", "10:02:02: B and C start."]);
-    assert_eq!(story(&lines[..6]).iter().filter(|line| line.ends_with("wins term 7.")).count(), 2);
+    assert_eq!(report(&[&lines[..1], &lines[2..]].concat()), report(&lines));
+    assert_eq!(report(&lines[5..]), ["A = 1, B = 2, C = 3", "10:02:02: B and C start."]);
+    assert_eq!(report(&lines[..6]).iter().filter(|line| line.ends_with("wins term 7.")).count(), 2);
 }
 
 #[test]
@@ -62,7 +62,7 @@ fn programs_that_share_a_journal_are_not_one_server() {
     ] {
         let journal = nomad.clone() + &other;
         assert!(remarks(&open(journal.clone())).contains(&remark.to_string()), "{other}");
-        assert_eq!(story(&[journal]), ["A = 10.0.0.1:4647", "10:00:01: A wins term 5."], "{other}");
+        assert_eq!(report(&[journal]), ["A = 10.0.0.1:4647", "10:00:01: A wins term 5."], "{other}");
     }
 }
 
@@ -98,7 +98,7 @@ fn a_restore_concerns_only_its_own_cluster() {
     let lines = ["00:00 ID elected leader d0 at term 8", "09:00 ID elected leader d0 at term 9"];
     let others = ["d1", "d2", "d3"].map(|id| log(&lines, plain).replace("ID", id));
     let all = [restored.clone(), others.clone()].concat();
-    let [mut together, mut apart] = [story(&all), [story(&restored), story(&others)].concat()];
+    let [mut together, mut apart] = [report(&all), [report(&restored), report(&others)].concat()];
     together.sort();
     apart.sort();
     assert_eq!(together, apart);
@@ -110,7 +110,7 @@ fn a_restore_concerns_only_its_own_cluster() {
 #[test]
 fn a_mongodb_router_is_no_server() {
     let lines = [r#"00:01 Election succeeded, assuming primary role|"term":1"#, "05:00 Received signal"];
-    assert_eq!(story(&lines.map(|line| log(&[line], mongodb))), ["A = log0", "10:00:01: A wins term 1."]);
+    assert_eq!(report(&lines.map(|line| log(&[line], mongodb))), ["A = log0", "10:00:01: A wins term 1."]);
 }
 
 #[test]
@@ -153,8 +153,8 @@ fn an_outage_does_not_rest_on_a_guess_of_who_wrote_a_line() {
         (vec![log(&nameless, |time, text| format!("node-1 | {}", plain(time, text)))], true),
         (vec![log(&nameless, plain), peer], true),
     ] {
-        let story = story(&files);
+        let report = report(&files);
         let expected = if is_proven { "no leader for at least" } else { "The next win in these files" };
-        assert!(story[2].contains(expected), "{files:#?} {story:#?}");
+        assert!(report[2].contains(expected), "{files:#?} {report:#?}");
     }
 }

@@ -16,8 +16,8 @@ use super::{LOOKBACK, entries};
 use crate::Recording;
 use crate::analysis::Run;
 use crate::analysis::log_terms::UNKNOWN;
+use crate::analysis::report::Turn;
 use crate::analysis::server_state::ServerState;
-use crate::analysis::story::Turn;
 use crate::event::{Kind, Member, Message};
 use crate::parse::logs::Kind as LogKind;
 use crate::text::localized;
@@ -37,10 +37,10 @@ pub(crate) fn frame(recording: &Recording, lines: Vec<Line>, lines_reset: bool) 
     let unknown_terms =
         servers.iter().filter(|it| !is_term_known(it, &servers, log)).map(|it| it.id).collect();
     let majority = majority(run, *upto);
-    let story = listed_story(run, *upto);
-    let leader_changes: Vec<_> = story.iter().map(|turn| run.describe(turn, &recording.log)).collect();
-    let counts = [("count", story.len().to_string()), ("all", run.story.len().to_string())];
-    let shortened = (story.len() < run.story.len()).then(|| localized("remark.shortened", &counts));
+    let report = listed_report(run, *upto);
+    let leader_changes: Vec<_> = report.iter().map(|turn| run.describe(turn, &recording.log)).collect();
+    let counts = [("count", report.len().to_string()), ("all", run.report.len().to_string())];
+    let shortened = (report.len() < run.report.len()).then(|| localized("remark.shortened", &counts));
     let missing_leader = log.and_then(|_| missing_leader(run, *upto, *at));
     Frame {
         at: *at,
@@ -100,11 +100,11 @@ fn is_term_known(server: &Server, all: &[Server], log: Option<LogKind>) -> bool 
     }
 }
 
-/// Returns the page of the story that contains the playback position. Pages are counted from the end,
+/// Returns the page of the report that contains the playback position. Pages are counted from the end,
 /// where a recording opens.
-fn listed_story(run: &Run, upto: usize) -> &[Turn] {
-    let later = run.story.len() - run.story.partition_point(|turn| turn.nth() < upto);
-    let mut pages = run.story.rchunks(LISTED_TURNS_MAX);
+fn listed_report(run: &Run, upto: usize) -> &[Turn] {
+    let later = run.report.len() - run.report.partition_point(|turn| turn.nth() < upto);
+    let mut pages = run.report.rchunks(LISTED_TURNS_MAX);
     pages.clone().nth(later / LISTED_TURNS_MAX).or(pages.next_back()).unwrap_or_default()
 }
 

@@ -5,7 +5,7 @@ use super::judge::false_statements;
 use super::truth::{Cluster, Logs, clusters, files};
 use crate::Recording;
 use crate::tests::fuzz::Rng;
-use crate::tests::stories::english;
+use crate::tests::reports::english;
 
 /// So many whole lines are kept beside a line that is cut. More would take too long.
 const AROUND_CUT: usize = 8;
@@ -83,7 +83,7 @@ fn no_deletion_of_lines_and_no_cut_leads_to_a_false_statement() {
         let logs = damaged_logs(cluster, &mut Rng::new(seed));
         let found = match Recording::open(&files(&logs)) {
             Ok(recording) => {
-                sentences += recording.run().story.len() as u64;
+                sentences += recording.run().report.len() as u64;
                 false_statements(cluster, &logs, &recording)
             }
             Err(why) if ["no-states", "empty", "damaged"].iter().any(|it| why.text.ends_with(it)) => {

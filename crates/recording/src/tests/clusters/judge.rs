@@ -10,7 +10,7 @@ use model::words::Arg;
 use super::truth::{Cluster, Logs, clock_of, seconds, won_term};
 use crate::Recording;
 use crate::analysis::Run;
-use crate::tests::stories::english;
+use crate::tests::reports::english;
 
 /// Some logs give whole seconds, the polls lag, and Vault becomes active a little after its win.
 const TOLERANCE_S: f64 = 2.0;

@@ -8,7 +8,7 @@ mod wrappers;
 
 use model::frame::recording::LeaderChange;
 
-use super::stories::english;
+use super::reports::english;
 use crate::Recording;
 use judge::{argument, false_statements, letters};
 use truth::{clusters, files, seconds};

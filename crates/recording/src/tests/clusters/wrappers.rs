@@ -6,7 +6,7 @@ use super::report;
 use super::truth::{Cluster, Logs, clock_of, clusters, files, seconds};
 use crate::Recording;
 use crate::tests::file;
-use crate::tests::stories::english;
+use crate::tests::reports::english;
 
 /// Takes the host's name, the tool's time of day, and the line.
 type Wrapper = fn(&str, &str, &str) -> String;

@@ -118,23 +118,23 @@ pub(super) fn english(text: &LocalizedText) -> String {
     WORDS.fill(&text.text, &text.args)
 }
 
-/// Returns each run's server names and story. None of these logs may be accused of a violation.
-pub(super) fn story_of(files: &[&str]) -> Vec<String> {
+/// Returns each run's server names and report. None of these logs may be accused of a violation.
+pub(super) fn report_of(files: &[&str]) -> Vec<String> {
     let file =
         |(nth, text): (usize, &&str)| File { name: format!("log{nth}.txt"), bytes: text.as_bytes().to_vec() };
     let recording = Recording::open(&files.iter().enumerate().map(file).collect::<Vec<_>>()).unwrap();
     assert_eq!(recording.findings().concat(), []);
-    let mut story = Vec::new();
+    let mut report = Vec::new();
     for (remarks, changes) in recording.run_remarks().iter().zip(recording.leader_changes()) {
         let names = english(&remarks[0]).replace("Names in your file: ", "");
         let without_files = names.split(['(', ')']).filter(|part| !part.contains(".txt"));
-        story.push(without_files.map(str::trim_end).collect());
+        report.push(without_files.map(str::trim_end).collect());
         for change in changes {
             let sentences = std::iter::once(&change.message).chain(&change.detail);
-            story.push(sentences.map(english).collect::<Vec<_>>().join(" "));
+            report.push(sentences.map(english).collect::<Vec<_>>().join(" "));
         }
     }
-    story
+    report
 }
 
 /// Returns a log without its blank first line and the following `count` lines.
@@ -149,12 +149,12 @@ fn take(log: &str, count: usize) -> String {
 #[test]
 fn a_step_down_is_told_with_the_outage_after_it() {
     let gap = "10:05:00: A cannot reach a majority and steps down. Another line shows A without a leader 2.1 min later. These files don’t show whether it has one in between.";
-    assert_eq!(story_of(&[CONSUL_LOSES_MAJORITY]), ["A = 10.0.0.1:8300", "10:00:00: A wins term 2.", gap]);
-    assert_eq!(story_of(&[&skip(CONSUL_LOSES_MAJORITY, 5)])[1..], [gap]);
+    assert_eq!(report_of(&[CONSUL_LOSES_MAJORITY]), ["A = 10.0.0.1:8300", "10:00:00: A wins term 2.", gap]);
+    assert_eq!(report_of(&[&skip(CONSUL_LOSES_MAJORITY, 5)])[1..], [gap]);
     let opens_with = frame(&mut open(CONSUL_LOSES_MAJORITY), ToWorker::State).servers;
     assert_eq!(opens_with[0].role, Role::Follower);
     assert_eq!(
-        story_of(&[KAFKA_RESIGNS])[2..],
+        report_of(&[KAFKA_RESIGNS])[2..],
         [
             "10:05:00: A cannot reach a majority and steps down. There is no leader for at least 1.9 s.",
             "10:05:02: B wins term 6 and takes over from A. Before that, A lost its majority."
@@ -162,7 +162,7 @@ fn a_step_down_is_told_with_the_outage_after_it() {
     );
     let fault = KAFKA_RESIGNS
         .replace("Did not receive fetch request from the majority", "Received user request to resign");
-    assert!(story_of(&[&fault])[3].ends_with("Before that, A resigned after an error."));
+    assert!(report_of(&[&fault])[3].ends_with("Before that, A resigned after an error."));
 }
 
 #[test]
@@ -179,16 +179,16 @@ fn a_gap_has_a_length_only_between_two_timestamps() {
     ] {
         // Among lines that mostly have a time, one without would count as damaged.
         let untimed = "[RaftManager id=5] Beginning graceful shutdown";
-        let story = story_of(&[&format!("{first}{begins}\n{last}{ends}\n{untimed}\n")]);
-        assert!(story[1].ends_with(end), "{story:?}");
-        assert_eq!(story[2].starts_with("??:??:??"), first != last && last.is_empty(), "{story:?}");
+        let report = report_of(&[&format!("{first}{begins}\n{last}{ends}\n{untimed}\n")]);
+        assert!(report[1].ends_with(end), "{report:?}");
+        assert_eq!(report[2].starts_with("??:??:??"), first != last && last.is_empty(), "{report:?}");
     }
 }
 
 #[test]
 fn a_loss_is_told_once_for_all_followers() {
     assert_eq!(
-        story_of(&[ETCD_SPLIT_VOTE])[1..],
+        report_of(&[ETCD_SPLIT_VOTE])[1..],
         [
             "10:00:00: A wins term 2.",
             "10:05:00: B loses its leader, A. The next win in these files is 1.5 s later, in term 4.",
@@ -201,7 +201,7 @@ fn a_loss_is_told_once_for_all_followers() {
 #[test]
 fn one_followers_outage_is_not_blamed_on_the_cluster() {
     assert_eq!(
-        story_of(&[KAFKA_PRE_VOTES])[1..],
+        report_of(&[KAFKA_PRE_VOTES])[1..],
         [
             "10:00:00: A names B as its leader in term 5.",
             "10:05:00: A asks for votes. Another line shows A without a leader 8 s later. These files don’t show whether it has one in between."
@@ -210,7 +210,7 @@ fn one_followers_outage_is_not_blamed_on_the_cluster() {
     let rejoins = take(ETCD_SPLIT_VOTE, 3)
         + "10:05:00 c3 became pre-candidate at term 2\n10:05:09 raft.node: c3 elected leader a1 at term 2\n";
     assert_eq!(
-        story_of(&[&rejoins])[2..],
+        report_of(&[&rejoins])[2..],
         ["10:05:00: C asks for votes. In these files, C next names a leader 9 s later."]
     );
 }
@@ -226,8 +226,8 @@ fn a_server_loses_only_a_leader_that_it_followed() {
 10:00:10 a1 became pre-candidate at term 5
 10:00:20 a1 became pre-candidate at term 5
 ";
-    let story = story_of(&[cut_off]);
-    assert!(story.last().unwrap().starts_with("10:00:10: A has no leader."), "{story:#?}");
+    let report = report_of(&[cut_off]);
+    assert!(report.last().unwrap().starts_with("10:00:10: A has no leader."), "{report:#?}");
 }
 
 #[test]
@@ -240,10 +240,10 @@ fn a_step_down_lasts_until_the_win_in_the_next_term() {
 10:01:30 a1 became leader at term 6
 ";
     assert_eq!(
-        story_of(&[log])[2],
+        report_of(&[log])[2],
         "10:00:50: A cannot reach a majority and steps down. There is no leader for at least 40 s."
     );
-    let with_gap = story_of(&[&log.replace("term 6", "term 7")]);
+    let with_gap = report_of(&[&log.replace("term 6", "term 7")]);
     assert!(with_gap[2].ends_with("The next win in these files is 40 s later, in term 7."), "{with_gap:#?}");
 }
 
@@ -260,7 +260,7 @@ fn kafka_names_the_lost_leader_in_the_previous_state() {
     ] {
         let log = line(0, to, from) + &line(9, "Leader(epoch=6)", "CandidateState(epoch=6)");
         assert_eq!(
-            story_of(&[&log]),
+            report_of(&[&log]),
             [
                 "A = 1, B = 2",
                 "10:00:00: A loses its leader, B. The next win in these files is 9 s later, in term 6.",
@@ -274,12 +274,12 @@ fn kafka_names_the_lost_leader_in_the_previous_state() {
 fn an_outage_is_not_assumed_where_the_log_is_silent() {
     let follows = take(CONSUL_LOSES_MAJORITY, 7).replace("failed to contact quorum", "");
     assert_eq!(
-        story_of(&[&follows])[2..],
+        report_of(&[&follows])[2..],
         ["10:05:00: A is no longer the leader. These files don’t show how long this lasts."]
     );
     let errors = "2026/03/01 10:00:00 [ERR] agent: No cluster leader\n2026/03/01 10:00:50 [ERR] agent: No cluster leader\n";
     assert_eq!(
-        story_of(&[errors])[1..],
+        report_of(&[errors])[1..],
         [
             "10:00:00: A has no leader. Another line shows A without a leader 50 s later. These files don’t show whether it has one in between."
         ]
@@ -289,7 +289,7 @@ fn an_outage_is_not_assumed_where_the_log_is_silent() {
 #[test]
 fn leaders_that_a_file_only_mentions_are_told() {
     assert_eq!(
-        story_of(&[MONGODB]),
+        report_of(&[MONGODB]),
         [
             "A = db-1:27017, B = db-2:27017",
             "10:00:10: A wins term 1.",
@@ -299,7 +299,7 @@ fn leaders_that_a_file_only_mentions_are_told() {
         ]
     );
     assert_eq!(
-        story_of(&[MONGODB_SECONDARY]),
+        report_of(&[MONGODB_SECONDARY]),
         [
             "A = db-2:27017, B = db-3:27017, C = log0",
             "10:00:00: C names A as its leader.",
@@ -308,7 +308,7 @@ fn leaders_that_a_file_only_mentions_are_told() {
         ]
     );
     assert_eq!(
-        story_of(&[CONSUL_FOLLOWER]),
+        report_of(&[CONSUL_FOLLOWER]),
         [
             "A = 10.0.0.1:8300, B = 10.0.0.2:8300, C = 10.0.0.3:8300",
             "10:00:02: A names B as its leader.",
@@ -324,8 +324,8 @@ fn a_leader_that_may_be_the_writer_itself_gets_no_letter() {
         "rejecting vote request since we have a leader: from=10.0.0.2:8300 leader=10.0.0.1:8300",
         "Rejecting vote from 10.0.0.2:8300 since we have a leader: 10.0.0.1:8300",
     ] {
-        let story = story_of(&[&format!("2026-03-01T10:00:00Z [WARN] raft: {message}")]);
-        assert_eq!(story, ["A = log0", "10:00:00: A names 10.0.0.1:8300 as its leader."], "{message}");
+        let report = report_of(&[&format!("2026-03-01T10:00:00Z [WARN] raft: {message}")]);
+        assert_eq!(report, ["A = log0", "10:00:00: A names 10.0.0.1:8300 as its leader."], "{message}");
     }
 }
 
@@ -333,7 +333,7 @@ fn a_leader_that_may_be_the_writer_itself_gets_no_letter() {
 fn a_brokers_log_counts_only_if_there_is_no_controllers() {
     let broker = take(KAFKA_PRE_VOTES, 1).replace("id=1", "id=9");
     assert_eq!(
-        story_of(&[&broker]),
+        report_of(&[&broker]),
         ["A = 1, B = 2, C = 3, D = 9", "10:00:00: D names B as its leader in term 5."]
     );
     let recording = Recording::open(&[file(broker), file(KAFKA_PRE_VOTES)]).unwrap();
@@ -344,7 +344,7 @@ fn a_brokers_log_counts_only_if_there_is_no_controllers() {
 #[test]
 fn a_pre_vote_of_tikv_is_not_a_vote() {
     assert_eq!(
-        story_of(&[TIKV])[2..],
+        report_of(&[TIKV])[2..],
         [
             "10:00:00: A wins term 6.",
             "10:05:00: B wins term 7 and takes over from A. Before that, B heard nothing from a leader."
@@ -362,7 +362,7 @@ fn a_time_without_a_zone_takes_that_of_the_other_lines() {
     let in_utc = VAULT_JOURNAL.replace("T10:", "T01:").replace("+0900", "Z");
     for (log, hour) in [(VAULT_JOURNAL, "10"), (&in_utc, "01")] {
         assert_eq!(
-            story_of(&[log])[2],
+            report_of(&[log])[2],
             format!("{hour}:05:07: B wins term 3. Before that, A was told to shut down.")
         );
     }
@@ -376,10 +376,10 @@ fn each_run_has_its_names_and_times_have_dates_if_the_files_span_days() {
         )
     };
     assert_eq!(
-        story_of(&[&log("2026-03-03", 8), &log("2026-03-01", 7)]),
+        report_of(&[&log("2026-03-03", 8), &log("2026-03-01", 7)]),
         ["A = 7", "2026-03-01 10:00:00: A wins term 1.", "A = 8", "2026-03-03 10:00:00: A wins term 1."]
     );
-    assert_eq!(story_of(&[&log("Mar 03", 8), &log("Mar 01", 7)])[1], "03-01 10:00:00: A wins term 1.");
+    assert_eq!(report_of(&[&log("Mar 03", 8), &log("Mar 01", 7)])[1], "03-01 10:00:00: A wins term 1.");
 }
 
 #[test]
@@ -401,7 +401,7 @@ fn older_versions_show_a_restart_only_by_their_banner() {
         "Registered kafka:type=kafka.Log4jController MBean\n".to_string() + &states.map(line).concat()
     };
     for log in [nomad(1) + &nomad(5), kafka(1) + &kafka(5)] {
-        assert!(story_of(&[&log])[3].starts_with("10:05:00: A has started by now."));
+        assert!(report_of(&[&log])[3].starts_with("10:05:00: A has started by now."));
     }
 }
 
@@ -410,7 +410,7 @@ fn joined_logs_are_separated_or_refused() {
     let other =
         take(MONGODB, 2).replace("db-1", "db-2").replace("10:00:10", "10:05:01").replace(":1}", ":2}");
     let joined = format!("{MONGODB}{other}");
-    assert_eq!(story_of(&[&joined]), story_of(&[MONGODB, &other]));
+    assert_eq!(report_of(&[&joined]), report_of(&[MONGODB, &other]));
     assert!(remarks(&open(joined.clone())).contains(&"joined".to_string()));
 
     let mut sorted: Vec<&str> = joined.lines().collect();
@@ -440,21 +440,21 @@ fn an_excerpt_without_a_change_of_role_tells_the_outage() {
         "[RaftManager id=4] Election timed out before receiving sufficient vote responses",
         r#""msg":"failed to get read index","error":"etcdserver: no leader""#,
     ] {
-        let story = story_of(&[&format!("2026-03-01T10:00:00Z {message}")]);
+        let report = report_of(&[&format!("2026-03-01T10:00:00Z {message}")]);
         assert_eq!(
-            story[1..],
+            report[1..],
             ["10:00:00: A has no leader. These files don’t show how long this lasts."],
             "{message}"
         );
     }
-    let story = story_of(&["2026-03-01T10:00:00Z raft.node: 1a lost leader 1a at term 9"]);
-    assert!(story[1].starts_with("10:00:00: A steps down."), "{story:?}");
+    let report = report_of(&["2026-03-01T10:00:00Z raft.node: 1a lost leader 1a at term 9"]);
+    assert!(report[1].starts_with("10:00:00: A steps down."), "{report:?}");
 }
 
 #[test]
-fn zeros_from_a_power_failure_do_not_hide_the_story() {
+fn zeros_from_a_power_failure_do_not_hide_the_report() {
     let damaged = CONSUL_LOSES_MAJORITY.replace("payload=one\n", "payload=one\n\0\0\0\n");
-    assert_eq!(story_of(&[&damaged]), story_of(&[CONSUL_LOSES_MAJORITY]));
+    assert_eq!(report_of(&[&damaged]), report_of(&[CONSUL_LOSES_MAJORITY]));
 }
 
 /// A transition of a Kafka controller, at a minute and second.
@@ -473,10 +473,10 @@ fn a_kafka_server_returns_to_its_leader_only_if_its_pre_vote_was_refused() {
         let log = kafka("05:00", 2, "ProspectiveState(epoch=5)", FOLLOWS_1)
             + &format!("[2026-03-01 10:05:01,000] [RaftManager id=2] {result}\n")
             + &kafka("05:01", 2, FOLLOWS_1, "ProspectiveState(epoch=5)");
-        let story = story_of(&[&log]);
+        let report = report_of(&[&log]);
         assert!(
-            story[1].starts_with("10:05:00: B loses its leader, A.") && story[1].ends_with(end),
-            "{story:?}"
+            report[1].starts_with("10:05:00: B loses its leader, A.") && report[1].ends_with(end),
+            "{report:?}"
         );
     }
 }
@@ -484,7 +484,7 @@ fn a_kafka_server_returns_to_its_leader_only_if_its_pre_vote_was_refused() {
 #[test]
 fn a_leader_that_is_remembered_from_disk_may_be_gone() {
     assert_eq!(
-        story_of(&[&kafka("00:00", 2, FOLLOWS_1, "null")]),
+        report_of(&[&kafka("00:00", 2, FOLLOWS_1, "null")]),
         ["A = 1, B = 2, C = 3", "10:00:00: B starts."]
     );
 }
@@ -498,7 +498,7 @@ fn a_catchup_takeover_loses_no_leader() {
     ];
     let lines = lines.map(|line| format!("2019-03-01T10:00:30.000+0000 I REPL [replexec-1] {line}\n"));
     assert_eq!(
-        story_of(&[&(take(MONGODB_SECONDARY, 1) + &lines.concat())])[2..],
+        report_of(&[&(take(MONGODB_SECONDARY, 1) + &lines.concat())])[2..],
         ["10:00:30: B wins term 2. B campaigned because its log was newer."]
     );
 }
@@ -509,7 +509,7 @@ fn a_date_in_a_banner_is_not_its_time() {
         let process = format!("==> Starting Consul agent...\n{detail}{}", take(CONSUL_LOSES_MAJORITY, 4));
         (process.clone() + &process.replace("T10", "T11").replace("term=2", "term=3")).replace("Z ", "+0530 ")
     };
-    assert_eq!(story_of(&[&log("Build Date: '2024-03-26 21:59:08 +0000 UTC'")]), story_of(&[&log("")]));
+    assert_eq!(report_of(&[&log("Build Date: '2024-03-26 21:59:08 +0000 UTC'")]), report_of(&[&log("")]));
 }
 
 #[test]
@@ -543,7 +543,7 @@ fn kafkas_controller_log_is_read_unless_the_raft_layer_tells_the_same() {
         |(time, message)| format!("[2026-03-01 10:{time},100] INFO [QuorumController id=1] {message}\n");
     let controller = lines.map(line).concat();
     assert_eq!(
-        story_of(&[&controller])[1..],
+        report_of(&[&controller])[1..],
         [
             "10:00:00: A acts as the leader of term 7.",
             "10:05:00: A steps down. In these files, A next names a leader 7 s later.",
@@ -555,7 +555,7 @@ fn kafkas_controller_log_is_read_unless_the_raft_layer_tells_the_same() {
 
     let server = kafka("00:00", 1, "Leader(epoch=7)", "CandidateState(epoch=7)")
         + &kafka("05:00", 1, "FollowerState(epoch=8, leader=3)", "Leader(epoch=7)");
-    assert_eq!(story_of(&[&server, &controller]), story_of(&[&server]));
+    assert_eq!(report_of(&[&server, &controller]), report_of(&[&server]));
 }
 
 #[test]
@@ -586,14 +586,14 @@ fn a_deposed_leader_is_told_as_such() {
         "30:03 I REPL [a] Member b:1 is now in state PRIMARY",
     ];
     for lines in [&etcd[..], &hashicorp, &kafka, &mongodb] {
-        let story = story_of(&[&log(lines, plain)]);
-        assert!(story[2].starts_with("10:30:00: A hears of a newer term and steps down."), "{story:#?}");
-        assert!(story[3].ends_with("Before that, the old leader, A, heard of a newer term."), "{story:#?}");
+        let report = report_of(&[&log(lines, plain)]);
+        assert!(report[2].starts_with("10:30:00: A hears of a newer term and steps down."), "{report:#?}");
+        assert!(report[3].ends_with("Before that, the old leader, A, heard of a newer term."), "{report:#?}");
     }
 
     let at_once =
         [etcd[0], "30:00 1a [term: 7] received a MsgApp message with higher term from 2b [term: 9]"];
-    assert!(story_of(&[&log(&at_once, plain)])[2].ends_with("the old leader, A, heard of a newer term."));
+    assert!(report_of(&[&log(&at_once, plain)])[2].ends_with("the old leader, A, heard of a newer term."));
 }
 
 #[test]
@@ -620,7 +620,7 @@ fn no_server_loses_itself() {
         let mut recording = open(log(&lines, plain));
         let at = recording.run().end();
         let listed = frame(&mut recording, ToWorker::Seek { at }).lines;
-        let mut sentences = story_of(&[&log(&lines, plain)]);
+        let mut sentences = report_of(&[&log(&lines, plain)]);
         sentences.extend(
             listed.into_iter().map(|line| english(&LocalizedText { text: line.text, args: line.args })),
         );

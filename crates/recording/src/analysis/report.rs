@@ -1,8 +1,8 @@
-//! Follows the leadership of a cluster through a vendor log, in one pass. The result is its story: the
+//! Follows the leadership of a cluster through a vendor log, in one pass. The result is its report: the
 //! [leader changes](super::leader_changes), the [gaps](super::gap) between them, and the
 //! [starts].
 //!
-//! Any line may be missing, so each sentence restates lines or follows from their terms. The story therefore
+//! Any line may be missing, so each sentence restates lines or follows from their terms. The report therefore
 //! goes by what a line itself says, [`Event::standing`], and never by the role that is carried forward. Its time
 //! limits only choose what is worth a sentence.
 
@@ -53,8 +53,8 @@ impl Turn {
 }
 
 /// The turn to show first: the longest that is marked, or else the last that is no start and no shutdown.
-pub(crate) fn highlight<'s>(story: &'s [Turn], events: &[Event]) -> Option<&'s Turn> {
-    story.iter().max_by_key(|turn| {
+pub(crate) fn highlight<'s>(report: &'s [Turn], events: &[Event]) -> Option<&'s Turn> {
+    report.iter().max_by_key(|turn| {
         let is_routine = matches!(turn, Turn::Starts(_) | Turn::Gap(Gap { cause: Cause::Leaves(_), .. }));
         (turn.marked_us(events), !is_routine)
     })
@@ -84,19 +84,19 @@ enum Named<'a> {
     Other(&'a str),
 }
 
-struct Story<'a> {
+struct Report<'a> {
     events: &'a [Event],
     other_names: &'a [String],
     /// The indexes of all wins.
     wins: Vec<usize>,
     /// The servers and terms that need no further sentence, unless it is that of their win.
     known_terms: BTreeSet<(Member, u64)>,
-    /// By term, as far as the story has come.
+    /// By term, as far as the report has come.
     leaders: BTreeMap<u64, Member>,
     writers: Vec<Writer>,
     /// The latest leader that a term or its own line shows, with the index of that event.
     in_office: Option<(Member, usize)>,
-    /// The latest leader that the story has told, unless it has stepped down.
+    /// The latest leader that the report has told, unless it has stepped down.
     told: Option<Named<'a>>,
     /// The latest leader that any line has shown.
     previous: Option<Member>,
@@ -112,10 +112,10 @@ struct Story<'a> {
     first_open: usize,
 }
 
-pub(crate) fn story(events: &[Event], info: &LogInfo) -> Vec<Turn> {
+pub(crate) fn report(events: &[Event], info: &LogInfo) -> Vec<Turn> {
     let wins: Vec<usize> =
         (0..events.len()).filter(|nth| events[*nth].standing == Some(Standing::Wins)).collect();
-    let mut story = Story {
+    let mut report = Report {
         events,
         other_names: &info.other_names,
         known_terms: wins.iter().filter_map(|nth| events[*nth].shown_leader()).collect(),
@@ -133,7 +133,7 @@ pub(crate) fn story(events: &[Event], info: &LogInfo) -> Vec<Turn> {
         first_open: 0,
     };
     for (nth, event) in events.iter().enumerate().filter(|(_, event)| !event.is_inferred) {
-        story.see(nth, event);
+        report.see(nth, event);
     }
 
     let writers: Members =
@@ -141,7 +141,7 @@ pub(crate) fn story(events: &[Event], info: &LogInfo) -> Vec<Turn> {
     let members = count_members(events, info);
     let majority = members / 2 + 1;
     if writers.count() < majority {
-        story.withdraw_guessed_outages();
+        report.withdraw_guessed_outages();
     }
     // A follower of HashiCorp's library rarely names its leader, so a server without a file could lead unseen.
     let would_show_leader =
@@ -149,8 +149,8 @@ pub(crate) fn story(events: &[Event], info: &LogInfo) -> Vec<Turn> {
 
     let mut turns: Vec<Turn> =
         starts::find(events, info, majority, would_show_leader).into_iter().map(Turn::Starts).collect();
-    turns.extend(notable(story.gaps, events, would_show_leader).into_iter().map(Turn::Gap));
-    turns.extend(story.changes.into_iter().map(Turn::Leader));
+    turns.extend(notable(report.gaps, events, would_show_leader).into_iter().map(Turn::Gap));
+    turns.extend(report.changes.into_iter().map(Turn::Leader));
     turns.sort_by_key(Turn::nth);
     turns
 }
@@ -198,7 +198,7 @@ fn notable(mut gaps: Vec<Gap>, events: &[Event], would_show_leader: bool) -> Vec
     gaps
 }
 
-impl<'a> Story<'a> {
+impl<'a> Report<'a> {
     fn writer(&mut self, server: Member) -> &mut Writer {
         &mut self.writers[usize::from(server)]
     }
