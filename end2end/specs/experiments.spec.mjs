@@ -77,6 +77,21 @@ test('a reload offers the previous run with its step, and after a new deployment
   await expect(page.locator('.experiment')).toContainText('1/3');
 });
 
+test('the previous run stays on offer after other actions, and in the menu after its notice', async ({ page }) => {
+  await Playground.open(page, 'en/sandbox/', FREE_PLAY);
+  await button(page, 'Crash leader').click();
+  await expect.poll(() => keptRun(page)).toContain('bookmark');
+  const before = await keptRun(page);
+  await page.reload();
+  await page.locator('.dock').getByRole('button', { name: /^Buy/ }).click();
+  await expect.poll(() => keptRun(page)).not.toBe(before);
+  await expect(button(page, 'Back to the previous run')).toBeVisible();
+  await page.locator('.notice .close').click();
+  await page.locator('.playback .view > button').click();
+  await button(page, 'Back to the previous run').click();
+  await expect(button(page, 'Bring C back')).toBeVisible();
+});
+
 test('"Set-up" turns on snapshots', async ({ page }) => {
   await Playground.open(page, 'en/sandbox/', FREE_PLAY);
   for (const name of ['Set-up', 'off', 'taken every 3 entries']) await button(page, name).click();

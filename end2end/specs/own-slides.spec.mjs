@@ -23,7 +23,7 @@ test('a draft outlasts its dialog and the other language', async ({ page }) => {
   await page.getByRole('link', { name: '한국어' }).click();
   await page.getByRole('button', { name: '슬라이드 만들기' }).click();
   await pressInDialog(page, 'Raft 단계로 만들기');
-  await page.locator('dialog .edit').click();
+  await pressInDialog(page, '단계와 제목 편집');
   await expect(page.locator('dialog .labelled input')).toHaveValue('My title');
 });
 
@@ -39,7 +39,7 @@ test('"Remove" can be undone, and only the first slide asks for a lasting storag
   for (const name of ['Slide 2', 'Slide 1']) {
     await page.getByRole('link', { name }).click();
     await pressInDialog(page, 'Remove');
-    await expect(page.locator('#removed')).toContainText(name);
+    await expect(page.locator('.lecture .last-change')).toContainText(name);
   }
   await expect(page.locator('.own b')).toHaveText(['Slide 3']);
   for (const count of [2, 3]) {
@@ -47,7 +47,7 @@ test('"Remove" can be undone, and only the first slide asks for a lasting storag
     await expect(page.locator('.own')).toHaveCount(count);
   }
   expect(await stored(page)).toEqual(before);
-  await expect(page.locator('#removed')).toBeHidden();
+  await expect(page.locator('.lecture .last-change')).toBeHidden();
 });
 
 test('a slide that the storage refuses is announced, offered as a file, and named by no stored lecture', async ({ page, browserName }) => {
@@ -67,7 +67,10 @@ test('a slide that the storage refuses is announced, offered as a file, and name
   await page.locator('#heartbeat').getByLabel('Add to my lecture').check();
   expect(await stored(page)).toEqual(before);
   // Playwright does not see downloads in Firefox.
-  if (browserName !== 'firefox') await download(page, page.getByRole('button', { name: 'Save as a file' }), 'lecture.html');
+  if (browserName !== 'firefox') {
+    await download(page, page.getByRole('button', { name: 'Save as a file' }), 'lecture.html');
+    await pressInDialog(page, 'Close');
+  }
 
   await page.evaluate(() => { window.hasRoom = true; });
   await page.locator('#boss').getByLabel('Add to my lecture').check();
