@@ -13,6 +13,7 @@ use crate::store::types::Speaker;
 use crate::widgets::Icon;
 use crate::widgets::announcer::speak;
 use crate::widgets::concept::VerdictTag;
+use crate::widgets::focus::focus_stage_if_lost;
 use model::decisions::Type;
 use model::frame::Evaluation;
 use model::words::plain;
@@ -59,6 +60,7 @@ pub fn CodePanel(editor: EditorState, evaluation: Memo<Option<Evaluation>>) -> i
                 // On a phone the result goes here, because there is no room beside the code.
                 <i class="answer" aria-hidden="true">{answer}</i>
             </p>
+            <Redo editor/>
             <Undo editor/>
             <p class="unseen" id="evaluation" prop:textContent=description></p>
             <div class="function">
@@ -138,6 +140,23 @@ fn Undo(editor: EditorState) -> impl IntoView {
             >
                 <Icon name="undo"/>
             </button>
+        </Show>
+    }
+}
+
+/// Without a keyboard, one Undo too many would otherwise lose what was typed.
+#[component]
+fn Redo(editor: EditorState) -> impl IntoView {
+    let can_redo = editor.watch(Editor::can_redo);
+    let name = move || editor.store.text("button.redo");
+    let redo = move |_| {
+        editor.edit(Edit::Redo);
+        // The button may be about to be removed.
+        request_animation_frame(focus_stage_if_lost);
+    };
+    view! {
+        <Show when=move || can_redo.get()>
+            <button type="button" class="redo" aria-label=name title=name on:click=redo><Icon name="redo"/></button>
         </Show>
     }
 }

@@ -31,6 +31,10 @@ impl Editor {
         self.histories.get(&(self.workspace, self.task.decision)).is_some_and(History::can_undo)
     }
 
+    pub fn can_redo(&self) -> bool {
+        self.histories.get(&(self.workspace, self.task.decision)).is_some_and(History::can_redo)
+    }
+
     pub(super) fn history(&mut self, workspace: Workspace, decision: Decision) -> &mut History {
         self.histories.entry((workspace, decision)).or_default()
     }

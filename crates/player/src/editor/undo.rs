@@ -13,6 +13,10 @@ impl History {
         !self.undo_stack.is_empty()
     }
 
+    pub(super) fn can_redo(&self) -> bool {
+        !self.redo_stack.is_empty()
+    }
+
     /// Records the body as it was before a new edit. Undone edits can no longer be redone.
     pub(super) fn record(&mut self, before: String) {
         self.is_following = false;
