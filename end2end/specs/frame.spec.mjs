@@ -211,7 +211,9 @@ test('the element passes on every parameter of the reference', { tag: '@core' },
   const passed = await page.evaluate(async ([script, parameters]) => {
     await import(script);
     const element = document.createElement('consensus-playground');
-    for (const [name, value] of Object.entries(parameters)) element.setAttribute(name === 'id' ? 'frame-id' : name, value);
+    // HTML has attributes with these two names.
+    const renamed = { id: 'frame-id', title: 'slide-title' };
+    for (const [name, value] of Object.entries(parameters)) element.setAttribute(renamed[name] ?? name, value);
     return Object.fromEntries(new URL(element.src).searchParams);
   }, [`${SITE}embed.js`, expected]);
   expect(passed).toEqual(expected);
