@@ -2,7 +2,7 @@
 /* exported lectureBar */
 const lectureBar = (() => {
   const find = (/** @type {string} */ selector) => /** @type {HTMLElement} */ (document.querySelector(selector));
-  const list = () => find('.lecture-bar ol');
+  const list = () => find('.lecture-bar .popup');
   const toggle = () => find('#lecture-position');
   const rows = () => [...list().querySelectorAll('button')];
 
@@ -17,7 +17,7 @@ const lectureBar = (() => {
     const isSaved = 'start' in document.documentElement.dataset;
     Object.assign(find('#edit-lecture'), { href: draft, hidden: isSaved || window.parent !== window });
     find('#how-to-edit').hidden = !isSaved;
-    list().prepend(...titles.map((textContent, position) => {
+    find('.lecture-bar ol').append(...titles.map((textContent, position) => {
       const row = document.createElement('li');
       const onclick = () => {
         closeList();
@@ -82,7 +82,7 @@ const lectureBar = (() => {
   }
 
   /** Whether somebody steps with the bar's buttons, or chooses from its list, and must keep the focus there. */
-  const isInUse = () => document.activeElement?.closest('.lecture-bar :is(.press, ol:not([hidden]))') instanceof Element;
+  const isInUse = () => document.activeElement?.closest('.lecture-bar :is(.press, .popup:not([hidden]))') instanceof Element;
 
   return { start, closeList, showPosition, showEnds, isInUse };
 })();

@@ -53,7 +53,7 @@ test('a lecture is edited from its link and from its file, in a browser that has
 
   await page.goto(pathToFileURL(file).href);
   await page.locator('#lecture-position').click();
-  await expect(page.locator('.lecture-bar ol')).toContainText(/A, <b>B<\/b>\..*Open a saved lecture/);
+  await expect(page.locator('.lecture-bar .popup')).toContainText(/A, <b>B<\/b>\..*Open a saved lecture/);
   await expect(page.locator('#edit-lecture')).toBeHidden();
 
   const ways = [

@@ -31,7 +31,7 @@ pub(super) fn body(site: &Site, language: &Language) -> Result<Html> {
             a #edit-lecture .press aria-label=(words.text("lecturers.edit")) title=(words.text("lecturers.edit")) { (icon("edit")) }
             button #step-back .press type="button" aria-label=(words.text("button.back")) { (icon("back")) }
             button #lecture-position .position type="button" aria-expanded="false" {}
-            ol.popup hidden { li #how-to-edit { (text("how-to-edit")) } }
+            div.popup hidden { ol {} p #how-to-edit { (text("how-to-edit")) } }
             button #step-forward .press type="button" aria-label=(words.text("button.step")) { (icon("step")) }
         }
         p.lecture-notice role="alert" {}
