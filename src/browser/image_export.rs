@@ -9,6 +9,7 @@ use web_sys::{
     Blob, CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlImageElement, ImageData, XmlSerializer,
 };
 
+use super::page_config::attribute;
 use model::escape::Escaped;
 use scene::export::captioned::Captioned;
 use scene::graphics::qr;
@@ -35,6 +36,8 @@ const NOT_INHERITED: [(&str, &str); 3] = [("opacity", "1"), ("transform", "none"
 
 /// Elements that exist only for the pointer or for the words beside the picture, and are omitted from exports.
 const OMITTED: &str = ".reach, .target, .canvas, .line-number, .everywhere";
+
+const UNDRAWN: &str = "the picture cannot be drawn";
 
 /// Pixels of the PNG per unit of the picture.
 pub const PNG_SCALE: f64 = 2.0;
@@ -71,22 +74,28 @@ pub fn export_svg(svg: &Element) -> Option<(String, (f64, f64))> {
     Some((standalone(svg)?, view_box(svg)?))
 }
 
-/// Exports the markup of an `<svg>` element that is not on screen, on the page's background colour.
-/// It keeps its accessible name.
-pub fn export_markup(markup: &str) -> Option<String> {
-    let (body, holder) = (document().body()?, document().create_element("div").ok()?);
+/// Exports the markup of an `<svg>` element that is not on screen, on its theme's background colour. It keeps its
+/// accessible name. The theme is `light`, `dark` or the page's own.
+pub fn export_markup(markup: &str, theme: Option<&str>) -> Result<String, JsValue> {
+    let holder = document().create_element("div")?;
+    holder.set_class_name("exported");
+    // Changing the page's own theme would restyle all of it, twice for each picture.
+    if let Some(theme) = theme.filter(|theme| attribute("data-theme").as_deref() != Some(theme)) {
+        holder.set_attribute("data-theme", theme)?;
+    }
     holder.set_inner_html(markup);
-    body.append_child(&holder).ok()?;
-    let svg = holder.first_element_child()?;
+    let svg = holder.first_element_child().ok_or(UNDRAWN)?;
+    document().body().ok_or(UNDRAWN)?.append_child(&holder)?;
     let exported = export_svg(&svg);
+    let ground =
+        window().get_computed_style(&holder)?.ok_or(UNDRAWN)?.get_property_value("background-color")?;
     holder.remove();
-    let (picture, (width, height)) = exported?;
-    let ground = window().get_computed_style(&body).ok()??.get_property_value("background-color").ok()?;
+    let (picture, (width, height)) = exported.ok_or(UNDRAWN)?;
     let size = format!(r#"width="{width}" height="{height}""#);
     let root = format!(r#"xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {width} {height}" {size}"#);
     let name = svg.get_attribute("aria-label").unwrap_or_default();
     let name = format!(r#"role="img" aria-label="{}""#, Escaped(&name));
-    Some(format!(r#"<svg {root} {name}><rect {size} fill="{ground}"/>{picture}</svg>"#))
+    Ok(format!(r#"<svg {root} {name}><rect {size} fill="{ground}"/>{picture}</svg>"#))
 }
 
 fn view_box(svg: &Element) -> Option<(f64, f64)> {

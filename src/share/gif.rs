@@ -14,7 +14,6 @@ use super::form::Form;
 use super::progress::Progress;
 use super::slide_files::file_name;
 use super::slide_frames::{Simulation, open_story, reply, screens};
-use super::slide_pictures::in_theme;
 use crate::browser::{files, image_export};
 
 const WIDTH: u16 = 1_280;
@@ -60,8 +59,7 @@ async fn save(form: Form, progress: Progress) -> Result<(), JsValue> {
 
     let pixels = async |shot: &Shot, progress: Progress| {
         progress.reach(0.0).await?;
-        let svg =
-            in_theme(Some(theme), || image_export::export_markup(&shot.svg(&story, item.page, &words)))?;
+        let svg = image_export::export_markup(&shot.svg(&story, item.page, &words), Some(theme))?;
         progress.reach(0.5).await?;
         Ok::<_, JsValue>(image_export::rasterize(&svg, (WIDTH.into(), HEIGHT.into()), 1.0).await?.data().0)
     };

@@ -26,7 +26,7 @@ use wasm_bindgen::JsValue;
 use super::progress::Progress;
 use super::slide_frames::{Simulation, frames, open, open_story, reply, screens};
 use crate::browser::image_export;
-use crate::browser::page_config::{attribute, set_attribute};
+use crate::browser::page_config::attribute;
 use crate::store::Store;
 
 /// An SVG document of 16:9, and the words in it. A slide of text for PowerPoint has no document.
@@ -105,7 +105,7 @@ pub(super) fn draw_press(
 ) -> Result<Picture, JsValue> {
     let caption = Caption::of_press(presses, press, frame, words);
     let markup = ring_and_logs::still(frame, &caption, panels, words);
-    let svg = in_theme(theme, || image_export::export_markup(&markup))?;
+    let svg = image_export::export_markup(&markup, theme)?;
     let text = caption.notes(words).join("\n");
     let RuleLine { decision, reasons, .. } = caption.shown();
     let heading = pptx::Heading {
@@ -147,7 +147,7 @@ pub(super) fn draw_screen(
         description,
         ..pptx::Heading::new(words)
     };
-    let svg = in_theme(theme, || image_export::export_markup(&svg))?;
+    let svg = image_export::export_markup(&svg, theme)?;
     Ok(Picture { svg, text, heading: Some(heading) })
 }
 
@@ -156,13 +156,4 @@ pub(super) fn encode_poster(first: &Picture) -> Option<String> {
     let mut encoder = ZlibEncoder::new(Vec::new(), Compression::best());
     encoder.write_all(first.svg.as_bytes()).ok()?;
     Some(BASE64_URL_SAFE_NO_PAD.encode(encoder.finish().ok()?))
-}
-
-/// The colours come from the page's styles. Its own theme is back before the browser paints.
-pub(super) fn in_theme<T>(theme: Option<&str>, draw: impl FnOnce() -> Option<T>) -> Result<T, JsValue> {
-    let own_theme = attribute("data-theme");
-    set_attribute("data-theme", theme);
-    let drawn = draw();
-    set_attribute("data-theme", own_theme.as_deref());
-    Ok(drawn.ok_or("the picture cannot be drawn")?)
 }
