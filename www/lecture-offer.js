@@ -1,4 +1,4 @@
-// What the share dialog hands out of a lecture: its links, its parts and its length.
+// Describes a lecture for the share dialog: its links, its parts and its length.
 /* global lectureCards, lectureOutline, site */
 /* exported lectureOffer */
 

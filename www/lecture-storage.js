@@ -1,4 +1,4 @@
-// What the browser remembers for the lecturers' page: the lecturer's own slides, and their lecture.
+// Reads and writes the lecturer's own slides and their lecture in the browser's storage.
 /* global deckItem */
 /* exported lectureStorage */
 

@@ -14,7 +14,7 @@ use crate::wire::{PRESSES_MAX, Start};
 pub struct Story {
     pub start: Start,
     pub path: Path,
-    /// What the user has called an own story. It may be empty.
+    /// The user's title for an own story. It may be empty.
     pub title: String,
 }
 

@@ -16,7 +16,7 @@ pub struct Bookmark {
     context: RunContext,
 }
 
-/// What the player knows of a run, and the worker does not.
+/// The player's own state for a run. The worker has the rest.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct RunContext {
     source: Source,

@@ -212,7 +212,7 @@ fn previews(words: &Words) -> Html {
     }
 }
 
-/// What the dialog of a lecture says above its main button.
+/// "Keep as my lecture" and its Undo, above the main button of a lecture's dialog.
 fn keeping(words: &Words) -> Html {
     let text = |key: &str| words.text(&format!("lecturers.{key}"));
     html! {
