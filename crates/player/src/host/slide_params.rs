@@ -46,7 +46,7 @@ pub struct StorySettings {
     pub first: u16,
 }
 
-/// Who has the clicker, and counts a slide's presses. The others send the command `press`.
+/// The owner of the clicker, which counts a slide's presses. A deck and a lecture send the command `press`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Counter {
     Own,
@@ -59,7 +59,7 @@ pub enum Counter {
     },
 }
 
-/// What the parameters of a slide mean for the page.
+/// The effect of a slide's parameters on the page.
 pub(super) struct SlideParameters {
     pub kind: Option<SlideKind>,
     /// A story and `ask` imply `embed=1`.

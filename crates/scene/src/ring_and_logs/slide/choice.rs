@@ -1,4 +1,4 @@
-//! Which of the picture's optional marks are drawn. The painters only read this choice, so a new mark needs a field, and
+//! Chooses the picture's optional marks. The painters only read this choice, so a new mark needs a field, and
 //! with it a decision for slides.
 
 use crate::ring_and_logs::canvas::Focus;
