@@ -170,17 +170,16 @@ fn campaigned_together(now: &Situation) -> bool {
 
 /// Makes several followers campaign at once, after they notice that A's heartbeats have stopped. Three
 /// candidates split the vote. If servers grant every request, two candidates are used, and both win.
-fn together(_: &Sim, _: u32) -> Vec<LessonStep> {
-    vec![
-        LessonStep::After(|_, event| {
+fn together(sim: &Sim, _: u32) -> Vec<LessonStep> {
+    let mut steps = Vec::new();
+    if sim.node(E).is_some_and(|node| node.leader_is_alive()) {
+        steps.push(LessonStep::After(|_, event| {
             matches!(event.cause, Cause::TimerFired { server: E, kind: TimerKind::LeaderSilent })
-        }),
-        LessonStep::Do(Command::TimeOut { server: B }),
-        LessonStep::Do(Command::TimeOut { server: C }),
-        LessonStep::Choose(|sim| {
-            (sim.rules().votes != Votes::Many).then_some(Command::TimeOut { server: D })
-        }),
-    ]
+        }));
+    }
+    let candidates = if sim.rules().votes == Votes::Many { &[B, C][..] } else { &[B, C, D] };
+    steps.extend(candidates.iter().map(|&server| LessonStep::Do(Command::TimeOut { server })));
+    steps
 }
 
 /// Makes all running followers campaign at once, so that each has only its own vote. Without a leader, they first wait
