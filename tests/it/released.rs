@@ -14,16 +14,19 @@ use model::timeline::{LaneStep, Timeline};
 use model::wire::{FromWorker, Start, ToWorker};
 use model::words::Arg;
 use player::host::url_params::{self, Page, PageContext};
-use player::press_request;
+use player::{Action, press_request};
 use scene::slide::presses::Presses;
+use search::parallel_for_each;
 use solver::Picture;
 use solver::practice::{Exercise, Question};
-use tests::World;
 use tests::golden::{IF_ON_PURPOSE, difference};
+use tests::{World, sample_size};
 
 use crate::support::parameters;
+use crate::support::screen::Screen;
 
 const SHARES: [&str; 2] = [include_str!("../released/shares.txt"), include_str!("../released/shares-v1.txt")];
+const CHAPTERS: &str = include_str!("../released/chapters.txt");
 const SLIDES: &str = include_str!("../released/slides.txt");
 const RETRIES: &str = include_str!("../released/retries.txt");
 
@@ -57,6 +60,34 @@ fn released_share_strings_open_with_their_lesson_time_and_rules() {
         ];
         assert_eq!(found, [lesson, at, rules], "{name}");
     }
+}
+
+#[test]
+fn a_released_link_from_any_chapter_keeps_its_run_and_leads_to_the_last_screen() {
+    // Lessons 1 and 2 simulate up to a million customers.
+    let is_quick = |row: &Vec<&str>| !LessonId::ALL[..2].iter().any(|lesson| lesson.name() == row[1]);
+    let links: Vec<Vec<&str>> = rows(CHAPTERS).filter(|row| sample_size(is_quick(row), true)).collect();
+    parallel_for_each(0..links.len() as u32, |nth| {
+        let [name, lesson, at, _, share] = links[nth as usize][..] else { panic!("row {nth}") };
+        let mut screen = Screen::at(&format!("{lesson}?s={share}"));
+        let stored = simulation::share::decode(share).expect(name).start;
+        assert_eq!(
+            (ms(screen.frame.at), screen.driver.commands()),
+            (at.to_string(), &stored.commands[..]),
+            "{name}"
+        );
+        for _ in 0..30 {
+            let press = match screen.frame.game.as_ref().and_then(|game| game.slider.as_ref()) {
+                Some(_) => Some(Action::MakeMove("final-4".into())),
+                None => screen.main_press(),
+            };
+            let Some(press) = press else { return };
+            assert!(screen.frame.game.as_ref().is_some_and(|game| !game.is_off_course), "{name}");
+            screen.press(if press == Action::Step { Action::Play } else { press });
+            screen.press(Action::SkipToStop);
+        }
+        panic!("{name} does not end");
+    });
 }
 
 /// A stored run, opened as the page opens it.
