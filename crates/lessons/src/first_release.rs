@@ -10,7 +10,6 @@ use model::time::{Span, Time};
 use simulation::sim::Options;
 
 use super::busy_shop::{BUYERS, shop_with};
-use super::generation_clock::CLOCK;
 use super::helpers::{A, B, C, CHEOLSU, D, E, YEONGHUI, buy};
 use super::single_server::machines;
 use super::{Setup, led_by_a};
@@ -35,7 +34,7 @@ pub(super) fn setup(lesson: LessonId) -> Setup {
             let rules = Rules { check_quorum: CheckQuorum::Off, ..Rules::default() };
             let options =
                 Options { money: 50_000, client_timeout: Span::from_ms(9_000), ..Options::default() };
-            Setup { rules, story_clock: Some(CLOCK), ..led_by_a(options) }
+            Setup { rules, ..led_by_a(options) }
         }
         LessonId::MajorityQuorum => majority_quorum(),
         LessonId::HighWaterMark => high_water_mark(),

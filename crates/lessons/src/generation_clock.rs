@@ -11,7 +11,7 @@ use model::promise::PromiseId;
 use model::rules::{CheckQuorum, Rule, Rules, TermRule};
 use model::shop::Item;
 use model::sorted::SortedSet;
-use model::time::{Span, StoryClock};
+use model::time::Span;
 use narration::episode::Narration;
 use raft::shop::Outcome;
 use raft::{Note, TimerKind};
@@ -28,8 +28,10 @@ use super::{
     led_by_a,
 };
 
-/// The story clock reads 10:00 at time zero. One story minute lasts six simulated seconds.
-pub(super) const CLOCK: StoryClock = StoryClock { start_minute: 10 * 60, minute: Span::from_ms(6_000) };
+/// When A is cut off, when Cheolsu buys from B, and when A returns.
+const CUT_MS: i64 = 6_000;
+const SALE_MS: i64 = 18_000;
+const RETURN_MS: i64 = 24_000;
 
 const FIX: Rule = Rule::TermRule(TermRule::Checked);
 
@@ -57,7 +59,7 @@ pub(crate) const LESSON: Lesson = Lesson {
                 has_its_servers: has_both_leaders,
                 server: Some(B),
                 is_possible: has_not_ordered,
-                steps: |sim, _| order(sim, B),
+                steps: order_from_b,
                 ..Move::BUTTON
             },
         ],
@@ -110,7 +112,7 @@ pub(crate) const LESSON: Lesson = Lesson {
 };
 
 /// Turns off `check-quorum`, so that an isolated leader does not step down and two servers can lead for
-/// as long as the story needs. Cheolsu waits 1.5 story minutes before he tries another server.
+/// as long as the story needs.
 fn two_leaders() -> Setup {
     let options = Options {
         customers: 1,
@@ -121,39 +123,33 @@ fn two_leaders() -> Setup {
         ..Options::default()
     };
     let rules = Rules { check_quorum: CheckQuorum::Off, ..Rules::default() };
-    Setup { rules, story_clock: Some(CLOCK), ..led_by_a(options) }
-}
-
-fn at(minute: u32) -> LessonStep {
-    LessonStep::At(CLOCK.after(minute).ms())
+    Setup { rules, ..led_by_a(options) }
 }
 
 fn cut_off_a() -> LessonStep {
     LessonStep::Do(Command::Partition { groups: vec![vec![A], vec![B, C, D, E]], customers: None })
 }
 
-/// A is cut off at 10:01, the others elect B, and Cheolsu buys a sword from B at 10:03.
+/// A is cut off, the others elect B, and Cheolsu buys a sword from B.
 fn opening() -> Vec<LessonStep> {
     vec![
-        at(1),
+        LessonStep::At(CUT_MS),
         cut_off_a(),
         LessonStep::After(|_, event| {
             matches!(event.cause, Cause::TimerFired { server: B, kind: TimerKind::LeaderSilent })
         }),
         LessonStep::Do(Command::TimeOut { server: B }),
-        at(3),
+        LessonStep::At(SALE_MS),
         LessonStep::Do(buy_at(B, Item::LegendarySword, 1)),
         LessonStep::After(client_got_reply),
-        at(4),
+        LessonStep::At(RETURN_MS),
     ]
 }
 
-/// Cheolsu orders two swords from `server`. The partition heals at the start of the next story minute,
-/// which is 10:05 unless the user has let time pass.
-fn order(sim: &Sim, server: ServerId) -> Vec<LessonStep> {
-    let minute = sim.now().ms() as u32 / CLOCK.minute.ms() as u32;
-    let swords = LessonStep::Do(buy_at(server, Item::LegendarySword, 2));
-    vec![swords, at(minute + 1), LessonStep::Do(Command::HealAll)]
+/// Cheolsu orders two swords from B, well before the partition heals.
+fn order_from_b(sim: &Sim, _: u32) -> Vec<LessonStep> {
+    let swords = LessonStep::Do(buy_at(B, Item::LegendarySword, 2));
+    vec![swords, LessonStep::At(sim.now().ms() + 6_000), LessonStep::Do(Command::HealAll)]
 }
 
 /// At a whole second, A's append reaches the others before B's next heartbeat reaches A.

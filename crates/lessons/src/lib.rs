@@ -35,7 +35,7 @@ use model::command::{Command, Timed};
 use model::ids::{ClientId, Endpoint, ServerId};
 use model::lesson::LessonId;
 use model::rules::Rules;
-use model::time::{Span, StoryClock, Time};
+use model::time::{Span, Time};
 use model::wire::{Part, Start};
 use simulation::sim::{Options, Sim, TraceEvent};
 use simulation::work::Budget;
@@ -158,7 +158,6 @@ pub struct Setup {
     pub options: Options,
     /// The rules that the lesson begins with.
     pub rules: Rules,
-    pub story_clock: Option<StoryClock>,
     /// Links with a fixed delay, as sender, receiver and delay.
     pub delays: Vec<(Endpoint, Endpoint, Span)>,
     /// When the servers start. With a prelude, this is before time zero.
@@ -180,7 +179,6 @@ impl Default for Setup {
         Setup {
             options: Options::default(),
             rules: Rules::default(),
-            story_clock: None,
             delays: Vec::new(),
             begin: Time::ZERO,
             prelude: Vec::new(),

@@ -20,29 +20,6 @@ pub struct Time(i64);
 #[serde(transparent)]
 pub struct Span(u64);
 
-/// Maps simulated time to the fictional time of day in a lesson's story, in which minutes pass within
-/// seconds.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct StoryClock {
-    /// The time of day at the start of the run, in minutes since midnight.
-    pub start_minute: u32,
-    /// The simulated duration of one story minute. Must not be zero.
-    pub minute: Span,
-}
-
-impl StoryClock {
-    /// Formats the time of day at `now`, such as `10:03`.
-    pub fn time_of_day(self, now: Time) -> String {
-        let minutes = i64::from(self.start_minute) + now.0.div_euclid(self.minute.0 as i64);
-        format!("{:02}:{:02}", minutes.div_euclid(60).rem_euclid(24), minutes.rem_euclid(60))
-    }
-
-    /// The simulated time at which this many story minutes have passed.
-    pub const fn after(self, minutes: u32) -> Time {
-        Time(minutes as i64 * self.minute.0 as i64)
-    }
-}
-
 impl Time {
     pub const ZERO: Time = Time(0);
 
@@ -153,28 +130,5 @@ impl TimeOfDay {
         let second = us.div_euclid(1_000_000).rem_euclid(86_400);
         let fraction = format!("{:06}", us.rem_euclid(1_000_000));
         format!("{:02}:{:02}:{:02}.{}", second / 3_600, second / 60 % 60, second % 60, &fraction[..decimals])
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_clock_of_a_story_follows_simulated_time() {
-        let clock = StoryClock { start_minute: 600, minute: Span::from_ms(6_000) };
-        for (ms, reads) in [
-            (0, "10:00"),
-            (5_999, "10:00"),
-            (6_000, "10:01"),
-            (30_000, "10:05"),
-            (360_000, "11:00"),
-            (-1, "09:59"),
-        ] {
-            assert_eq!(clock.time_of_day(Time::from_ms(ms)), reads);
-        }
-        assert_eq!(clock.after(3), Time::from_ms(18_000));
-        let late = StoryClock { start_minute: 23 * 60 + 59, ..clock };
-        assert_eq!(late.time_of_day(late.after(1)), "00:00");
     }
 }

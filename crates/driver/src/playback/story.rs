@@ -54,7 +54,6 @@ impl Driver {
     pub(super) fn copy(&self) -> Driver {
         Driver {
             start: self.start.clone(),
-            story_clock: self.story_clock,
             commands: self.commands.clone(),
             opening: self.commands.clone(),
             run: self.run.clone(),

@@ -37,7 +37,7 @@ use crate::promise::{NotChecked, PromiseId};
 use crate::rules::{Rule, Rules};
 use crate::shop::{Item, Prices, ReadTarget};
 use crate::start::Part;
-use crate::time::{Span, StoryClock, Time, TimeOfDay};
+use crate::time::{Span, Time, TimeOfDay};
 use crate::wire::Start;
 use crate::words::Args;
 use recording::Recorded;
@@ -125,8 +125,6 @@ pub struct Frame {
     /// The names of the functions in the rules' user code, so that the page need not read it. Empty without such code.
     pub function_names: String,
     pub prices: Prices,
-    /// The fictional time of day, if the lesson shows one.
-    pub story_clock: Option<StoryClock>,
     /// The Story view's current step, or between steps the state, with the time of its latest step.
     pub headline: Option<(Fact, Time)>,
     /// Absent without a cluster, and in recordings.

@@ -168,7 +168,6 @@ pub(crate) fn frame() -> Frame {
         answers: Vec::new(),
         promises: Vec::new(),
         rules: Default::default(),
-        story_clock: None,
         headline: None,
         episode: None,
         score: Default::default(),
