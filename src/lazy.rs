@@ -5,7 +5,6 @@
 //! A split file contains only code that is reachable from its function alone. Using one of these views
 //! directly anywhere else moves it back into the main wasm module.
 
-use std::sync::Arc;
 use std::time::Duration;
 
 use leptos::prelude::*;
@@ -25,7 +24,6 @@ use crate::stage::ring_and_logs::{QuestionPicture, RingAndLogs};
 use crate::stage::{self, counterexample};
 use crate::store::Store;
 use crate::{controls, panels};
-use model::frame::Frame;
 use model::rules::Rule;
 use model::wire::{ExportedRun, Start};
 use player::host::url_params::Settings;
@@ -41,8 +39,8 @@ pub enum SharedView {
     Print(Option<ExportedRun>),
     OverflowMenu,
     Outcome,
-    /// A lesson's last screen, with the frames of its failure and of its fix.
-    Summary(Arc<[Frame]>),
+    /// A lesson's last screen.
+    Summary,
 }
 
 /// Views that only a few pages use.
@@ -152,7 +150,7 @@ fn build(store: Store, part: SharedView) -> Result<AnyView, SplitLoaderError> {
         SharedView::Print(shared) => share::footer_content(store, shared).into_any(),
         SharedView::OverflowMenu => view! { <stage::MoreOpened store/> }.into_any(),
         SharedView::Outcome => view! { <counterexample::Outcome store/> }.into_any(),
-        SharedView::Summary(frames) => view! { <lesson::summary::Summary store frames/> }.into_any(),
+        SharedView::Summary => view! { <lesson::summary::LastScreen store/> }.into_any(),
     })
 }
 

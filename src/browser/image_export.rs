@@ -15,7 +15,7 @@ use scene::export::captioned::Captioned;
 use scene::graphics::qr;
 
 /// Inherited properties. They are written only where an element differs from its parent.
-const INHERITED: [&str; 13] = [
+const INHERITED: [&str; 14] = [
     "paint-order",
     "fill",
     "stroke",
@@ -25,6 +25,7 @@ const INHERITED: [&str; 13] = [
     "stroke-linejoin",
     "font-family",
     "font-size",
+    "font-style",
     "font-weight",
     "text-anchor",
     "dominant-baseline",

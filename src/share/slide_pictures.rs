@@ -138,7 +138,7 @@ pub(super) fn draw_screen(
     words: &Words,
 ) -> Result<Picture, JsValue> {
     let StillScreen { svg, description, caption } = story::still(story, page, screen, words);
-    let text = story::notes(&caption, screen, words).join("\n");
+    let text = story::notes(story, &caption, screen, words).join("\n");
     let heading = pptx::Heading {
         title: caption.headline,
         caption: vec![Reason { parts: vec![(caption.sentence, caption.is_answer)], is_skipped: false }],

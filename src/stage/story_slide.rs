@@ -5,9 +5,10 @@ use model::frame::Frame;
 use player::story;
 use scene::graphics::label::bold_width;
 use scene::heading::heading;
-use scene::story_slide::{Caption, Progress};
+use scene::story_slide::Caption;
 use scene::text::announcement::Sentence;
 
+use super::code_pane::LivePane;
 use super::{Picture, customers, layout, ratio, scene_of};
 use crate::lazy::{SharedView, shared_view};
 use crate::selection::SelectionPanel;
@@ -18,7 +19,6 @@ use crate::store::types::Speaker;
 use crate::widgets::announcer::speak;
 use crate::widgets::frame_memo;
 use crate::widgets::notice::Notice;
-use crate::widgets::progress_steps::progress_steps;
 use crate::widgets::screen_state::state_on_screen;
 
 #[component]
@@ -44,7 +44,11 @@ pub fn StorySlide(store: Store) -> impl IntoView {
         let note = caption.read().note.clone()?;
         Some(view! { <p class=note.class() role="note" prop:textContent=note.text></p> })
     };
-    let progress = Memo::new(move |_| caption.read().progress.clone());
+    let place = Memo::new(move |_| caption.with(|it| (it.nth, it.last)));
+    let dots = move || {
+        let (nth, last) = place.get();
+        (0..=last).map(|it| view! { <i class:reached={it <= nth}></i> }).collect_view()
+    };
     let has_clicker = store.player.read_value().has_clicker();
     view! {
         <div class="stage story-slide" role="group" aria-label=store.text("stage.whole") class:plays=move || store.playing.get() tabindex="-1">
@@ -54,16 +58,15 @@ pub fn StorySlide(store: Store) -> impl IntoView {
             </div>
             <div class="banners">{note}</div>
             <div class="signpost">
-                <p class="number" prop:textContent=text(|it| &it.number)></p>
                 <p class="name" prop:textContent=text(|it| &it.name)></p>
-                {move || progress_marks(store, progress.get())}
-                <p class="next" prop:textContent=text(|it| &it.next)></p>
+                <p class="dots-of-story" aria-hidden="true">{dots}</p>
             </div>
             <div class="pictures">
                 <div class="picture" style=("--ratio", move || layout.with(ratio))><Picture store scene layout/></div>
             </div>
+            <LivePane store/>
             <SelectionPanel store/>
-            {move || store.summary().map(|frames| shared_view(store, SharedView::Summary(frames)))}
+            <Show when=move || store.situation.get().shows_summary>{shared_view(store, SharedView::Summary)}</Show>
             {has_clicker.then(|| view! { <Stepper store/> })}
             <Notice store/>
             <PrintFooter store/>
@@ -84,16 +87,6 @@ fn caption(store: Store, frame: &Frame) -> Caption {
     } else if player.story_goal().is_some() {
         story::caption_on_the_way(&story, place, frame, &words)
     } else {
-        story::caption(&story, place, frame, &store.summary().unwrap_or_default(), &words)
-    }
-}
-
-fn progress_marks(store: Store, progress: Progress) -> AnyView {
-    match progress {
-        Progress::Parts(parts, current) => progress_steps(store, parts, current),
-        Progress::Screens(nth, last) => {
-            let dots = (0..=last).map(|it| view! { <i class:reached={it <= nth}></i> });
-            view! { <p class="dots-of-story" aria-hidden="true">{dots.collect_view()}</p> }.into_any()
-        }
+        story::caption(&story, place, frame, situation.shows_summary, &words)
     }
 }

@@ -17,7 +17,7 @@ pub fn ProgressSteps(store: Store) -> impl IntoView {
     move || progress.get().map(|(parts, current)| progress_steps(store, parts, current))
 }
 
-pub fn progress_steps(store: Store, parts: Vec<LessonPart>, current: LessonPart) -> AnyView {
+fn progress_steps(store: Store, parts: Vec<LessonPart>, current: LessonPart) -> AnyView {
     let step = |part: LessonPart| {
         let name = store.text(&format!("progress.{}", <&str>::from(part)));
         view! { <li aria-current=(part == current).then_some("step")>{name}</li> }

@@ -62,16 +62,20 @@ fn claims(frame: &Frame) -> Vec<(String, bool)> {
         .map(|fact| if let Fact::RefusesOldTerm { servers, .. } = fact { servers.len() } else { 0 })
         .sum();
     let mut claims = vec![
-        ("survived two crashes".to_string(), down + restarts >= 2),
+        ("survives the same power cut".to_string(), down + restarts >= 2),
         ("told everyone".to_string(), down == 0),
-        ("in its reply cache".to_string(), facts().any(|fact| matches!(fact, Fact::FindsInCache { .. }))),
+        (
+            "in its cache, and sends".to_string(),
+            facts().any(|fact| matches!(fact, Fact::FindsInCache { .. })),
+        ),
         (" is the new leader".to_string(), frame.leader().is_some()),
         ("A tells her that the sword is sold out".to_string(), false),
-        ("The followers do not know yet".to_string(), down == 0),
+        ("The leader counts, and sets".to_string(), down == 0),
+        ("A and B lose power".to_string(), down + restarts >= 2),
         ("Each follower has told".to_string(), down == 0),
         ("Each follower applies".to_string(), down == 0),
         ("B, C, D and E refuse".to_string(), refusers == 4),
-        ("The refusal made".to_string(), refusers > 0),
+        ("The refusal makes".to_string(), refusers > 0),
         ("{".to_string(), false),
     ];
     for id in frame.server_ids() {
@@ -84,6 +88,8 @@ fn claims(frame: &Frame) -> Vec<(String, bool)> {
             facts().any(|fact| matches!(*fact, Fact::FindsInCache { server, .. } if server == id));
         claims.extend([
             (format!("{id} has crashed"), !is_up),
+            (format!("{id} is down"), !is_up),
+            (format!("{id} finds #1"), has_found),
             (format!("{id}, which lost power"), !is_up),
             (format!("{id} sold the"), said(Answer::Done)),
             (format!("{id}’s sale"), said(Answer::Done)),
@@ -146,12 +152,15 @@ fn claims_about_logs(frame: &Frame) -> Vec<(String, bool)> {
         ("only A and B had stored it", is_only_on_rack),
         ("a sword that was never committed", is_only_on_rack),
         ("Each follower applies", frame.servers.iter().all(has_applied_mark)),
-        ("Only B can sell", frame.leader().is_some_and(|it| it.id == b) && reach(b) >= majority),
+        ("copies B’s log", frame.leader().is_some_and(|it| it.id == b) && reach(b) >= majority),
         ("A follows B", follows_b),
-        ("disagree about the balance", copies.windows(2).any(|pair| pair[0].money != pair[1].money)),
+        ("has two balances", copies.windows(2).any(|pair| pair[0].money != pair[1].money)),
         ("Now the servers disagree", copies.windows(2).any(|pair| pair[0].items != pair[1].items)),
-        ("The purchase survived two", at_leader(1).is_some()),
+        ("The purchase survives the same", at_leader(1).is_some()),
         ("The purchase survived, but", at_leader(1).is_some()),
+        ("wins without the purchase", at_leader(1).is_none()),
+        ("only A and B have entry 5", is_only_on_rack),
+        ("Entry 5 is lost again", is_only_on_rack && at_leader(3).is_none()),
         ("has never heard of it", at_leader(1).is_none()),
         ("The purchase survived.", at_leader(2).is_some_and(|entry| entry.term == 1)),
         ("A confirmed purchase was overwritten", at_leader(2).is_none()),
@@ -159,8 +168,8 @@ fn claims_about_logs(frame: &Frame) -> Vec<(String, bool)> {
         ("can even survive a crash", widest_reach > majority),
         ("The shop is open, but", widest_reach == majority),
         ("The shop managed", frame.clients.iter().all(|client| client.requests.len() == 1)),
-        ("paid twice for one order", orders == 1),
-        ("paid only once", orders == 1),
+        ("pays twice for one order", orders == 1),
+        ("pays only once", orders == 1),
         ("Both orders", orders == 2),
         ("is ₩10,000 in debt", frame.client(CHEOLSU).is_some_and(|it| it.account.money == -10_000)),
         (

@@ -92,6 +92,8 @@ fn the_main_button_alone_leads_through_failure_and_fix_to_the_last_screen() {
             LessonId::SingleServer | LessonId::StatelessWebServers => "failure done",
             // One run has the silence and the election.
             LessonId::Heartbeat => "fix done",
+            // It waits for too few copies, and then for too many.
+            LessonId::MajorityQuorum => "failure failure fix done",
             // The second game first shows what a lease gains.
             LessonId::StaleReads => "failure fix done fix failure fix done",
             _ if lesson.second_game.is_some() => "failure fix done failure fix done",
@@ -102,25 +104,29 @@ fn the_main_button_alone_leads_through_failure_and_fix_to_the_last_screen() {
 }
 
 #[test]
-fn every_chapter_waits_for_the_first_press() {
+fn a_chapter_waits_for_the_first_press_unless_it_replays_a_fault() {
     for lesson in Lesson::ALL {
         for part in [Part::Game, Part::SecondGame] {
             let Some(game) = lesson.game_of(part) else { continue };
-            for (chapter, Chapter { name, rule, .. }) in (0..).zip(game.chapters) {
+            for (index, Chapter { name, rule, .. }) in game.chapters.iter().enumerate() {
                 let rules = Vec::from_iter(*rule);
                 let start = Start {
                     lesson: Some(lesson.id),
                     part,
-                    chapter,
+                    chapter: game.number_of(index),
                     rules,
                     seed: LessonId::SEED,
                     ..Start::default()
                 };
                 let shown = World::start(start).frame().game.expect("a game");
-                // Lesson 5 plays its heartbeats meanwhile, and the fix of lesson 10 replays the lost reply first.
-                let (waits, has_button) = match (lesson.id, chapter) {
+                let (waits, has_button) = match (lesson.id, index) {
+                    // It plays its heartbeats meanwhile.
                     (LessonId::Heartbeat, 0) => (false, true),
-                    (LessonId::IdempotentReceiver, 1) => (false, false),
+                    (
+                        LessonId::GenerationClock | LessonId::HighWaterMark | LessonId::IdempotentReceiver,
+                        1,
+                    )
+                    | (LessonId::MajorityQuorum, 1 | 2) => (false, false),
                     _ => (true, true),
                 };
                 assert_eq!(
@@ -182,7 +188,7 @@ fn a_missing_ending_has_a_hint_that_fits_the_rule_in_force() {
     assert_eq!(hints(LessonId::WriteAheadLog, true), [Switch, Switch, Switch, press("pull")]);
     assert_eq!(
         hints(LessonId::HighWaterMark, false),
-        [Extra, Extra, Extra, Extra, Switch, press("tell"), Wait]
+        [Extra, Extra, Extra, Extra, Switch, press("tell"), press("cut-power"), Wait]
     );
     let in_extra = Lesson::of(LessonId::HighWaterMark).game.endings[..4].iter();
     let in_extra = in_extra.map(|ending| Lesson::of(LessonId::HighWaterMark).game.hint(ending, false, true));

@@ -12,10 +12,12 @@ use player::Action;
 use scene::cluster::layout::{Form, Layout};
 use scene::graphics::shape::{Content, Shape, group};
 use scene::paint;
+use scene::selection::Selection;
 use scene::story_view::draw_at_rest;
 use scene::text::labels::grouped;
 use tests::{World, words};
 
+use crate::support::hands::{id, offered};
 use crate::support::legibility::Findings;
 use crate::support::screen::Screen;
 
@@ -237,66 +239,105 @@ fn main_path(lesson: LessonId) -> Vec<Picture> {
 
 #[test]
 fn a_follower_applies_only_what_the_heartbeat_has_announced() {
-    let mut screens = main_path(LessonId::HighWaterMark);
-    screens.truncate(6);
-    let ticks = |picture: &Picture| picture.parts("row").iter().map(|row| row.parts("seal").len()).collect();
-    let ticks: Vec<Vec<usize>> = screens.iter().map(ticks).collect();
-    let expected = [
-        [0, 2, 0, 0, 0],
-        [0, 2, 0, 0, 0],
-        [0, 4, 4, 3, 2],
-        [2, 2, 2, 2, 0],
-        [4, 2, 2, 2, 0],
-        [4, 4, 4, 3, 2],
-    ];
-    assert_eq!(ticks, expected);
-    let covered: Vec<usize> = screens.iter().map(|picture| picture.parts("cover").len()).collect();
-    assert_eq!(covered, [4, 4, 0, 0, 0, 0]);
+    let screens = main_path(LessonId::HighWaterMark);
+    let applied =
+        |picture: &Picture| picture.parts("row").iter().map(|row| row.parts("committed").len()).collect();
+    let applied: Vec<Vec<usize>> = [0, 1, 3, 4].map(|stop| applied(&screens[stop])).into();
+    assert_eq!(applied, [[0, 5, 0, 0, 0], [5, 5, 4, 3, 2], [4, 2, 2, 2, 0], [4, 4, 4, 3, 2]]);
+    assert_eq!(Vec::from_iter(screens.iter().map(|it| it.parts("cover").len())), [4, 0, 0, 0, 0, 0]);
 
-    let too_early = |picture: &Picture| picture.parts("row")[1].parts("contradicted").len();
-    assert_eq!(Vec::from_iter(screens.iter().map(too_early)), [0, 3, 1, 0, 0, 0]);
-
-    screens[2].assert_says(&["B said “You have a sword”", "down", "applied too early"]);
-    assert_eq!(screens[2].parts("cut-line").len(), 1);
-    screens[3].assert_says(&["What A counts", "3 copies", "only 2"]);
-    assert!(screens[4].texts_of("packet heartbeat").contains(&"4".to_string()));
-    screens[5].assert_says(&["high-water mark: 4", "A resends", "B said “No sword yet”"]);
-    assert_eq!(screens[5].parts("arrow").len(), 3);
-    assert_eq!(screens[5].parts("empty-slot").len(), 6);
+    screens[1].assert_says(&["B said “You have a sword”", "only 2 copies"]);
+    screens[2].assert_says(&["Where is my sword?", "no sword"]);
+    screens[3].assert_says(&["mark = 4", "3 of 5", "not applied"]);
+    screens[4].assert_says(&["mark = 4", "B said “No sword yet”"]);
+    assert_eq!(Vec::from_iter(screens.iter().map(|it| it.parts("arrow").len())), [0, 0, 0, 0, 4, 0]);
+    assert!(screens[5].parts("alarm").is_empty() && screens[5].parts("alarmed").is_empty());
 }
 
 #[test]
 fn once_the_followers_have_caught_up_cheolsu_has_his_sword() {
-    let picture = Picture::of(&wait(&mut play(LessonId::HighWaterMark, "tell"), 3_000));
-    assert!(picture.parts("row").iter().all(|row| row.parts("seal").len() == 5));
-    assert!(picture.parts("announcement").is_empty() && picture.parts("saying").is_empty());
+    let picture = Picture::of(&play(LessonId::HighWaterMark, "tell 3000").frame());
+    assert!(picture.parts("row").iter().all(|row| row.parts("committed").len() == 5));
+    assert!(picture.parts("arrow").is_empty());
     assert_eq!(picture.parts("inventory")[0].parts("goods").len(), 1);
+}
+
+#[test]
+fn a_server_that_the_user_cuts_off_is_marked_in_each_patterns_picture() {
+    for lesson in [
+        LessonId::GenerationClock,
+        LessonId::MajorityQuorum,
+        LessonId::HighWaterMark,
+        LessonId::IdempotentReceiver,
+    ] {
+        let mut screen = Screen::at(lesson.name());
+        assert!(Picture::of(&screen.frame).parts("island").is_empty(), "{lesson}");
+        let (_, commands) = offered(&screen.frame, Selection::Server(id('B')))
+            .into_iter()
+            .find(|it| it.0 == "Cut off")
+            .expect("an item");
+        screen.press(Action::Commands(commands));
+        assert_eq!(Picture::of(&screen.frame).parts("server")[1].parts("island").len(), 1, "{lesson}");
+    }
 }
 
 #[test]
 fn the_same_message_is_obeyed_without_terms_and_refused_with_them() {
     let screens = main_path(LessonId::GenerationClock);
-    let middles: Vec<String> = screens.iter().map(|it| it.texts_of("announcement").join(", ")).collect();
-    assert_eq!(middles, ["", "×2, term 1, obeyed", "", "1, <, 2, refused", "“No, it’s term 2”"]);
-    assert_eq!(screens[3].parts("no-entry").len(), 4);
-    assert_eq!(Vec::from_iter(screens.iter().map(|it| it.parts("cut-line").len())), [1, 0, 1, 0, 0]);
-    assert!(screens[0].parts("island").is_empty() && screens[3].parts("balance").is_empty());
+    let cards: Vec<String> = screens.iter().map(|it| it.texts_of("announcement").join(", ")).collect();
+    let order = "Sell 2 swords, term 1";
+    assert_eq!(
+        cards,
+        [
+            "heartbeat, term 1",
+            "",
+            "",
+            &format!("{order}, obeyed"),
+            &format!("{order}, refused"),
+            "Refused, term 2"
+        ]
+    );
+    assert_eq!(screens[4].parts("no-entry").len(), 4);
+    assert_eq!(Vec::from_iter(screens.iter().map(|it| it.parts("cut-line").len())), [0, 1, 1, 0, 0, 0]);
 
-    let balances =
-        |picture: &Picture| picture.parts("balance").iter().map(|it| it.texts()[1].clone()).collect();
-    let balances: Vec<Vec<String>> = [0, 1, 4].map(|stop| balances(&screens[stop])).into();
-    assert_eq!(balances, [["₩50,000", "₩40,000"], ["₩30,000", "₩40,000"], ["₩40,000", "₩40,000"]]);
+    let balances = |picture: &Picture| {
+        Vec::from_iter(picture.texts().into_iter().filter(|text| text.starts_with('₩'))).join(" ")
+    };
+    assert_eq!(
+        Vec::from_iter(screens.iter().map(balances)),
+        ["", "", "₩50,000 ₩40,000", "₩30,000 ₩40,000", "", "₩40,000 ₩40,000"]
+    );
 }
 
 #[test]
-fn the_books_show_the_second_charge_without_a_cache_and_none_with_it() {
+fn only_a_majority_of_copies_overlaps_with_the_voters() {
+    let screens = main_path(LessonId::MajorityQuorum);
+    screens[0].assert_says(&["1 copy", "Bought!", "on its"]);
+    screens[1].assert_says(&["1 copy", "3 voters", "No server is in both", "Where is my sword?"]);
+    screens[2].assert_says(&["4 copies", "No reply after 6 s"]);
+    screens[3].assert_says(&["3 copies", "Bought!"]);
+    screens[4].assert_says(&["3 copies", "3 voters", "C is in both"]);
+}
+
+#[test]
+fn the_leader_charges_twice_without_a_cache_and_finds_the_reply_with_it() {
     let screens = main_path(LessonId::IdempotentReceiver);
-    let books: Vec<String> = screens.iter().map(|it| it.texts_of("books")[1..].join(", ")).collect();
-    let paid = "₩90,000, #1 paid";
-    assert_eq!(books[..5], [paid, paid, "₩80,000, #1 paid twice", paid, "₩90,000, unchanged"]);
-    screens[1].assert_says(&["reply lost", "Did I pay?", "₩90,000?", "₩100,000?"]);
-    screens[3].assert_says(&["reply lost", "reply cache"]);
-    screens[4].assert_says(&["No extra charge!"]);
+    let count = |text: &str| {
+        Vec::from_iter(screens.iter().map(|it| it.texts().iter().filter(|it| *it == text).count()))
+    };
+    assert_eq!(count("#1 Buy a sword"), [1, 2, 1, 2]);
+    assert_eq!(count("−10,000"), [1, 2, 0, 0]);
+    assert_eq!(count("₩90,000"), [1, 0, 1, 1]);
+    assert_eq!(count("the same on every server"), [0, 0, 1, 1]);
+    assert_eq!(Vec::from_iter(screens.iter().map(|it| it.parts("hit").len())), [0, 0, 0, 1]);
+}
+
+#[test]
+fn the_ring_takes_over_when_the_retry_needs_another_leader() {
+    let mut screen = Screen::at(LessonId::IdempotentReceiver.name());
+    assert_eq!(Picture::of(&screen.frame).parts("retry").len(), 1);
+    screen.press(Action::Command(Command::CrashLeader));
+    assert!(Picture::of(&screen.frame).parts("retry").is_empty());
 }
 
 #[test]

@@ -55,7 +55,7 @@ fn a_link_into_lesson_10_goes_on_in_the_chapter_of_its_run() {
     for (rules, chapter) in [(vec![], "leader-only"), (vec![Rule::Dedupe(Dedupe::Replicated)], "everywhere")]
     {
         let mut run = Driver::new();
-        run.receive(ToWorker::Load(Start { rules, ..Start::of_lesson(LessonId::IdempotentReceiver) }));
+        run.receive(ToWorker::Load(Start { rules, ..Start::of_question(LessonId::IdempotentReceiver) }));
         run.follow_walkthrough("catch");
         assert_eq!(reopened(run), (chapter.to_string(), Some("crash-first".to_string())));
     }
@@ -119,13 +119,10 @@ fn a_move_on_a_server_gets_a_button_in_the_timeline() {
 }
 
 #[test]
-fn the_last_screen_has_the_failure_and_the_fix_and_outlasts_a_reload() {
-    let mut screen = Screen::at_stop(LessonId::IdempotentReceiver, 4).unwrap();
+fn the_last_screen_outlasts_a_reload() {
+    let mut screen = Screen::at_stop(LessonId::IdempotentReceiver, 3).unwrap();
     screen.press(Action::SumUp);
-    let Some(Hold::Summary(frames)) = screen.player.hold().cloned() else { panic!("no last screen") };
-    assert_eq!(Vec::from_iter(frames.iter().map(|frame| frame.clients[0].account.money)), [80_000, 90_000]);
-    let reloaded = reloaded("idempotent-receiver", &screen);
-    assert_eq!(reloaded.player.hold(), Some(&Hold::Summary(frames)));
+    assert_eq!(reloaded("idempotent-receiver", &screen).player.hold(), Some(&Hold::Summary));
 }
 
 #[test]

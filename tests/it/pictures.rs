@@ -181,11 +181,11 @@ fn the_endings_of_lessons_4_to_10_keep_their_evidence_drawn() {
     let expected = [
         ["Sword at B: sold", "Sword at A: can’t pay"],
         ["Each voted twice", "B, C, E voted once"],
-        ["obeyed", "“No, it’s term 2”"],
-        ["Nobody is in both", "C is in both"],
-        ["B said “You have a sword”", "high-water mark: 5"],
+        ["obeyed", "Refused"],
+        ["No server is in both", "4 copies"],
+        ["no sword", "mark = 4"],
         ["sold again", "refused"],
-        ["#1 paid twice", "unchanged"],
+        ["₩80,000", "Reply cache"],
     ];
     let (findings, phone) = (Findings::default(), Screen::Story(Form::Narrow));
     for (lesson, expected) in LessonId::ALL[3..].iter().zip(expected) {

@@ -183,7 +183,7 @@ fn kept(screen: &mut Screen) -> String {
     let hold = player.hold().map(|hold| match hold {
         Hold::Line(line) => format!("line {} {:?}", line.event_number, line.resumes_at),
         Hold::Stop(_, nth) => format!("stop {nth}"),
-        Hold::Summary(_) => "summary".to_string(),
+        Hold::Summary => "summary".to_string(),
         Hold::Press(caption) => format!("{caption:?}"),
     });
     let run = (hash, frame.at, frame.event_count, driver.commands(), frame.comparison.is_some());

@@ -2,7 +2,7 @@
 
 use driver::Driver;
 use model::command::Command;
-use model::frame::{Frame, Role};
+use model::frame::Frame;
 use model::lesson::LessonId;
 use model::story::{Path, Story};
 use model::time::Time;
@@ -22,7 +22,7 @@ const RETRY: Action = Action::Command(Command::Retry { client: CHEOLSU });
 /// The state of the simulation, the words of a lesson, and whether its last screen is shown.
 fn seen(screen: &mut Screen) -> String {
     let prompt = scene::lesson_prompt::prompt(&screen.frame, &WORDS);
-    let is_summary = matches!(screen.player.hold(), Some(Hold::Summary(_)));
+    let is_summary = screen.player.hold() == Some(&Hold::Summary);
     format!("{} {prompt:?} {is_summary}", screen.hash())
 }
 
@@ -280,25 +280,4 @@ fn a_released_story_has_a_screen_at_each_of_its_stops() {
             assert_eq!((screen.player.now(), screen.notice.is_some()), (stop.at, false), "{line}");
         }
     }
-}
-
-#[test]
-fn a_lessons_last_screen_has_the_election_that_the_user_has_seen() {
-    let leader = |frame: &Frame| frame.servers.iter().find(|it| it.role == Role::Leader).map(|it| it.id);
-    let timers = |frame: &Frame| Vec::from_iter(frame.servers.iter().map(|it| it.timer.clone()));
-    let mut winners = Vec::new();
-    for (seed, bet) in [(1, None), (2, Some("b")), (3, None), (4, Some("e"))] {
-        let mut page = Screen::at(&format!("heartbeat?seed={seed}"));
-        page.press(Action::MakeMove("crash".into()));
-        page.press(Action::SkipToStop);
-        let before_election = timers(&page.frame);
-        page.press(bet.map_or(Action::Play, |server| Action::MakeMove(server.into())));
-        page.press(Action::SkipToStop);
-        page.press(Action::SumUp);
-        let Some(Hold::Summary(frames)) = page.player.hold() else { panic!("no last screen") };
-        assert_eq!(timers(&frames[0]), before_election, "seed {seed}");
-        assert_eq!(leader(&frames[1]), leader(&page.frame), "seed {seed}");
-        winners.push(leader(&page.frame));
-    }
-    assert!(winners.iter().any(|winner| *winner != winners[0]), "{winners:?}");
 }

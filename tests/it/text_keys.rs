@@ -94,10 +94,11 @@ fn every_key_in_the_code_has_a_text_in_the_browser() {
             |key: &str| PAGE_TEXTS.iter().any(|(part, start)| name.contains(part) && key.starts_with(start));
         let code = without_tests_and_comments(&fs::read_to_string(&path).expect("a readable file"));
         for (literal, is_looked_up) in dotted_literals(&code) {
-            // Other literals with a dot are file names, or code in the editor's language.
+            // Other literals with a dot are file names, or code in the editor's language or in a lesson's program.
             let is_key = all.get(literal).is_some()
                 || (literal.split('.').next().is_some_and(|section| sections.contains(section))
                     && !name.contains("editor")
+                    && !name.starts_with("crates/lessons")
                     && !literal.ends_with(".ndjson"));
             if !is_looked_up && !is_key {
                 continue;

@@ -114,9 +114,11 @@ fn needed_by(game: &Game) -> Vec<String> {
     names.extend(game.switch.map(|_| "switch".to_string()));
     let pauses = game.chapters.iter().flat_map(|chapter| chapter.cues).filter(|cue| !cue.is_move);
     names.extend(pauses.map(|cue| format!("move-{}", cue.name)));
-    let same_rule =
-        game.chapters.windows(2).filter(|pair| pair[0].rule == pair[1].rule && !pair[1].is_extra());
-    names.extend(same_rule.map(|pair| format!("to-{}", pair[1].name)));
+    let is_switched = |chapter: &Chapter| game.switch.is_some() && chapter.rule == game.switch;
+    let is_named = |[one, next]: &&[Chapter; 2]| {
+        is_switched(one) == is_switched(next) && one.is_extra() == next.is_extra()
+    };
+    names.extend(game.chapters.array_windows().filter(is_named).map(|[_, next]| format!("to-{}", next.name)));
     names
 }
 
@@ -155,15 +157,26 @@ fn lesson_texts_are_complete_and_short() {
         }
         needed.extend(games().map(|(table, _)| format!("{table}.question")));
         needed.insert("game.summary".to_string());
+        needed.extend(lesson.program.as_ref().map(|_| "game.runs-on".to_string()));
         needed.extend(lesson.second_game.as_ref().map(|_| "game.to-second".to_string()));
         let optional = |part: &str| {
             let in_game =
                 part.strip_prefix("game.second.").or(part.strip_prefix("game.")).unwrap_or_default();
-            let starts =
-                ["ask-", "hint-", "switch-back", "with-", "without-", "note-", "summary-", "opening-more"];
+            let starts = [
+                "ask-",
+                "hint-",
+                "switch-back",
+                "with-",
+                "without-",
+                "note-",
+                "summary-",
+                "outcome-",
+                "aside-",
+                "opening-more",
+            ];
             starts.iter().any(|start| in_game.starts_with(start))
                 || part.strip_suffix("-follow-up").is_some_and(|ending| needed.contains(ending))
-                || part.starts_with("sketch.")
+                || part.starts_with(if lesson.program.is_some() { "comments." } else { "sketch." })
                 || (part.starts_with("term-") && !needed.contains(part))
                 // Allow the variants of a task that explain a failed attempt, and those of an ending.
                 || needed.iter().any(|key| key.contains(".task-") && part.starts_with(&format!("{key}-")))

@@ -2,7 +2,7 @@
 //! and the script player advance a `Run` one event at a time and collect the event list lines and slider
 //! marks that it produces.
 
-use lessons::{Goal, Lesson, Setup, resolve};
+use lessons::{Goal, Lesson, ProgramTracker, Setup, resolve};
 use model::command::Timed;
 use model::frame::{Evaluation, Frame, Line, Mark, PastAction, Stride};
 use model::time::Time;
@@ -37,6 +37,8 @@ pub(crate) struct Run {
     pub(crate) status: Status,
     /// Tracks progress in the lesson's challenge, if one is being played.
     pub(crate) goal: Option<Goal>,
+    /// Present in the game of a pattern that has a program.
+    pub(crate) program: Option<ProgramTracker>,
     /// Set only while the timeline is being recorded, because recording uses a lot of memory.
     pub(crate) recorder: Option<TimelineRecorder>,
     /// Set only while the run is being exported as a trace file.
@@ -81,7 +83,9 @@ impl Run {
         let status = Status::of(&sim, &promises);
         let challenge = start.lesson.filter(|_| start.part == Part::Challenge).map(Lesson::of);
         let goal = challenge.and_then(|lesson| Some((lesson.challenge.as_ref()?.goal)()));
+        let game = start.lesson.filter(|_| start.part == Part::Game).map(Lesson::of);
         Run {
+            program: game.and_then(|lesson| Some(ProgramTracker::new(lesson.program.as_ref()?, &sim))),
             steps: Steps::new(&sim),
             episodes: episodes_of(start, &sim),
             sim,
@@ -176,6 +180,9 @@ impl Run {
         if let Some(goal) = &mut self.goal {
             goal.observe(&self.sim, event);
         }
+        if let Some(program) = &mut self.program {
+            program.see(&self.sim, event, &self.changes);
+        }
         let before = std::mem::replace(&mut self.status, Status::of(&self.sim, &self.promises));
         let line = narration::line(&self.sim, event);
         let told = narration::fact::of(&self.sim, event, line.as_ref(), &self.changes, &mut self.ledger);
@@ -208,7 +215,10 @@ fn episodes_of(start: &Start, sim: &Sim) -> Option<Episodes> {
     if let Some(lesson) = start.lesson
         && let Some(game) = Lesson::of(lesson).game_of(start.part)
     {
-        let opens = resolve(sim.clone(), (game.opening)()).opens;
+        // A picture may build on the lines of a chapter that opens later than its game.
+        let opens = |steps| resolve(sim.clone(), steps).opens;
+        let own = game.started_chapter(start).and_then(|index| game.chapters[index].opening);
+        let opens = [game.opening].into_iter().chain(own).map(|opening| opens(opening())).min()?;
         return Some(Episodes::of_game(game.narration, opens));
     }
     Some(Episodes::default())

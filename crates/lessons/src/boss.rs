@@ -109,6 +109,7 @@ pub(crate) const LESSON: Lesson = Lesson {
         speed_percent: None,
     },
     second_game: None,
+    program: None,
     summary: Summary::of("overwritten", "nobody-lied"),
     challenge: None,
     code: &["raft/decisions/mod.rs", "raft/high_water_mark.rs", "raft/election.rs"],

@@ -15,6 +15,9 @@ pub struct Chapter {
     /// `ask-<move>-<name>` replaces the prompt of a move, and `without-<name>`, `with-<name>` or `note-<name>` says how
     /// the rules stand.
     pub name: &'static str,
+    /// Its `Start::chapter`, which stories store. Without one, that is its place in the game. A number never gets
+    /// another meaning, and 0 is always the game's own opening.
+    pub number: Option<u8>,
     /// The rule that it adds to the game's set-up, usually the game's `switch`.
     pub rule: Option<Rule>,
     pub part: LessonPart,
@@ -22,13 +25,15 @@ pub struct Chapter {
     pub is_fixed: fn(&Situation) -> bool,
     /// Whether a run from a link is of this chapter, if a later one has the same rule.
     pub fits: fn(&Situation) -> bool,
-    /// Steps that follow the game's opening by themselves, to reach the point at which the chapter differs.
-    pub replay: fn() -> Vec<LessonStep>,
+    /// The steps that take the place of the game's opening.
+    pub opening: Option<fn() -> Vec<LessonStep>>,
     /// The main button offers the first cue that is due. If none is, it offers the first possible move that
     /// pauses time.
     pub cues: &'static [Cue],
-    /// The endings that complete the chapter. Without any, the main button leads on at once.
+    /// The endings that complete the chapter.
     pub endings: &'static [&'static str],
+    /// Whether the user commits in the leader's place, which no program can show.
+    pub is_manual: bool,
     /// The server whose knowledge the picture shows now, instead of the whole truth.
     pub viewpoint: fn(&Situation) -> Option<ServerId>,
 }
@@ -38,13 +43,15 @@ impl Chapter {
     pub(crate) const fn failure(endings: &'static [&'static str], cues: &'static [Cue]) -> Chapter {
         Chapter {
             name: "failure",
+            number: None,
             rule: None,
             part: LessonPart::Problem,
             is_fixed: |_| false,
             fits: |_| true,
-            replay: Vec::new,
+            opening: None,
             cues,
             endings,
+            is_manual: false,
             viewpoint: |_| None,
         }
     }
@@ -57,6 +64,14 @@ impl Chapter {
         Chapter { rule: Some(rule), ..self }
     }
 
+    pub(crate) const fn numbered(self, number: u8) -> Chapter {
+        Chapter { number: Some(number), ..self }
+    }
+
+    pub(crate) const fn opening_with(self, opening: fn() -> Vec<LessonStep>) -> Chapter {
+        Chapter { opening: Some(opening), ..self }
+    }
+
     pub(crate) const fn in_extra(self) -> Chapter {
         Chapter { part: LessonPart::Extra, ..self }
     }
@@ -66,7 +81,7 @@ impl Chapter {
     }
 }
 
-/// The two pictures of a lesson's last screen. Each names the first stop of the main path that has this ending or cue.
+/// The two outcomes on a lesson's last screen. Each names the first stop of the main path that has this ending or cue.
 pub struct Summary {
     pub failure: &'static str,
     pub fix: Option<&'static str>,

@@ -8,6 +8,7 @@ use model::ids::{ClientId, ServerId};
 use model::promise::PromiseId;
 use model::rules::Rule;
 use model::time::Span;
+use model::wire::Start;
 use narration::episode::Narration;
 use narration::ledger::{Ledger, newest_shop};
 use raft::decisions::is_majority;
@@ -22,8 +23,8 @@ use super::{Chapter, LessonStep, Setup};
 pub struct Game {
     /// The initial setup. It usually lacks the rule that the lesson teaches.
     pub setup: fn() -> Setup,
-    /// The steps that run before the page opens, and those that continue while the user has not moved
-    /// yet.
+    /// The steps that run before the page opens, and those that continue while the user has not moved yet. Questions
+    /// and slides of steps build on them, so a lesson that begins otherwise gives its chapters their own.
     pub opening: fn() -> Vec<LessonStep>,
     /// A rule that the user can switch on after the first ending.
     pub switch: Option<Rule>,
@@ -42,6 +43,45 @@ pub struct Game {
 }
 
 impl Game {
+    /// The `Start::chapter` of the chapter at this place.
+    pub fn number_of(&self, index: usize) -> u8 {
+        self.chapters[index].number.unwrap_or(index as u8)
+    }
+
+    /// The place of the chapter that a run was loaded for. A URL's rule may ask for another than its number does. A link
+    /// has the number 0, whatever its chapter was.
+    pub fn started_chapter(&self, start: &Start) -> Option<usize> {
+        let rule = self.chapters.iter().filter_map(|one| one.rule).find(|rule| start.rules.contains(rule));
+        let numbered = (0..self.chapters.len()).find(|index| self.number_of(*index) == start.chapter)?;
+        match &self.chapters[numbered] {
+            chapter if chapter.rule == rule => Some(numbered),
+            _ if start.chapter == 0 => None,
+            chapter if chapter.is_extra() => Some(numbered),
+            _ => self.chapters.iter().position(|one| one.rule == rule),
+        }
+    }
+
+    /// The steps with which a run without commands begins.
+    pub fn opening_of(&self, start: &Start) -> Vec<LessonStep> {
+        let own = self.started_chapter(start).and_then(|index| self.chapters[index].opening);
+        self.under_rules_of(start, own.unwrap_or(self.opening)())
+    }
+
+    /// Makes each step that changes a rule keep to the URL's, if that has one.
+    pub fn under_rules_of(&self, start: &Start, mut steps: Vec<LessonStep>) -> Vec<LessonStep> {
+        for step in &mut steps {
+            if let LessonStep::Do(Command::Rule(rule)) = step {
+                *rule = self.foreign_rules(start).find(|it| it.pattern() == rule.pattern()).unwrap_or(*rule);
+            }
+        }
+        steps
+    }
+
+    /// The rules of a run that no chapter sets.
+    pub fn foreign_rules(&self, start: &Start) -> impl Iterator<Item = Rule> {
+        start.rules.iter().copied().filter(|rule| self.chapters.iter().all(|one| one.rule != Some(*rule)))
+    }
+
     /// Returns a hint for reaching `ending`. `is_switched` says whether the lesson's rule is switched
     /// on.
     pub fn hint(&self, ending: &Ending, is_switched: bool, is_in_extra: bool) -> Hint {
@@ -50,7 +90,8 @@ impl Game {
         let mut of_extra = self.moves.iter().filter(|one| one.offer == Offer::InExtra);
         let has_move_of_extra =
             of_extra.any(|one| walkthrough.split_whitespace().any(|word| one.has_choice(word)));
-        let has_rules_of_extra = !needs_switch && self.chapters[0].rule.is_some();
+        let has_rules_of_extra =
+            !needs_switch && self.chapters[0].rule.is_some_and(|it| Some(it) != self.switch);
         if !is_in_extra && (has_move_of_extra || has_rules_of_extra) {
             return Hint::Extra;
         }
@@ -189,7 +230,7 @@ pub struct Situation<'a> {
     pub later: &'a [Timed],
     pub promises: &'a Promises,
     pub ledger: &'a Ledger,
-    /// The name of the chapter that the run was loaded for. A link has the first one.
+    /// The name of the chapter that the run was loaded for. It may be empty for a link.
     pub chapter: &'static str,
     /// Whether a game may end at its deciding event, before the cluster has settled. Not on a slide:
     /// an ending is one of its steps, and saved slides keep theirs.
@@ -199,6 +240,11 @@ pub struct Situation<'a> {
 impl Situation<'_> {
     pub(crate) fn did(&self, predicate: fn(&Command) -> bool) -> bool {
         self.done.iter().any(|timed| predicate(&timed.command))
+    }
+
+    /// Whether the user commits in the leader's place, at any time of the run.
+    pub(crate) fn has_manual_commit(&self) -> bool {
+        self.done.iter().chain(self.later).any(|timed| matches!(timed.command, Command::DeclareFinal { .. }))
     }
 
     pub(crate) fn has_crashed(&self, server: ServerId) -> bool {

@@ -1,11 +1,13 @@
-//! Lesson 6: generation clock. A partition has left the cluster with two leaders. The old one is reconnected, and sends
+//! Lesson 6: generation clock. A partition leaves the cluster with two leaders. The old one is reconnected, and sends
 //! an order. If the servers ignore terms, they obey, and their logs diverge. If they check them, they refuse, and that
 //! deposes the old leader.
 
 use model::command::Command;
-use model::frame::EventKind::{Appends, HealAll, Learns, RejectsOldTerm, StepsDown, Truncates};
-use model::frame::{ChallengeTask, EpisodeLine, Fact, Reach};
-use model::ids::{ClientId, Endpoint, Index, RequestNumber, ServerId};
+use model::frame::EventKind::{
+    Appends, HealAll, Leads, Learns, Partition, RejectsOldTerm, StepsDown, Truncates,
+};
+use model::frame::{ChallengeTask, CodeValue, EpisodeLine, Fact, Ran, Reach};
+use model::ids::{ClientId, Endpoint, Index, RequestNumber, ServerId, Term};
 use model::lesson::LessonId;
 use model::promise::PromiseId;
 use model::rules::{CheckQuorum, Rule, Rules, TermRule};
@@ -19,10 +21,11 @@ use simulation::sim::{Answer, Cause, Detail, Flight, Options, Sim, TraceEvent};
 use std::cmp::Ordering;
 
 use super::claims::{Claims, Names};
-use super::cluster_state::{can_commit, do_accounts_differ, follows};
+use super::cluster_state::{can_commit, can_talk, do_accounts_differ, down, follows};
 use super::game::{breaks, good_ending};
 use super::goal::task;
 use super::helpers::{A, B, C, CHEOLSU, D, E, buy_at, client_got_reply};
+use super::program::{Line, Noted, Program};
 use super::{
     Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, Summary,
     led_by_a,
@@ -47,18 +50,35 @@ pub(crate) const LESSON: Lesson = Lesson {
         switch: Some(FIX),
         moves: &[
             Move {
+                name: "cut",
+                has_its_servers: |now| now.leads(A) && now.sim.leaders().count() == 1 && down(now).is_empty(),
+                is_possible: |now| is_before_sale(now) && !has_partition(now),
+                steps: |sim, _| [vec![whole_second(sim, CUT_MS)], elect_b()].concat(),
+                ..Move::BUTTON
+            },
+            Move {
+                name: "sell",
+                has_its_servers: |now| has_both_leaders(now) && !can_talk(now, A, B),
+                is_possible: |now| {
+                    is_before_sale(now) && has_partition(now) && now.sim.leader().is_some_and(|id| id != A)
+                },
+                steps: |sim, _| vec![whole_second(sim, SALE_MS), FIRST_SALE],
+                ..Move::BUTTON
+            },
+            Move {
                 name: "return",
                 has_its_servers: has_both_leaders,
                 server: Some(A),
-                is_possible: has_not_ordered,
-                steps: |sim, _| reconnect_and_order(sim),
+                is_possible: has_to_order,
+                // At a whole second, A's append reaches the others before B's next heartbeat reaches A.
+                steps: |sim, _| [vec![whole_second(sim, RETURN_MS)], reconnect_and_order()].concat(),
                 ..Move::BUTTON
             },
             Move {
                 name: "ask-b",
                 has_its_servers: has_both_leaders,
                 server: Some(B),
-                is_possible: has_not_ordered,
+                is_possible: has_to_order,
                 steps: order_from_b,
                 ..Move::BUTTON
             },
@@ -69,19 +89,33 @@ pub(crate) const LESSON: Lesson = Lesson {
             good_ending("stepped-down", "switch return"),
         ],
         chapters: &[
-            Chapter::failure(&["two-truths"], &[]),
-            Chapter::fix(&["stepped-down"], &[Cue::resume("answer", is_refused_by_all)]).with(FIX),
+            Chapter::failure(&["two-truths"], &[])
+                .numbered(2)
+                .opening_with(|| vec![LessonStep::At(CUT_MS - 500)]),
+            Chapter::fix(&["stepped-down"], &[Cue::resume("answer", is_refused_by_all)])
+                .with(FIX)
+                .opening_with(|| [opening(), vec![LessonStep::Open], reconnect_and_order()].concat()),
         ],
         ending,
         claims: Claims { check, variant, ..Claims::NONE },
         narration: Narration {
             retell,
-            ..Narration::of(&[RejectsOldTerm, StepsDown, Learns, HealAll, Appends, Truncates])
+            ..Narration::of(&[
+                RejectsOldTerm,
+                StepsDown,
+                Leads,
+                Learns,
+                Partition,
+                HealAll,
+                Appends,
+                Truncates,
+            ])
         },
         has_detours: false,
         speed_percent: None,
     },
     second_game: None,
+    program: Some(PROGRAM),
     summary: Summary::of("two-truths", "answer"),
     challenge: Some(Challenge {
         setup: two_leaders,
@@ -111,6 +145,45 @@ pub(crate) const LESSON: Lesson = Lesson {
     ],
 };
 
+const PROGRAM: Program = Program {
+    lines: &[
+        Line::plain("on timeout: save_term(term+1)"),
+        Line::plain("on receive(message):"),
+        Line::added("  if message.term < term:", checks_terms),
+        Line::added("    return refuse(term)", checks_terms),
+        Line::added("  if message.term > term:", checks_terms),
+        Line::added("    save_term(message.term)", checks_terms),
+        Line::added("    become_follower()", checks_terms),
+        Line::plain("  handle(message)"),
+    ],
+    wrong_rules: &[Rule::TermRule(TermRule::Ignored)],
+    ran,
+};
+
+fn checks_terms(rules: &Rules) -> bool {
+    rules.has(FIX)
+}
+
+fn ran(noted: &Noted) -> Option<Ran> {
+    let comparison = |lines, theirs: Term, operator, mine: Term| {
+        let ran = Ran::lines(lines).finding(true);
+        ran.with_text("message.term", theirs.0).with_operator(operator).with_text("term", mine.0)
+    };
+    Some(match *noted.note {
+        // Other servers may campaign too, but only the winner's term matters here.
+        Note::Leads { term, .. } => Ran::lines(0..1).with_text("term+1", term.0),
+        Note::RejectsOldTerm { theirs, mine, .. } => comparison(2..4, theirs, "<", mine).skipping(4..8),
+        Note::AdoptsTerm { term, .. } => comparison(4..7, term, ">", noted.earlier_term),
+        Note::IgnoresTerm { theirs, .. }
+            if theirs < noted.node.term()
+                && !noted.comes_with(|note| matches!(note, Note::IgnoresRival { .. })) =>
+        {
+            Ran::lines(7..8).with("message", CodeValue::Term(theirs.0))
+        }
+        _ => return None,
+    })
+}
+
 /// Turns off `check-quorum`, so that an isolated leader does not step down and two servers can lead for
 /// as long as the story needs.
 fn two_leaders() -> Setup {
@@ -130,20 +203,26 @@ fn cut_off_a() -> LessonStep {
     LessonStep::Do(Command::Partition { groups: vec![vec![A], vec![B, C, D, E]], customers: None })
 }
 
-/// A is cut off, the others elect B, and Cheolsu buys a sword from B.
+/// A is cut off, and the others elect B.
+fn elect_b() -> Vec<LessonStep> {
+    let misses_leader = |_: &Sim, event: &TraceEvent| {
+        matches!(event.cause, Cause::TimerFired { server: B, kind: TimerKind::LeaderSilent })
+    };
+    vec![cut_off_a(), LessonStep::After(misses_leader), LessonStep::Do(Command::TimeOut { server: B })]
+}
+
+const FIRST_SALE: LessonStep = LessonStep::Do(buy_at(B, Item::LegendarySword, 1));
+
 fn opening() -> Vec<LessonStep> {
-    vec![
-        LessonStep::At(CUT_MS),
-        cut_off_a(),
-        LessonStep::After(|_, event| {
-            matches!(event.cause, Cause::TimerFired { server: B, kind: TimerKind::LeaderSilent })
-        }),
-        LessonStep::Do(Command::TimeOut { server: B }),
-        LessonStep::At(SALE_MS),
-        LessonStep::Do(buy_at(B, Item::LegendarySword, 1)),
-        LessonStep::After(client_got_reply),
-        LessonStep::At(RETURN_MS),
-    ]
+    use LessonStep::{After, At};
+    [vec![At(CUT_MS)], elect_b(), vec![At(SALE_MS), FIRST_SALE, After(client_got_reply), At(RETURN_MS)]]
+        .concat()
+}
+
+/// Waits for the next whole second, and at least until this time.
+fn whole_second(sim: &Sim, earliest_ms: i64) -> LessonStep {
+    let next = (sim.now().round_up_to_ms().ms() as u64).next_multiple_of(1_000);
+    LessonStep::At(earliest_ms.max(next as i64))
 }
 
 /// Cheolsu orders two swords from B, well before the partition heals.
@@ -152,19 +231,26 @@ fn order_from_b(sim: &Sim, _: u32) -> Vec<LessonStep> {
     vec![swords, LessonStep::At(sim.now().ms() + 6_000), LessonStep::Do(Command::HealAll)]
 }
 
-/// At a whole second, A's append reaches the others before B's next heartbeat reaches A.
-fn reconnect_and_order(sim: &Sim) -> Vec<LessonStep> {
-    let second = (sim.now().round_up_to_ms().ms() as u64).next_multiple_of(1_000);
-    let swords = buy_at(A, Item::LegendarySword, 2);
-    vec![LessonStep::At(second as i64), LessonStep::Do(Command::HealAll), LessonStep::Do(swords)]
+fn reconnect_and_order() -> Vec<LessonStep> {
+    vec![LessonStep::Do(Command::HealAll), LessonStep::Do(buy_at(A, Item::LegendarySword, 2))]
 }
 
 fn has_both_leaders(now: &Situation) -> bool {
     now.leads(A) && now.leads(B)
 }
 
-fn has_not_ordered(now: &Situation) -> bool {
-    !has_asked(now, A) && !has_asked(now, B)
+fn has_partition(now: &Situation) -> bool {
+    now.did(|command| matches!(command, Command::Partition { .. }))
+}
+
+/// A slide of steps does not stop there.
+fn is_before_sale(now: &Situation) -> bool {
+    now.may_end_early && now.requests(CHEOLSU).is_empty()
+}
+
+fn has_to_order(now: &Situation) -> bool {
+    let has_reply = now.requests(CHEOLSU).iter().any(|request| request.answer.is_some());
+    (has_reply || !now.may_end_early) && !has_asked(now, A) && !has_asked(now, B)
 }
 
 /// Whether A still leads, and a refusal from each other server is on its way to it.
@@ -187,8 +273,11 @@ fn has_asked(now: &Situation, server: ServerId) -> bool {
 fn ending(now: &Situation) -> Option<&'static str> {
     // Two successful requests: one sword in the opening, then two more.
     let has_three = now.bought(CHEOLSU) == Some(2);
-    let follows_b =
-        now.sim.node(A).zip(now.sim.node(B)).is_some_and(|(a, b)| a.log().last().term == b.term());
+    let follows_b = now
+        .sim
+        .node(A)
+        .zip(now.sim.node(B))
+        .is_some_and(|(a, b)| a.log().last().term == b.term() && a.last_applied() >= b.last_applied());
     match now.sim.rules().term {
         TermRule::Checked if now.may_end_early && has_asked(now, A) && follows_b => Some("stepped-down"),
         _ if !has_three => None,

@@ -100,6 +100,7 @@ pub(crate) const LESSON: Lesson = Lesson {
         speed_percent: None,
     },
     second_game: None,
+    program: None,
     summary: Summary::of("elect", "elected"),
     challenge: Some(Challenge {
         setup,

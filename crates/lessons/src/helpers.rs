@@ -44,15 +44,14 @@ pub(crate) const fn buy(item: Item, server: Option<ServerId>) -> Command {
 }
 
 /// Cheolsu buys `count` of an item and sends the request to this server.
-pub(crate) fn buy_at(server: ServerId, item: Item, count: u32) -> Command {
+pub(crate) const fn buy_at(server: ServerId, item: Item, count: u32) -> Command {
     Command::Buy { client: CHEOLSU, item, count: Some(count), server: Some(server) }
 }
 
-/// The rack with A and B loses power, and their messages in flight are lost. The quorum rule changes to
-/// majority and E is restarted if necessary, so that the remaining three can elect a leader.
+/// The rack with A and B loses power, and their messages in flight are lost. E is restarted if necessary, so that the
+/// remaining three can elect a leader.
 pub(crate) fn rack_fails() -> Vec<LessonStep> {
     vec![
-        LessonStep::Do(Command::Rule(Rule::Quorum(Quorum::Majority))),
         LessonStep::Do(Command::Partition { groups: vec![vec![A, B], vec![C, D, E]], customers: None }),
         LessonStep::Do(Command::Crash { server: A }),
         LessonStep::Do(Command::Crash { server: B }),
@@ -61,3 +60,6 @@ pub(crate) fn rack_fails() -> Vec<LessonStep> {
         LessonStep::Do(Command::HealAll),
     ]
 }
+
+/// From here on, the leader commits by itself.
+pub(crate) const COUNT_MAJORITY: LessonStep = LessonStep::Do(Command::Rule(Rule::Quorum(Quorum::Majority)));

@@ -1,14 +1,19 @@
 //! Lesson 8: high-water mark. Five purchases have reached different numbers of servers, and Cheolsu asks the
-//! follower that has all five. In the extra, the user chooses how many to declare committed, and two servers fail.
+//! follower that has all five. Then that follower and the leader fail. In the extra, the user chooses how many purchases
+//! to declare committed.
 
+use std::cmp::Reverse;
+
+use model::check::Check;
 use model::command::Command;
 use model::frame::EventKind::{Commits, Crash, Leads, LearnsCommitIndex, Partition, Sees};
-use model::frame::{ChallengeTask, EpisodeLine, Fact};
+use model::frame::{ChallengeTask, EpisodeLine, Fact, Ran};
 use model::ids::{ClientId, EntryId, Index, RequestNumber, ServerId};
 use model::lesson::LessonId;
 use model::promise::PromiseId;
 use model::rules::{CommitIndexRule, Quorum, Rule, Rules};
 use model::shop::{Item, ReadTarget};
+use model::sort::SortFew;
 use model::sorted::{SortedMap, SortedSet};
 use model::time::Span;
 use narration::episode::{Narration, goods_of};
@@ -22,7 +27,10 @@ use super::claims::{Claims, Names};
 use super::cluster_state::{can_talk, holders};
 use super::game::{bad_ending, breaks, good_ending};
 use super::goal::task;
-use super::helpers::{A, B, C, CHEOLSU, D, E, YEONGHUI, buy, client_got_reply, heartbeat_fired, rack_fails};
+use super::helpers::{
+    A, B, C, CHEOLSU, COUNT_MAJORITY, D, E, YEONGHUI, buy, client_got_reply, heartbeat_fired, rack_fails,
+};
+use super::program::{Line, Noted, Program};
 use super::{
     Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Offer, Question, Setup, Situation,
     Summary, led_by_a,
@@ -58,7 +66,7 @@ pub(crate) const LESSON: Lesson = Lesson {
                 offer: Offer::InMainPath,
                 has_its_servers: has_a_and_b,
                 is_possible: |now| is_undecided(now) && applies_early(now.sim),
-                steps: |_, _| [announce_and_read(), fail_after_read()].concat(),
+                steps: |_, _| announce_and_read(),
                 ..Move::BUTTON
             },
             Move {
@@ -69,32 +77,43 @@ pub(crate) const LESSON: Lesson = Lesson {
                 steps: |_, _| announce_and_read(),
                 ..Move::BUTTON
             },
+            Move {
+                name: "cut-power",
+                outlasts_ending: true,
+                has_its_servers: has_all_servers,
+                is_possible: can_lose_sword,
+                steps: |_, _| rack_fails(),
+                ..Move::BUTTON
+            },
+            Move { outlasts_ending: true, ..Move::go(|now| can_lose_sword(now) && !applies_early(now.sim)) },
         ],
         endings: &[
             breaks(PromiseId::DoneIsKept, "too-far", "final-5"),
             good_ending("stingy", "final-3"),
             good_ending("announced", "final-4"),
             breaks(PromiseId::SameOrder, "impatient", "switch final-4"),
-            bad_ending("shown", "switch show"),
+            bad_ending("shown", "switch show cut-power"),
             good_ending("told", "tell"),
+            good_ending("unseen", "tell cut-power"),
             good_ending("caught-up", "tell 3000"),
         ],
         chapters: &[
-            // A link stores no chapter, so a run of the fix opens in this one.
             Chapter {
-                name: "opening",
-                viewpoint: |now| viewpoint(now, B, is_undecided(now)),
-                ..Chapter::failure(&[], &[Cue { has_its_servers: has_a_and_b, ..TELL }, SEND, CATCH_UP])
+                viewpoint,
+                ..Chapter::failure(&["shown", "impatient"], &[Cue::press("show", |_| true)])
+                    .numbered(1)
+                    .with(APPLY_EARLY)
             },
+            Chapter::fix(&["unseen", "caught-up"], &[TELL, SEND, CUT_POWER, CATCH_UP])
+                .numbered(2)
+                .opening_with(|| {
+                    [opening(), before_heartbeat(), vec![LessonStep::Open], announce_at_once()].concat()
+                }),
             Chapter {
-                viewpoint: |now| viewpoint(now, B, true),
-                ..Chapter::failure(&["shown", "impatient"], &[Cue::press("show", |_| true)]).with(APPLY_EARLY)
+                name: "extra",
+                is_manual: true,
+                ..Chapter::fix(&["announced"], &[]).numbered(3).in_extra()
             },
-            Chapter {
-                viewpoint: |now| viewpoint(now, A, is_undecided(now)),
-                ..Chapter::fix(&["caught-up"], &[TELL, SEND, CATCH_UP])
-            },
-            Chapter { name: "extra", ..Chapter::fix(&["announced"], &[]).in_extra() },
         ],
         ending,
         claims: Claims { check, variant, ..Claims::NONE },
@@ -106,7 +125,8 @@ pub(crate) const LESSON: Lesson = Lesson {
         speed_percent: None,
     },
     second_game: None,
-    summary: Summary::of("shown", "told"),
+    program: Some(PROGRAM),
+    summary: Summary::of("shown", "unseen"),
     challenge: Some(Challenge {
         setup: || led_by_a(Options { customers: 1, ..Options::default() }),
         goal: || Goal::new(UnannouncedCommitChallenge::observe, UnannouncedCommitChallenge::tasks),
@@ -135,13 +155,61 @@ pub(crate) const LESSON: Lesson = Lesson {
     ],
 };
 
+const PROGRAM: Program = Program {
+    lines: &[
+        Line::added("def update_mark():", sets_mark),
+        Line::added("  n = last_on_majority(stored)", sets_mark),
+        Line::added("  if log[n].term == term:", sets_mark),
+        Line::added("    mark = n", sets_mark),
+        Line::plain("on receive(message):"),
+        Line::plain("  n = last_matching_index"),
+        Line::added("  n = min(n, message.mark)", |rules| !rules.has(APPLY_EARLY)),
+        Line::plain("  apply_up_to(n)"),
+    ],
+    wrong_rules: &[APPLY_EARLY, Rule::Quorum(Quorum::All)],
+    ran,
+};
+
+fn sets_mark(rules: &Rules) -> bool {
+    !rules.has(APPLY_EARLY) && rules.has(Quorum::Majority)
+}
+
+/// The values are numbered from the first purchase on, as in the picture.
+fn ran(noted: &Noted) -> Option<Ran> {
+    let node = noted.node;
+    let is_purchase = |index| node.log().get(index).is_some_and(|entry| entry.payload.request().is_some());
+    let first = node.log().entries_from(Index(1)).iter().find(|entry| entry.payload.request().is_some())?;
+    let number = |index: Index| (index.0 + 1).saturating_sub(first.id.index.0);
+    match *noted.note {
+        Note::CountsCopies { entry, .. } if is_purchase(entry.index) => {
+            let mut stored = Vec::from_iter(node.known_copies().into_iter().map(|(_, index)| number(index)));
+            stored.sort_few_by_key(|number| Reverse(*number));
+            let stored = Vec::from_iter(stored.iter().map(u64::to_string)).join(", ");
+            Some(Ran::lines(1..2).with_text("n", number(entry.index)).with_text("stored", stored))
+        }
+        Note::LearnsCommitIndex { leaders, agree_upto } if is_purchase(leaders.min(agree_upto)) => {
+            let [own, mark] = [agree_upto, leaders].map(number);
+            let result = format!("min({own}, {mark}) = {}", own.min(mark));
+            Some(Ran::lines(6..7).with_text("min(n, message.mark)", result))
+        }
+        Note::CommitIndexRises { commit_index, .. }
+            if noted.comes_with(|note| *note == Note::Skips(Check::CommitFirst))
+                && node.leader() != Some(noted.server)
+                && is_purchase(commit_index) =>
+        {
+            Some(Ran::lines(7..8).with_text("n", number(commit_index)))
+        }
+        _ => None,
+    }
+}
+
 /// Before his sword, Cheolsu buys two shields.
 const SWORD_ORDER: RequestNumber = RequestNumber(3);
 
-const MAJORITY: Command = Command::Rule(Rule::Quorum(Quorum::Majority));
 const READ_AT_B: Command = Command::View { client: CHEOLSU, server: Some(B) };
 const TELL: Cue = Cue::press("tell", |_| true);
 const SEND: Cue = Cue { has_its_servers: has_all_servers, ..Cue::resume("send", only_a_knows) };
+const CUT_POWER: Cue = Cue::press("cut-power", |_| true);
 const CATCH_UP: Cue = Cue::resume("catch-up", |now| now.may_end_early && ending(now) == Some("told"));
 
 /// Makes five purchases. As far as A knows, B has all five, C has four, D three and E two.
@@ -183,7 +251,7 @@ fn has_declared(now: &Situation) -> bool {
 }
 
 fn is_undecided(now: &Situation) -> bool {
-    !has_declared(now) && !now.did(|command| *command == MAJORITY)
+    !has_declared(now) && !now.did(|command| matches!(command, Command::Rule(Rule::Quorum(_))))
 }
 
 fn applies_early(sim: &Sim) -> bool {
@@ -198,11 +266,9 @@ fn has_all_servers(now: &Situation) -> bool {
     now.leads(A) && [B, C, D, E].into_iter().all(|server| now.is_up(server))
 }
 
-/// A slide and a run with the handle always show all logs.
-fn viewpoint(now: &Situation, server: ServerId, is_due: bool) -> Option<ServerId> {
-    let mut commands = now.done.iter().chain(now.later);
-    let uses_handle = commands.any(|timed| matches!(timed.command, Command::DeclareFinal { .. }));
-    (is_due && now.may_end_early && !uses_handle && has_a_and_b(now)).then_some(server)
+/// B sees only its own log. A slide of steps and a run with the handle always show all logs.
+fn viewpoint(now: &Situation) -> Option<ServerId> {
+    (now.may_end_early && !now.has_manual_commit() && has_a_and_b(now) && !has_read(now)).then_some(B)
 }
 
 /// Whether A has committed four purchases, and its heartbeat is about to say so.
@@ -228,21 +294,31 @@ fn sword_waits(sim: &Sim) -> bool {
     [A, B, C, D, E].into_iter().filter(|server| sale(sim, *server, 5).is_some()).count() < 3
 }
 
-/// Just before a heartbeat, A commits what a majority has, and the links heal. Then Cheolsu reads from B.
-fn announce_and_read() -> Vec<LessonStep> {
+fn before_heartbeat() -> Vec<LessonStep> {
+    vec![LessonStep::After(heartbeat_fired), LessonStep::Later(990)]
+}
+
+/// A commits what a majority has, and the links heal. Right after A's heartbeat, Cheolsu reads from B.
+fn announce_at_once() -> Vec<LessonStep> {
     use LessonStep::{After, Do, Later};
-    let announce = [After(heartbeat_fired), Later(990), Do(MAJORITY), Do(Command::HealAll)];
-    [&announce[..], &[After(heartbeat_fired), Later(1), Do(READ_AT_B)]].concat()
+    vec![COUNT_MAJORITY, Do(Command::HealAll), After(heartbeat_fired), Later(1), Do(READ_AT_B)]
 }
 
-/// A and B are cut off before the sword reaches another server. A fails once Cheolsu has B's answer.
-fn fail_after_read() -> Vec<LessonStep> {
-    use LessonStep::{Do, Later};
-    vec![Later(124), Do(split()), Later(77), Do(Command::Crash { server: A })]
+fn announce_and_read() -> Vec<LessonStep> {
+    [before_heartbeat(), announce_at_once()].concat()
 }
 
-fn split() -> Command {
-    Command::Partition { groups: vec![vec![A, B], vec![C, D, E]], customers: None }
+/// Whether Cheolsu has B's answer to that read.
+fn has_read(now: &Situation) -> bool {
+    let mut since_heal = now.done.iter().skip_while(|timed| timed.command != Command::HealAll);
+    let reading = now.sim.clients().first().and_then(|client| client.reading);
+    since_heal.any(|timed| timed.command == READ_AT_B) && reading.is_some_and(|read| read.waiting.is_none())
+}
+
+/// Whether a power cut would now take the sword. A slide of steps stops for that only if nothing else can follow.
+fn can_lose_sword(now: &Situation) -> bool {
+    let may_stop = now.may_end_early || applies_early(now.sim) && now.later.is_empty();
+    may_stop && has_read(now) && !has_declared(now) && !now.has_crashed(A) && sword_waits(now.sim)
 }
 
 /// Raises A's high-water mark to this purchase. The links heal just before A's second heartbeat, which
@@ -251,13 +327,12 @@ fn declare(sim: &Sim, purchase: u32) -> Vec<LessonStep> {
     let upto = sale(sim, A, purchase as usize);
     let declare = upto.map(|upto| LessonStep::Do(Command::DeclareFinal { server: A, index: upto.0 }));
     let announce = vec![
-        LessonStep::After(heartbeat_fired),
-        LessonStep::Later(990),
         LessonStep::Do(Command::HealAll),
         LessonStep::After(heartbeat_fired),
         LessonStep::Later(125),
+        COUNT_MAJORITY,
     ];
-    [declare.into_iter().collect(), announce, rack_fails()].concat()
+    [declare.into_iter().collect(), before_heartbeat(), announce, rack_fails()].concat()
 }
 
 /// Determines the ending once another server leads. It depends on which purchases were confirmed to the
@@ -286,13 +361,17 @@ fn ending(now: &Situation) -> Option<&'static str> {
 }
 
 fn ending_of_read(now: &Situation) -> Option<&'static str> {
-    let mut since_heal = now.done.iter().skip_while(|timed| timed.command != Command::HealAll);
-    since_heal.find(|timed| timed.command == READ_AT_B)?;
-    now.sim.clients().first()?.reading.filter(|read| read.waiting.is_none() && now.is_up(B))?;
-    match now.sim.rules().commit_index {
-        CommitIndexRule::ApplyOnAppend => now.sim.leader().filter(|id| ![A, B].contains(id)).map(|_| "shown"),
-        _ if now.may_end_early && all_know(now.sim, 5) && now.answers(CHEOLSU).is_some() => Some("caught-up"),
-        _ => Some("told"),
+    let has_new_leader = now.sim.leader().is_some_and(|id| ![A, B].contains(&id));
+    if !has_read(now) {
+        None
+    } else if applies_early(now.sim) {
+        has_new_leader.then_some("shown")
+    } else if !now.is_up(B) {
+        (now.may_end_early && has_new_leader).then_some("unseen")
+    } else if now.may_end_early && all_know(now.sim, 5) && now.answers(CHEOLSU).is_some() {
+        Some("caught-up")
+    } else {
+        Some("told")
     }
 }
 
@@ -306,14 +385,22 @@ fn check(ending: &str, now: &Situation, lines: &[EpisodeLine]) -> Option<Names> 
         "told" => has_told_everybody(now),
         "caught-up" => has_all_servers(now) && has_told_everybody(now),
         "shown" => now.has_crashed(A) && has_b_shown_sword(lines) && is_sword_only_on_rack(now),
+        "unseen" => {
+            let keeps_mark = now.sim.leader().is_some_and(|leader| sale(now.sim, leader, 4).is_some());
+            now.has_rack_failed() && !has_b_shown_sword(lines) && is_sword_only_on_rack(now) && keeps_mark
+        }
         "too-far" | "impatient" => now.has_rack_failed() && is_sword_only_on_rack(now),
         _ => now.has_rack_failed(),
     };
     is_true.then(Names::new)
 }
 
-fn variant(ending: &str, now: &Situation, _: &[EpisodeLine]) -> Option<&'static str> {
-    (ending == "told" && sword_waits(now.sim)).then_some("waiting")
+fn variant(stop: &str, now: &Situation, _: &[EpisodeLine]) -> Option<&'static str> {
+    match stop {
+        "told" => sword_waits(now.sim).then_some("waiting"),
+        "shown" => now.is_up(B).then_some("cut-off"),
+        _ => None,
+    }
 }
 
 fn is_sword_only_on_rack(now: &Situation) -> bool {
@@ -341,6 +428,8 @@ fn is_background(sim: &Sim, fact: &Fact) -> bool {
             matches!(goods_of(sim, CHEOLSU, number), Some((Item::MagicShield, _)))
         }
         Fact::AccountChanges { .. } => true,
+        // The power cut begins with that, to lose their messages in flight.
+        Fact::CutOff { ref servers } => *servers == [A, B],
         _ => fact.client().is_some_and(|client| client != CHEOLSU),
     }
 }

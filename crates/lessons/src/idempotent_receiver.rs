@@ -1,4 +1,4 @@
-//! Lesson 10: idempotent receiver. The user drops a reply, so Cheolsu retries his purchase. Without a reply cache he
+//! Lesson 10: idempotent receiver. A reply is lost, so Cheolsu retries his purchase. Without a reply cache he
 //! pays twice. In the extra, only the leader has a cache, so a crash before the retry has the same effect.
 
 use model::command::Command;
@@ -6,13 +6,14 @@ use model::frame::EventKind::{
     AnswersFromCache, Applies, Commits, Crash, Drop, Leads, Redirects, Retry, TriesAgain,
 };
 use model::frame::MessageKind;
-use model::frame::{ChallengeTask, EpisodeLine, Fact};
-use model::ids::Endpoint;
+use model::frame::{ChallengeTask, CodeValue, EpisodeLine, Fact, Ran};
+use model::ids::{ClientId, Endpoint, RequestNumber};
 use model::lesson::LessonId;
 use model::promise::PromiseId;
 use model::rules::{Dedupe, Rule, Rules};
 use model::shop::Item;
 use narration::episode::Narration;
+use narration::shop_answer;
 use raft::Note;
 use raft::shop::Shop;
 use simulation::sim::{Detail, Options, Sim, TraceEvent};
@@ -22,11 +23,13 @@ use super::crash_challenge::{CrashChallenge, Stage};
 use super::game::{breaks, good_ending};
 use super::goal::task;
 use super::helpers::{A, CHEOLSU, appended, buy, client_got_reply, heartbeat_fired};
+use super::program::{Line, Noted, Program};
 use super::{
     Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Offer, Question, Setup, Situation,
     Summary, led_by_a,
 };
 
+const NO_CACHE: Rule = Rule::Dedupe(Dedupe::Off);
 const FIX: Rule = Rule::Dedupe(Dedupe::Replicated);
 
 pub(crate) const LESSON: Lesson = Lesson {
@@ -37,20 +40,15 @@ pub(crate) const LESSON: Lesson = Lesson {
             rules: Rules { dedupe: Dedupe::LeaderMemory, ..Rules::default() },
             ..one_customer()
         },
-        opening: || {
-            vec![
-                LessonStep::After(heartbeat_fired),
-                LessonStep::Later(200),
-                LessonStep::Do(buy(Item::LegendarySword, None)),
-                LessonStep::After(|sim, _| reply_in_flight(sim).is_some()),
-                LessonStep::Later(20),
-            ]
-        },
+        opening: || [before_order(), order()].concat(),
         switch: Some(FIX),
         moves: &[
             Move {
                 name: "catch",
-                is_possible: |now| reply_in_flight(now.sim).is_some() && !has_asked_again(now),
+                // The fix drops the reply by itself.
+                is_possible: |now| {
+                    reply_in_flight(now.sim).is_some() && !has_asked_again(now) && now.chapter != "fix"
+                },
                 steps: |_, _| vec![drop_reply()],
                 ..Move::BUTTON
             },
@@ -76,15 +74,13 @@ pub(crate) const LESSON: Lesson = Lesson {
             good_ending("receipt", "switch catch crash-first"),
         ],
         chapters: &[
-            Chapter {
-                rule: LessonId::IdempotentReceiver.opening_rule(),
-                ..Chapter::failure(&["twice"], &[])
-            },
-            Chapter {
-                fits: is_without_crash,
-                replay: || vec![LessonStep::Open, drop_reply()],
-                ..Chapter::fix(&["receipt"], &[]).with(FIX)
-            },
+            Chapter::failure(&["twice"], &[]).numbered(4).with(NO_CACHE).opening_with(|| {
+                let all_apply = LessonStep::After(|sim, _| has_told_followers(sim));
+                [before_order(), order(), vec![drop_reply(), all_apply]].concat()
+            }),
+            Chapter { fits: is_without_crash, ..Chapter::fix(&["receipt"], &[]) }.with(FIX).opening_with(
+                || [before_order(), vec![LessonStep::Open], order(), vec![drop_reply()]].concat(),
+            ),
             Chapter { name: "leader-only", ..Chapter::failure(&["twice"], CRASH_FIRST).in_extra() },
             Chapter { name: "everywhere", ..Chapter::fix(&["receipt"], CRASH_FIRST).with(FIX).in_extra() },
         ],
@@ -105,6 +101,7 @@ pub(crate) const LESSON: Lesson = Lesson {
         speed_percent: None,
     },
     second_game: None,
+    program: Some(PROGRAM),
     summary: Summary::of("twice", "receipt"),
     challenge: Some(Challenge {
         setup: one_customer,
@@ -151,11 +148,58 @@ pub(crate) const LESSON: Lesson = Lesson {
     ],
 };
 
+const PROGRAM: Program = Program {
+    lines: &[
+        Line::plain("on commit(order):"),
+        Line::added("  if order.id in replies:", saves_replies),
+        Line::added("    return replies[order.id]", saves_replies),
+        Line::plain("  reply = shop.apply(order)"),
+        Line::added("  replies[order.id] = reply", saves_replies),
+        Line::plain("  return reply"),
+    ],
+    wrong_rules: &[NO_CACHE],
+    ran,
+};
+
+fn saves_replies(rules: &Rules) -> bool {
+    rules.has(FIX)
+}
+
+fn ran(noted: &Noted) -> Option<Ran> {
+    let order = |(client, number): (ClientId, RequestNumber)| CodeValue::Order(client, number.0);
+    let found = |id| Ran::lines(1..3).finding(true).with("order.id", order(id)).skipping(3..6);
+    Some(match noted.note {
+        &Note::AnswersFromCache { client, number } => found((client, number)),
+        Note::Applies { entry, duplicate: true, .. } => found(entry.payload.request()?),
+        Note::Applies { entry, outcome: Some(outcome), .. } if saves_replies(noted.rules) => {
+            let ran = Ran::lines(4..5).with("order.id", order(entry.payload.request()?));
+            ran.with("reply", CodeValue::Answer(shop_answer(*outcome)))
+        }
+        Note::Applies { entry, outcome: Some(_), .. } => {
+            Ran::lines(3..4).with("order", order(entry.payload.request()?))
+        }
+        _ => return None,
+    })
+}
+
 const CRASH_FIRST: &[Cue] = &[Cue::press("crash-first", |_| true)];
 
 fn one_customer() -> Setup {
     let options = Options { customers: 1, ..Options::default() };
     Setup { sessions: vec![CHEOLSU], ..led_by_a(options) }
+}
+
+fn before_order() -> Vec<LessonStep> {
+    vec![LessonStep::After(heartbeat_fired), LessonStep::Later(200)]
+}
+
+/// Cheolsu orders a sword, and the reply sets out.
+fn order() -> Vec<LessonStep> {
+    vec![
+        LessonStep::Do(buy(Item::LegendarySword, None)),
+        LessonStep::After(|sim, _| reply_in_flight(sim).is_some()),
+        LessonStep::Later(20),
+    ]
 }
 
 fn reply_in_flight(sim: &Sim) -> Option<u64> {
@@ -228,7 +272,7 @@ fn check(ending: &str, now: &Situation, lines: &[EpisodeLine]) -> Option<Names> 
         "receipt" => cache_hit.is_some(),
         _ => now.is_broken(PromiseId::AtMostOnce),
     };
-    (is_true && now.requests(CHEOLSU).len() == 1).then(Names::new)
+    (is_true && now.requests(CHEOLSU).len() == 1).then(|| vec![("finder", Vec::from_iter(cache_hit))])
 }
 
 fn variant(stop: &str, now: &Situation, _: &[EpisodeLine]) -> Option<&'static str> {

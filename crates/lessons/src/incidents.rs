@@ -63,6 +63,7 @@ const fn incident(
         question: None,
         game,
         second_game: None,
+        program: None,
         summary: Summary::of("happened", "cured"),
         challenge: None,
         code: &[],

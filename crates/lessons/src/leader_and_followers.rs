@@ -77,6 +77,7 @@ pub(crate) const LESSON: Lesson = Lesson {
         speed_percent: None,
     },
     second_game: None,
+    program: None,
     summary: Summary::of("two-sold", "ask-a"),
     challenge: Some(Challenge {
         setup: || {

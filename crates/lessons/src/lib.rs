@@ -24,6 +24,7 @@ mod incidents;
 mod leader_and_followers;
 mod majority_quorum;
 mod new_machines;
+mod program;
 mod single_server;
 mod stale_reads;
 mod stateless_web_servers;
@@ -43,6 +44,7 @@ use simulation::work::Budget;
 pub use chapter::{Chapter, Cue, Summary};
 pub use game::{Ending, Game, Move, Offer, Situation};
 pub use goal::Goal;
+pub use program::{Program, ProgramTracker};
 pub use steps::{LessonStep, Resolved, resolve};
 
 /// Everything about a lesson except its texts.
@@ -53,6 +55,8 @@ pub struct Lesson {
     pub game: Game,
     /// A second part, with its own failure and fix. Its texts are under `<lesson>.game.second`.
     pub second_game: Option<Game>,
+    /// The lines that the code pane shows during the first game.
+    pub program: Option<Program>,
     pub summary: Summary,
     /// `None` for the boss level, the levels after it and the incidents.
     pub challenge: Option<Challenge>,

@@ -81,6 +81,7 @@ pub(crate) const LESSON: Lesson = Lesson {
         speed_percent: None,
     },
     second_game: None,
+    program: None,
     summary: Summary::of("closed", "moved"),
     challenge: None,
     code: &["raft/members.rs", "sim/operator.rs"],

@@ -71,6 +71,7 @@ pub(crate) const LESSON: Lesson = Lesson {
         }),
     },
     second_game: None,
+    program: None,
     summary: Summary { failure: "fire", fix: None },
     challenge: Some(Challenge {
         setup: || machines(0, 1_000),

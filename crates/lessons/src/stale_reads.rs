@@ -127,6 +127,7 @@ pub(crate) const LESSON: Lesson = Lesson {
         has_detours: false,
         speed_percent: None,
     }),
+    program: None,
     summary: Summary::of("stale", "confirmed"),
     challenge: None,
     code: &["raft/reads.rs", "raft/lease.rs"],

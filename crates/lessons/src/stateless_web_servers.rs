@@ -66,6 +66,7 @@ pub(crate) const LESSON: Lesson = Lesson {
         speed_percent: Some(|_| 100),
     },
     second_game: None,
+    program: None,
     summary: Summary::of("add", "web-server"),
     challenge: Some(Challenge {
         setup: || machines(5, 100_000),

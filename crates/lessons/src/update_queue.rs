@@ -67,6 +67,7 @@ pub(crate) const LESSON: Lesson = Lesson {
         speed_percent: None,
     },
     second_game: Some(batching::GAME),
+    program: None,
     summary: Summary::of("debt", "one-line"),
     challenge: Some(Challenge {
         setup: || shop_with(BUYERS),

@@ -75,6 +75,7 @@ pub(crate) const LESSON: Lesson = Lesson {
         speed_percent: None,
     },
     second_game: None,
+    program: None,
     summary: Summary::of("half", "all-or-nothing"),
     challenge: Some(Challenge {
         setup: || slow_disk(100),

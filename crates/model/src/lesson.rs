@@ -6,7 +6,7 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
-use crate::rules::{Dedupe, Rule};
+use crate::rules::{CommitIndexRule, Dedupe, Quorum, Rule};
 
 macro_rules! lessons {
     ({ $($variant:ident $name:literal,)* } { $($incident:ident $its_name:literal,)* }) => {
@@ -92,11 +92,15 @@ impl LessonId {
         LessonId::ALL.get(usize::from(self.number())).copied()
     }
 
-    /// A rule that the lesson's page adds to the set-up. Stored runs build on the set-up, so that cannot change.
-    pub const fn opening_rule(self) -> Option<Rule> {
+    /// The number of the chapter with which the lesson's page opens, and the rule that it adds to the set-up. Stored
+    /// runs build on the set-up and on chapter 0, so those cannot change.
+    pub const fn first_chapter(self) -> (u8, Option<Rule>) {
         match self {
-            LessonId::IdempotentReceiver => Some(Rule::Dedupe(Dedupe::Off)),
-            _ => None,
+            LessonId::GenerationClock => (2, None),
+            LessonId::MajorityQuorum => (2, Some(Rule::Quorum(Quorum::One))),
+            LessonId::HighWaterMark => (1, Some(Rule::CommitIndexRule(CommitIndexRule::ApplyOnAppend))),
+            LessonId::IdempotentReceiver => (4, Some(Rule::Dedupe(Dedupe::Off))),
+            _ => (0, None),
         }
     }
 

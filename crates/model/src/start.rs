@@ -18,7 +18,7 @@ pub struct Start {
     pub lesson: Option<LessonId>,
     /// Which part of the lesson to load. Outside lessons, this is always the default.
     pub part: Part,
-    /// The index of the game's chapter that the main button follows. It does not affect the run, so links
+    /// The number of the game's chapter that the main button follows. It does not affect a run with `commands`, so links
     /// and saved files omit it.
     pub chapter: u8,
     /// The source of all randomness.
@@ -86,8 +86,22 @@ impl Start {
 
     /// The run with which a lesson's page opens.
     pub fn of_lesson(lesson: LessonId) -> Start {
-        let rules = Vec::from_iter(lesson.opening_rule());
-        Start { lesson: Some(lesson), seed: LessonId::SEED, rules, ..Start::default() }
+        let (chapter, rule) = lesson.first_chapter();
+        Start {
+            lesson: Some(lesson),
+            chapter,
+            seed: LessonId::SEED,
+            rules: Vec::from_iter(rule),
+            ..Start::default()
+        }
+    }
+
+    /// The run of a lesson's class question. It is the set-up, except that lesson 8 asks about its first screen.
+    pub fn of_question(lesson: LessonId) -> Start {
+        match lesson {
+            LessonId::HighWaterMark => Start::of_lesson(lesson),
+            _ => Start { lesson: Some(lesson), seed: LessonId::SEED, ..Start::default() },
+        }
     }
 
     /// The home page's story. Cheolsu's receipt is lost, so that both buttons have a motive.

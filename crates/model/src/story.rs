@@ -39,8 +39,8 @@ pub struct Stop {
 pub struct Screen {
     pub place: Place,
     pub frame: Frame,
-    /// On a lesson's last screen, the frames of its failure and of its fix. Otherwise it is empty.
-    pub summary: Vec<Frame>,
+    /// Whether it is a lesson's last screen, behind which the run stays at its last stop.
+    pub is_summary: bool,
 }
 
 /// The position of a screen in its story.

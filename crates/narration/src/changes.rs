@@ -67,6 +67,11 @@ impl ChangeTracker {
         self.saved_at.get(&(server, client))?.get(&number).copied()
     }
 
+    /// A server's term before the event that the tracker has yet to see.
+    pub fn earlier_term(&self, server: ServerId) -> Term {
+        self.remembered(server).term
+    }
+
     pub(super) fn remembered(&self, server: ServerId) -> &Remembered {
         &self.servers[usize::from(server.index())]
     }

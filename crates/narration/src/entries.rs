@@ -20,7 +20,7 @@ pub(super) fn entry(entry: &LogEntry) -> Entry {
     }
 }
 
-pub(super) fn shop_answer(outcome: Outcome) -> Answer {
+pub fn shop_answer(outcome: Outcome) -> Answer {
     match outcome {
         Outcome::Done => Answer::Done,
         Outcome::NotEnoughMoney => Answer::NotEnoughMoney,

@@ -25,6 +25,7 @@ mod timeline;
 mod trace_writer;
 
 pub use changes::ChangeTracker;
+pub use entries::shop_answer;
 pub use evaluation::{Logs, evaluation, logs};
 pub use event_list::{is_in_scripts, line};
 pub use explanation::{Decided, decision, decision_among};

@@ -65,7 +65,7 @@ impl Player {
             }
             Hold::Stop(_, nth) => SavedHold::Stop(*nth),
             Hold::Press(_) => SavedHold::Press,
-            Hold::Summary(_) => SavedHold::Summary,
+            Hold::Summary => SavedHold::Summary,
         });
         let source = self.source.clone();
         let opening = self.opening.clone();

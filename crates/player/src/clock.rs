@@ -18,6 +18,8 @@ use crate::{Action, Effect, Hold, Mode, Player, QuestionStep};
 const TIME_SHOWN_MS: f64 = 100.0;
 /// How often the slider's marks and the timeline are refreshed while the run plays.
 const REFRESH_MS: f64 = 500.0;
+/// How long a run waits after its program has got the fix, so that the new lines are seen to arrive and can be read.
+const NEW_CODE_MS: f64 = 1_400.0;
 /// How long a whole term takes on a slide.
 const TERM_MS: f64 = 3_500.0;
 
@@ -38,6 +40,10 @@ pub(crate) struct Clock {
     pub opened_at: Time,
     is_playing: bool,
     pub waits: bool,
+    /// Whether the frame on the screen has lines of code that the one before it lacked.
+    pub has_new_code: bool,
+    /// Present while the run waits for them to be read, with the real time of its first tick.
+    shows_new_code: Option<Option<f64>>,
     /// How far the worker has come, and the playback time, which runs slightly ahead of it.
     reached: Time,
     wanted: Time,
@@ -52,6 +58,12 @@ pub(crate) struct Clock {
 impl Clock {
     pub(crate) fn new(speed: Option<f64>) -> Clock {
         Clock { speed, is_visible: true, ..Clock::default() }
+    }
+
+    fn waits_for_reader(&mut self, now_ms: f64) -> bool {
+        self.shows_new_code
+            .as_mut()
+            .is_some_and(|since_ms| now_ms - *since_ms.get_or_insert(now_ms) < NEW_CODE_MS)
     }
 
     /// If the worker `has_stopped` elsewhere than playback wanted, playback goes on from there.
@@ -114,12 +126,14 @@ impl Player {
     pub(crate) fn play_unless_waiting(&mut self) {
         let game_waits = self.frame.game.as_ref().is_some_and(|game| game.waits || game.ending.is_some());
         if self.is_story_moving() || (!game_waits && !matches!(self.mode, Mode::Slide { .. })) {
+            self.clock.shows_new_code = self.clock.has_new_code.then_some(None);
             self.play();
         }
     }
 
     pub(crate) fn pause(&mut self) {
         (self.clock.is_playing, self.clock.waits, self.clock.glide) = (false, false, None);
+        self.clock.shows_new_code = None;
     }
 
     pub(crate) fn come_to_rest(&mut self) {
@@ -129,7 +143,7 @@ impl Player {
     }
 
     pub(crate) fn tick(&mut self, now_ms: f64) {
-        if !self.is_animating() || self.passes_screen(now_ms) {
+        if !self.is_animating() || self.passes_screen(now_ms) || self.clock.waits_for_reader(now_ms) {
             return;
         }
         let (viewer, clock) = (self.viewer(), &mut self.clock);

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use model::chain::Chain;
-use model::frame::{Frame, Stride};
+use model::frame::Stride;
 use model::lesson::LessonId;
 use model::time::Time;
 use model::wire::Counterexample;
@@ -41,8 +41,8 @@ pub enum Hold {
     /// A counterexample's chain, and the position in it.
     Stop(Arc<Chain>, usize),
     Press(Caption),
-    /// A lesson's last screen, with the frames of its failure and of its fix.
-    Summary(Arc<[Frame]>),
+    /// A lesson's last screen.
+    Summary,
 }
 
 /// A line of an episode whose moment is shown again.
@@ -148,6 +148,15 @@ impl Player {
     fn lists_lines(&self) -> bool {
         let Some(game) = &self.frame.game else { return true };
         self.view == StageView::Timeline || LessonId::INCIDENTS.contains(&game.lesson)
+    }
+
+    /// The code would give the answer to a class question away.
+    pub(crate) fn shows_code(&self) -> bool {
+        let is_asked = self.question_step().is_some_and(|step| !step.is_replay());
+        self.view == StageView::Story
+            && !self.is_compared()
+            && !is_asked
+            && !self.visit.settings.lacks_controls
     }
 
     /// The steps at which "Step forward" and the clicker stop.

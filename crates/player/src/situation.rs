@@ -17,6 +17,8 @@ pub struct Situation {
     pub shows_raft: bool,
     pub shows_timeline: bool,
     pub shows_episode: bool,
+    /// Whether the page has a place for the code pane, if the frame has code.
+    pub shows_code: bool,
     /// A lesson's last screen takes the place of the stage.
     pub shows_summary: bool,
     pub experiment: Option<ExperimentPage>,
@@ -40,6 +42,7 @@ impl Situation {
             shows_raft: false,
             shows_timeline: false,
             shows_episode: matches!(page, Page::Home | Page::Sandbox),
+            shows_code: true,
             shows_summary: false,
             experiment: None,
             question_step: None,
@@ -65,7 +68,8 @@ impl Player {
             shows_raft: self.shows_raft(),
             shows_timeline: self.worker.has_timeline,
             shows_episode: self.shows_episode(),
-            shows_summary: matches!(self.hold, Some(Hold::Summary(_))),
+            shows_code: self.shows_code(),
+            shows_summary: self.hold == Some(Hold::Summary),
             experiment: self.experiment,
             question_step: self.question_step(),
             hides_run: self.hides_run(),

@@ -66,10 +66,7 @@ pub(crate) fn without_follow_up(frame: &Frame, words: &Words) -> Option<Wording>
         explanation: optional_text("opening-more").unwrap_or_default(),
     };
     let of_slider = game.slider.as_ref().map(|slider| slider.name.as_str());
-    let Some(first) = of_slider.or(main).or(game.moves.first().map(String::as_str)) else {
-        // A chapter that only introduces the next one has no move.
-        return game.main_button.as_ref().and_then(MainButton::start).map(|_| opening());
-    };
+    let first = of_slider.or(main).or(game.moves.first().map(String::as_str))?;
     // The moves `go` and `add` stay on offer while their results play. Show no prompt during that time.
     let has_resumed = first == "go" && has_line_after(frame, game.last_command);
     let is_measuring = frame.load.is_some() && main.is_none() && game.commands > 0;

@@ -22,6 +22,7 @@
 //! | 4 | [`story_view`], `view_model` | The Story view, and the [`Scene`]. They import each other, because a scene holds that view's parts |
 //! | 5 | [`paint`] | Turns the scene of any view into shapes |
 //! | | [`lesson_prompt`] | What a lesson asks and answers |
+//! | | [`code_pane`] | A pattern's program, with the line that has just decided |
 //! | | [`heading`] | The one sentence above or below a picture |
 //! | | `state_machines` | The paper's Figure 1: each server's orders, and the state that follows from them |
 //! | 6 | [`export`] | Files: SVG pictures, GIF, PowerPoint and zip |
@@ -43,6 +44,7 @@
 
 pub mod chain;
 pub mod cluster;
+pub mod code_pane;
 pub mod editor;
 pub mod exercise;
 pub mod export;

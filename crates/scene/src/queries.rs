@@ -1,7 +1,7 @@
 //! Queries about the cluster in a frame: who keeps the accounts, who is isolated, and how a customer feels.
 //! They need no layout and no words, so pictures, texts and panels share them.
 
-use model::frame::{self, Answer, Client, Frame, HostKind, Promise, Request, Role, Verdict};
+use model::frame::{self, Answer, Client, Frame, HostKind, LessonPart, Promise, Request, Role, Verdict};
 use model::ids::{Endpoint, ServerId};
 use model::lesson::LessonId;
 use model::promise::PromiseId;
@@ -82,12 +82,14 @@ pub(crate) fn is_refused(frame: &Frame, server: &frame::Server, entry: &frame::E
     })
 }
 
-/// Two lessons make the leader wait for all servers only so that the user can commit in its place. No text may
-/// present that number as Raft's rule.
+/// Lesson 8 and the extra of lesson 7 make the leader wait for all servers only so that a move can commit in its place. No
+/// text may present that number as Raft's rule.
 pub(crate) fn is_commit_manual(frame: &Frame) -> bool {
-    let lesson = frame.game.as_ref().map(|game| game.lesson);
-    matches!(lesson, Some(LessonId::MajorityQuorum | LessonId::HighWaterMark))
-        && frame.rules.quorum == Quorum::All
+    let is_staged = |game: &frame::Game| match game.lesson {
+        LessonId::MajorityQuorum => game.current_part == LessonPart::Extra,
+        lesson => lesson == LessonId::HighWaterMark,
+    };
+    frame.game.as_ref().is_some_and(is_staged) && frame.rules.quorum == Quorum::All
 }
 
 /// The broken promise that customers notice most.

@@ -144,7 +144,7 @@ on vote_request(candidate):
         illustration: Illustration::ThumbnailOfChapter(
             1,
             Shot {
-                moves: &["return"],
+                moves: &[],
                 until: |frame| frame.packets.iter().any(is_refusal),
                 figures: &[
                     (Server(0), 42.0, 74.0, 0.8),
@@ -154,22 +154,7 @@ on vote_request(candidate):
             },
         ),
         premise: |frame| count(frame, Role::Leader) == 2,
-        pseudocode: Some(
-            "
-on timeout:
-  term += 1 #
-
-on send(message):
-  message.term = term
-
-on receive(message):
-!  if message.term < term:
-!    return refuse(term) #
-!  if message.term > term:
-!    term = message.term; vote = none
-!    become_follower() #
-  handle(message)",
-        ),
+        pseudocode: None,
     },
     Row {
         id: LessonId::MajorityQuorum,
@@ -179,44 +164,16 @@ on receive(message):
             figures: &[(Server(0), 105.0, 52.0, 0.68), (Copies, 105.0, 104.0, 1.0)],
         }),
         premise: |frame| copies(frame) > 0,
-        pseudocode: Some(
-            "
-on order: #
-  entry = log.append(order)
-  send(followers, entry)
-
-on stored(server, entry): #
-  if entry.is_committed: return
-  copies[entry].add(server)
-!  if count(copies[entry]) < 3:
-!    return #
-  commit(entry) #
-  reply(shop.apply(entry))",
-        ),
+        pseudocode: None,
     },
     Row {
         id: LessonId::HighWaterMark,
         illustration: Illustration::ThumbnailOfChapter(
-            2,
-            Shot { moves: &["tell"], until: |_| true, figures: &[(Log, 25.0, 62.0, 1.25)] },
+            1,
+            Shot { moves: &[], until: Frame::has_ended, figures: &[(Log, 25.0, 62.0, 1.25)] },
         ),
         premise: |frame| copies(frame) > 1,
-        pseudocode: Some(
-            "
-on stored(server, index): #
-  match[server].raise_to(index)
-  n = highest_on_majority(match)
-  if log[n].term == term:
-    commit = max(commit, n)
-
-every second:
-  send(followers, commit) #
-
-on receive(leader_commit): #
-  n = last_matching_index #
-!  n = min(n, leader_commit) #
-  apply_up_to(n)",
-        ),
+        pseudocode: None,
     },
     Row {
         id: LessonId::UpdateQueue,
@@ -249,21 +206,7 @@ on commit(entry): #
             figures: &[(Cheolsu, 26.0, 10.0, 1.0), (Question, 160.0, 42.0, 1.5)],
         }),
         premise: |frame| copies(frame) == frame.servers.len(),
-        pseudocode: Some(
-            "
-on buy(item): #
-  number += 1
-  until reply_arrives:
-    send(me, number, item) #
-
-on commit(entry): #
-  id = (entry.client, entry.number)
-  result = cache[id]
-  if result is none:
-    result = shop.apply(entry)
-!    cache[id] = result #
-  if is_leader: reply(result)",
-        ),
+        pseudocode: None,
     },
     Row {
         id: LessonId::Boss,

@@ -77,13 +77,15 @@ pub(crate) fn shapes(lesson: LessonId) -> Result<Vec<Shape>> {
 }
 
 fn play(lesson: LessonId) -> Result<Vec<Shape>> {
-    let (chapter, shot) = match &row(lesson).illustration {
-        Illustration::Thumbnail(shot) => (0, shot),
-        Illustration::ThumbnailOfChapter(chapter, shot) => (*chapter, shot),
+    let (start, shot) = match &row(lesson).illustration {
+        Illustration::Thumbnail(shot) => {
+            (Start { chapter: 0, rules: Vec::new(), ..Start::of_lesson(lesson) }, shot)
+        }
+        Illustration::ThumbnailOfChapter(index, shot) => (start_of_chapter(lesson, *index), shot),
         Illustration::Still(_) => bail!("an incident has a still instead"),
     };
     let mut run = Run { driver: Driver::new(), now: Time::ZERO };
-    let mut frame = run.send(ToWorker::Load(start(lesson, chapter)));
+    let mut frame = run.send(ToWorker::Load(start));
     for name in shot.moves {
         let is_possible =
             |frame: &Frame| frame.game.as_ref().is_some_and(|game| game.moves.iter().any(|one| one == name));
@@ -94,9 +96,13 @@ fn play(lesson: LessonId) -> Result<Vec<Shape>> {
     Ok(shot.figures.iter().filter_map(|figure| draw_figure(&frame, figure)).collect())
 }
 
-fn start(lesson: LessonId, chapter: usize) -> Start {
-    let rules = Vec::from_iter(Lesson::of(lesson).game.chapters[chapter].rule);
-    Start { chapter: chapter as u8, rules, ..Start::of_lesson(lesson) }
+fn start_of_chapter(lesson: LessonId, index: usize) -> Start {
+    let game = &Lesson::of(lesson).game;
+    Start {
+        chapter: game.number_of(index),
+        rules: Vec::from_iter(game.chapters[index].rule),
+        ..Start::of_lesson(lesson)
+    }
 }
 
 struct Run {

@@ -1,18 +1,15 @@
 //! Draws a lesson's last screen, which takes the place of the stage. `scene::lesson_summary` has its words.
 
-use std::sync::Arc;
-
 use leptos::prelude::*;
-use model::frame::Frame;
 use model::lesson::LessonId;
 use model::wire::Start;
 use player::Action;
-use scene::cluster::layout::{Form, Layout};
-use scene::lesson_summary::{self, Figure};
+use scene::code_pane::PaneForm;
+use scene::lesson_summary::{Summary, SummaryForm};
 use scene::text::announcement::Sentence;
-use scene::{paint, story_view};
 
 use crate::controls::MakeSlide;
+use crate::stage::code_pane::CodePane;
 use crate::store::Store;
 use crate::store::types::Speaker;
 use crate::widgets::announcer::speak;
@@ -23,40 +20,46 @@ use crate::widgets::screen_state::state_on_screen;
 use crate::widgets::shapes::ShapeGroup;
 
 #[component]
-pub fn Summary(store: Store, frames: Arc<[Frame]>) -> impl IntoView {
-    let lesson = frames.first()?.lesson?;
-    let summary = lesson_summary::summary(lesson, &frames, &store.words());
+pub fn LastScreen(store: Store) -> impl IntoView {
+    let words = store.words();
+    let (lesson, summary) =
+        store.frame.with_untracked(|frame| frame.lesson.zip(Summary::of(frame, &words)))?;
     state_on_screen("data-summary", || Some(""));
     let spoken = [summary.name.clone(), summary.sentence.clone()];
     speak(store, Speaker::Summary, move || spoken.clone().map(Sentence::plain).into());
     keep_focus(&[".summary a", ".summary button"]);
     on_cleanup(|| keep_focus(&[".moves .main"]));
 
-    let figures = frames.iter().zip(summary.figures).map(|(frame, words)| figure(store, frame, words));
+    let pane = summary
+        .pane
+        .clone()
+        .map(|pane| view! { <CodePane store pane=Signal::stored(Some(pane)) small=PaneForm::Listing/> });
+    let drawing = |class: &'static str, form| {
+        let shapes = Signal::stored(vec![summary.paint(form, &words)]);
+        view! {
+            <svg class=class viewBox=summary.size(form).view_box() preserveAspectRatio="xMidYMin" aria-hidden="true">
+                <ShapeGroup class="cluster" shapes/>
+            </svg>
+        }
+    };
+    let outcomes = summary.describe(&words).into_iter().map(|text| view! { <li>{text}</li> });
+    // A slide has the name and the sentence in its own heading.
+    let heading = (!store.is_story()).then(|| {
+        view! { <ProgressSteps store/><h1>{summary.name.clone()}</h1><p class="sentence">{summary.sentence.clone()}</p> }
+    });
     Some(view! {
-        <section class="summary">
-            <ProgressSteps store/>
-            <h1>{summary.name}</h1>
-            <p>{summary.sentence}</p>
-            <div class="figures">{figures.collect_view()}</div>
+        <section class="summary" class:has-code=summary.pane.is_some()>
+            {heading}
+            {pane}
+            <div class="two-outcomes">
+                {drawing("lettering large-form", SummaryForm::Large)}
+                {drawing("lettering small-form", SummaryForm::Phone)}
+                <ul class="unseen">{outcomes.collect_view()}</ul>
+            </div>
             {(!store.is_embedded()).then(|| next_page(store, lesson))}
             {(!store.is_story()).then(|| view! { <Links store lesson/> })}
         </section>
     })
-}
-
-fn figure(store: Store, frame: &Frame, words: Figure) -> impl IntoView + use<> {
-    let layout = Layout::of(frame, Form::Narrow);
-    let shapes = paint::picture(&story_view::draw_at_rest(frame, &layout), &store.words());
-    let view_box = format!("0 0 {} {}", layout.width, layout.height);
-    view! {
-        <figure class:failure=words.is_failure>
-            <svg class="cluster still" role="img" aria-label=words.description viewBox=view_box>
-                <ShapeGroup class="" shapes=Signal::stored(shapes)/>
-            </svg>
-            <figcaption>{words.caption}</figcaption>
-        </figure>
-    }
 }
 
 /// The next lesson or, at the end of the course, the sandbox. An incident leads back to the list.

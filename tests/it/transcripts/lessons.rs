@@ -5,8 +5,9 @@ use model::lesson::LessonId;
 use model::words::Words;
 use player::lesson_buttons::Buttons;
 use player::{Action, Hold, episode, rule_note};
+use scene::code_pane::Pane;
 use scene::heading::heading;
-use scene::lesson_summary::summary;
+use scene::lesson_summary::Summary;
 
 use super::{Row, Transcript, account, in_both_languages};
 use crate::support::hands::{WORDS, id};
@@ -94,7 +95,7 @@ fn election_without_majority(transcript: &mut Transcript) {
 
 /// The endings of lesson 8's extra, of which the last has the wrong rule.
 fn handle_of_the_mark(transcript: &mut Transcript) {
-    let mut screen = Screen::at_stop(LessonId::HighWaterMark, 6).expect("the last ending");
+    let mut screen = Screen::at_stop(LessonId::HighWaterMark, 5).expect("the last ending");
     let extra = Action::LoadChapter(screen.frame.game.clone().and_then(|game| game.extra).expect("an extra"));
     transcript.begin_case("high-water-mark, with the handle");
     screen.press(extra);
@@ -114,13 +115,11 @@ impl Transcript {
     fn last_screen(&mut self, lesson: LessonId, screen: &mut Screen) {
         self.press(&label(&Action::SumUp, screen));
         screen.press(Action::SumUp);
-        let Some(Hold::Summary(frames)) = screen.player.hold() else { panic!("{lesson} has no last screen") };
+        assert_eq!(screen.player.hold(), Some(&Hold::Summary), "{lesson} has no last screen");
         self.episode(&in_both_languages(|words| {
-            let summary = summary(lesson, frames, words);
-            let mut rows = vec![("answer", summary.name), ("", summary.sentence)];
-            rows.extend(
-                summary.figures.iter().map(|it| ("kept", format!("{}: {}", it.caption, it.description))),
-            );
+            let summary = Summary::of(&screen.frame, words).expect("a last screen");
+            let mut rows = vec![("answer", summary.name.clone()), ("", summary.sentence.clone())];
+            rows.extend(summary.describe(words).into_iter().map(|text| ("kept", text)));
             rows
         }));
     }
@@ -170,6 +169,8 @@ fn rows(before: Option<&Frame>, screen: &Screen, words: &Words) -> Vec<Row> {
     rows.push(("", heading.explanation));
     let note = rule_note::note(frame, screen.player.situation(), None, words);
     rows.push(("", note.map(|note| format!("[{}]", note.text)).unwrap_or_default()));
+    let code = Pane::of(frame).map(|pane| pane.describe_briefly(words)).unwrap_or_default();
+    rows.extend(code.into_iter().map(|text| ("", format!("<{text}>"))));
     rows
 }
 

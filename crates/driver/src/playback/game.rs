@@ -2,9 +2,9 @@
 //! player's moves, and reports which ending was reached.
 
 use lessons::claims::Names;
-use lessons::{Game, Lesson, Move, Offer, Resolved, Situation, resolve};
+use lessons::{Game, Lesson, Move, Offer, Program, Resolved, Situation, resolve};
 use model::command::Refusal;
-use model::frame::{self, EpisodeLine, MainButton, Slider, Stride};
+use model::frame::{self, Code, EpisodeLine, MainButton, Slider, Stride};
 use model::time::{Span, Time};
 use model::wire::{Part, Start};
 use narration::episode::Episodes;
@@ -97,10 +97,8 @@ impl Driver {
         let ending = self.ending().map(str::to_string);
         let now = self.situation();
         let chapter = self.chapter().map(|(_, chapter)| chapter);
-        // A chapter without endings only introduces the next one.
-        let has_moves = !self.is_story && chapter.is_none_or(|chapter| !chapter.endings.is_empty());
         let moves: Vec<&Move> =
-            self.offered_moves().filter(|one| has_moves && (one.has_its_servers)(&now)).collect();
+            self.offered_moves().filter(|one| !self.is_story && (one.has_its_servers)(&now)).collect();
         let names = self.names_of_ending().unwrap_or_default();
         let slider = moves.iter().find(|chosen| !chosen.slider_values.is_empty());
         let slider = slider
@@ -121,7 +119,7 @@ impl Driver {
             current_part,
             extra: self.extra(main_button.as_ref()),
             switched: self.switched(game),
-            has_foreign_rules: self.has_foreign_rules(game),
+            has_foreign_rules: game.foreign_rules(&self.start).next().is_some(),
             variant: self.variant(main_button.as_ref()).map(str::to_string),
             main_button,
             viewpoint: chapter.and_then(|chapter| (chapter.viewpoint)(&now)),
@@ -145,6 +143,14 @@ impl Driver {
         })
     }
 
+    /// A slide of steps has words of its own for each of them.
+    pub(super) fn code(&self) -> Option<Code> {
+        let program = self.run.program.as_ref().filter(|_| !self.is_slide)?;
+        let is_manual = self.started_chapter().is_some_and(|chapter| chapter.is_manual)
+            || self.chapter().is_some_and(|(_, chapter)| chapter.is_manual);
+        program.code(&self.situation()).filter(|_| !is_manual)
+    }
+
     /// Makes the named move. Its commands replace all later commands of the run, and a single undo
     /// reverts all of them.
     pub(super) fn make_move(&mut self, name: &str) -> Result<(), Refusal> {
@@ -153,7 +159,11 @@ impl Driver {
             choice.map(|(_, position)| (chosen.steps, position))
         });
         let (steps, position) = chosen.ok_or(Refusal::NotInThisLesson)?;
-        let Resolved { commands, opens } = resolve(self.run.sim.clone(), steps(&self.run.sim, position));
+        let mut steps = steps(&self.run.sim, position);
+        if let Some(game) = self.game() {
+            steps = game.under_rules_of(&self.start, steps);
+        }
+        let Resolved { commands, opens } = resolve(self.run.sim.clone(), steps);
         let Some(first) = commands.first().map(|timed| timed.at) else { return Ok(()) };
         self.begin_step();
         self.commands.truncate(self.run.commands_done);
@@ -181,6 +191,17 @@ impl Driver {
     }
 }
 
+pub(super) fn summary(game: &frame::Game) -> Option<Box<frame::Summary>> {
+    let Lesson { summary, program, .. } = Lesson::of(game.lesson);
+    (game.main_button == Some(MainButton::Summary)).then(|| {
+        Box::new(frame::Summary {
+            failure: summary.failure.to_string(),
+            fix: summary.fix.map(str::to_string),
+            code: program.as_ref().map(Program::whole),
+        })
+    })
+}
+
 fn game_of(start: &Start) -> Option<&'static Game> {
     Lesson::of(start.lesson?).game_of(start.part)
 }
@@ -188,6 +209,5 @@ fn game_of(start: &Start) -> Option<&'static Game> {
 /// Resolves the game's prepared opening. `None` if the run is not a game or already has commands.
 pub(super) fn opening(start: &Start, run: &Run) -> Option<Resolved> {
     let game = game_of(start).filter(|_| start.commands.is_empty())?;
-    let replay = game.chapters.get(usize::from(start.chapter)).map(|chapter| (chapter.replay)());
-    Some(resolve(run.sim.clone(), [(game.opening)(), replay.unwrap_or_default()].concat()))
+    Some(resolve(run.sim.clone(), game.opening_of(start)))
 }

@@ -2,6 +2,7 @@
 
 use lessons::{Chapter, Cue, Game, Lesson};
 use model::frame::{LessonPart, MainButton};
+use model::rules::Rule;
 use model::wire::{Part, Start};
 
 use super::Driver;
@@ -12,12 +13,15 @@ impl Driver {
     pub(super) fn chapter(&self) -> Option<(usize, &'static Chapter)> {
         let game = self.game()?;
         let ending = self.ending();
-        let mut rules = game.chapters.iter().filter_map(|one| one.rule);
+        // Lesson 7's extra has the rules of two chapters, but from its set-up and its move.
+        let is_chosen = |rule: &Rule| self.start.rules.contains(rule) || game.switch == Some(*rule);
+        let mut rules = game.chapters.iter().filter_map(|one| one.rule).filter(is_chosen);
         let rule = rules.find(|rule| self.run.sim.rules().has(*rule));
+        let started = game.started_chapter(&self.start);
         let candidates = game.chapters.iter().enumerate().filter(|(_, one)| one.rule == rule);
         let (index, chapter) = candidates.min_by_key(|(index, chapter)| {
             let is_complete = ending.is_some_and(|ending| chapter.endings.contains(&ending));
-            let is_started = *index == usize::from(self.start.chapter);
+            let is_started = Some(*index) == started;
             let is_in_same_part = chapter.is_extra() == self.has_started_extra();
             (!is_complete, !is_started, !(chapter.fits)(&self.situation()), !is_in_same_part)
         })?;
@@ -28,7 +32,8 @@ impl Driver {
 
     /// The chapter that the run was loaded for.
     pub(super) fn started_chapter(&self) -> Option<&'static Chapter> {
-        self.game()?.chapters.get(usize::from(self.start.chapter))
+        let game = self.game()?;
+        Some(&game.chapters[game.started_chapter(&self.start)?])
     }
 
     fn has_started_extra(&self) -> bool {
@@ -58,11 +63,6 @@ impl Driver {
         let mut start = self.start_of_chapter(game, extra);
         start.rules.push(rule);
         Some(start)
-    }
-
-    /// Whether the run has a rule that no chapter sets.
-    pub(super) fn has_foreign_rules(&self, game: &Game) -> bool {
-        self.start.rules.iter().any(|rule| game.chapters.iter().all(|one| one.rule != Some(*rule)))
     }
 
     /// The parts of the lesson in their order, and the one that is being played.
@@ -138,10 +138,7 @@ impl Driver {
     fn planned_button(&self) -> Option<MainButton> {
         let (game, ending, chapter) = (self.game()?, self.ending(), self.chapter());
         if let Some((index, chapter)) = chapter
-            && ending.map_or_else(
-                || chapter.endings.is_empty() && self.offered_moves().next().is_some(),
-                |it| chapter.endings.contains(&it),
-            )
+            && ending.is_some_and(|it| chapter.endings.contains(&it))
         {
             return Some(self.button_after(game, index));
         }
@@ -188,7 +185,7 @@ impl Driver {
 
     /// It has the same seed, and keeps the rules of the URL that are about something else.
     fn start_of_chapter(&self, game: &Game, index: usize) -> Box<Start> {
-        let mut start = Box::new(Start { chapter: index as u8, ..self.start.clone() });
+        let mut start = Box::new(Start { chapter: game.number_of(index), ..self.start.clone() });
         let own_rules = game.chapters.iter().filter_map(|one| one.rule);
         start.rules.retain(|rule| own_rules.clone().all(|own| own.pattern() != rule.pattern()));
         start.rules.extend(game.chapters[index].rule);

@@ -3,9 +3,8 @@
 
 use std::mem::discriminant;
 
-use lessons::Lesson;
 use model::command::{Command, Timed};
-use model::frame::{Frame, MainButton};
+use model::frame::MainButton;
 use model::lesson::LessonId;
 use model::wire::{Start, ToWorker};
 
@@ -66,25 +65,6 @@ impl Driver {
         ends.map(|end| Driver { is_story: false, ..end }).collect()
     }
 
-    /// The frames of the lesson's last screen. They come from its main path, whichever way the user has taken. The
-    /// user's own run stands in for the stops with the same actions, because another server may have won its election.
-    pub(super) fn summary(&self) -> Vec<Frame> {
-        let Some(lesson) = self.start.lesson else { return Vec::new() };
-        let main_path = Driver::main_path(Start::of_lesson(lesson));
-        let mut stops = Driver::main_path(self.start_at_last_action());
-        stops.retain(|own| main_path.iter().any(|stop| own.is_like(stop)));
-        stops.extend(main_path);
-        self.summary_among(&stops)
-    }
-
-    /// A bet does not count, because it changes nothing in the cluster.
-    fn start_at_last_action(&self) -> Start {
-        let mut commands = self.commands.clone();
-        commands.retain(|timed| !matches!(timed.command, Command::Bet { .. }));
-        let at = commands.last().map_or(self.start.at, |last| last.at);
-        Start { commands, at, ..self.start.clone() }
-    }
-
     /// Whether this run has the rules and the actions of a stop, and its ending if it has any.
     pub(super) fn is_like(&self, stop: &Driver) -> bool {
         stop.start.part == self.start.part
@@ -92,16 +72,6 @@ impl Driver {
             && stop.is_in_extra() == self.is_in_extra()
             && are_same_actions(&stop.commands, &self.commands)
             && self.ending().is_none_or(|ending| stop.ending() == Some(ending))
-    }
-
-    pub(super) fn summary_among(&self, stops: &[Driver]) -> Vec<Frame> {
-        let Some(Lesson { summary, .. }) = self.start.lesson.map(Lesson::of) else { return Vec::new() };
-        let names = [summary.failure].into_iter().chain(summary.fix);
-        names.filter_map(|name| Some(stops.iter().find(|stop| stop.is_at(name))?.copy().frame())).collect()
-    }
-
-    fn is_at(&self, name: &str) -> bool {
-        self.ending() == Some(name) || self.cue().is_some_and(|cue| cue.name == name)
     }
 }
 

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use model::command::{Command, Timed};
-use model::frame::{Frame, MainButton, Stride};
+use model::frame::{MainButton, Stride};
 use model::ids::ClientId;
 use model::story::{Path, Place, Screen, Stop, Story};
 use model::time::Span;
@@ -15,8 +15,7 @@ pub(super) struct PlayedStory {
     story: Story,
     /// The run at each screen, apart from a lesson's last one.
     stops: Vec<Driver>,
-    /// The frames of that last screen. It is empty if the story has none.
-    summary: Vec<Frame>,
+    has_summary: bool,
 }
 
 impl Driver {
@@ -86,15 +85,12 @@ impl PlayedStory {
             (Path::Main, Some(_)) => Driver::main_path(story.start.clone()),
             (Path::Main, None) => home_stops(),
         };
-        let is_complete =
-            |last: &&Driver| story.path == Path::Main && last.main_button() == Some(MainButton::Summary);
-        let summary =
-            stops.last().filter(is_complete).map(|last| last.summary_among(&stops)).unwrap_or_default();
-        PlayedStory { story, stops, summary }
+        let is_complete = stops.last().is_some_and(|last| last.main_button() == Some(MainButton::Summary));
+        PlayedStory { has_summary: is_complete && story.path == Path::Main, story, stops }
     }
 
     fn last(&self) -> u16 {
-        self.stops.len() as u16 - u16::from(self.summary.is_empty())
+        self.stops.len() as u16 - u16::from(!self.has_summary)
     }
 
     /// Behind a lesson's last screen, the run stays at its last stop.
@@ -103,11 +99,10 @@ impl PlayedStory {
     }
 
     fn screen(&self, nth: u16, shown: &mut Driver) -> Screen {
-        let is_summary = usize::from(nth) == self.stops.len();
         Screen {
             place: Place { nth, last: self.last(), next: self.commands_after(nth) },
             frame: shown.frame(),
-            summary: if is_summary { self.summary.clone() } else { Vec::new() },
+            is_summary: usize::from(nth) == self.stops.len(),
         }
     }
 

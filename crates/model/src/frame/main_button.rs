@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
+use super::Code;
 use crate::start::Start;
 
 /// The action that the main button of a lesson offers now.
@@ -43,6 +44,16 @@ impl MainButton {
             _ => None,
         }
     }
+}
+
+/// The data of a lesson's last screen.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Summary {
+    /// The stops of the main path that its two outcomes tell of, each as the name of an ending or a cue.
+    pub failure: String,
+    pub fix: Option<String>,
+    /// The pattern's whole program.
+    pub code: Option<Code>,
 }
 
 /// A part of a lesson, as its progress names it. The text key is `progress.<name>`.

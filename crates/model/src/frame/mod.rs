@@ -5,6 +5,7 @@
 //! [`PACKETS_MAX`] messages in flight, and the new lines of the event list.
 
 mod books;
+mod code;
 mod disk;
 mod episode;
 mod evaluation;
@@ -45,6 +46,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 pub use books::{BookedOrder, Booking, Books};
+pub use code::{Code, CodeLine, CodeValue, LineKind, Ran};
 pub use disk::{Disk, DiskSpeed, InPlace, Record, RecordState};
 pub use episode::{
     Chip, Episode, EpisodeLine, Extension, Orders, Origin, Question, Rank, Reading, Suggestion, Takeaway,
@@ -54,7 +56,7 @@ pub use event_kind::EventKind;
 pub use explanation::{Document, Explanation, Ground, Pin, ProgressMarks, Section};
 pub use fact::{AccountChange, Fact, Objection, Obstacle, Reach, RecoveredLog};
 pub use machines::{Crash, Host, HostKind, Load, Point, Service};
-pub use main_button::{LessonPart, MainButton};
+pub use main_button::{LessonPart, MainButton, Summary};
 pub use marks::{Branch, MARKS_MAX, Mark, MarkKind, SliderTrack};
 pub use message_kind::MessageKind;
 pub use operations::{Operation, OperationPair, OperationResult, OrderVerdict};
@@ -146,6 +148,10 @@ pub struct Frame {
     pub lesson: Option<LessonId>,
     /// Present only during a lesson's game.
     pub game: Option<Game>,
+    /// Present during a pattern's game, unless the run has rules or commands that its program cannot show.
+    pub code: Option<Code>,
+    /// Present once the main button leads to the lesson's last screen.
+    pub summary: Option<Box<Summary>>,
     /// Present at the ending of a game that focuses on [`LessonFocus::Operations`].
     pub operations: Option<OperationPair>,
     /// Present once the lesson's challenge is solved.

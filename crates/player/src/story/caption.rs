@@ -1,14 +1,14 @@
 //! Chooses the words of a story's screen. They are those of the page on which the run was watched.
 
 use model::command::Command;
-use model::frame::{Frame, LessonPart, Question};
-use model::lesson::LessonId;
+use model::frame::{Frame, MainButton, Question};
 use model::story::{Path, Place, Screen, Story};
 use model::words::{Words, plain};
+use scene::code_pane::Pane;
 use scene::lesson_prompt;
-use scene::lesson_summary::{self, summary};
+use scene::lesson_summary::{self, Summary};
 use scene::rulebook::note::{Tone, note};
-use scene::story_slide::{self, Caption, Progress, Still, StoryPage};
+use scene::story_slide::{self, Caption, Still, StoryPage};
 use scene::story_view::draw_at_rest;
 use scene::text::commands;
 use scene::text::episode::{EpisodeView, LineView};
@@ -17,34 +17,17 @@ use scene::text::labels::args;
 use crate::host::url_params::Page;
 use crate::{Situation, lesson_buttons};
 
-/// The words at rest. `summary_frames` are those of a lesson's last screen, and otherwise empty.
-pub fn caption(
-    story: &Story,
-    place: &Place,
-    frame: &Frame,
-    summary_frames: &[Frame],
-    words: &Words,
-) -> Caption {
+/// The words at rest.
+pub fn caption(story: &Story, place: &Place, frame: &Frame, is_summary: bool, words: &Words) -> Caption {
     let passing = caption_on_the_way(story, place, frame, words);
-    if let Some(game) = frame.game.as_ref().filter(|_| !summary_frames.is_empty()) {
-        let summary = summary(game.lesson, summary_frames, words);
-        let progress = Progress::Parts(game.parts.clone(), LessonPart::Pattern);
-        return Caption {
-            headline: summary.name,
-            sentence: summary.sentence,
-            note: None,
-            progress,
-            ..passing
-        };
+    if let Some(summary) = Summary::of(frame, words).filter(|_| is_summary) {
+        return Caption { headline: summary.name, sentence: summary.sentence, note: None, ..passing };
     }
-    let next = next_action(story, place, frame, words);
-    let next =
-        next.map(|action| words.fill("story.next", &args([("action", plain(action))]))).unwrap_or_default();
     match lesson_prompt::incident_opening(frame, words).or_else(|| lesson_prompt::prompt(frame, words)) {
         // It would ask for the button "Try again".
-        Some(_) if frame.game.as_ref().is_some_and(|game| game.is_off_course) => Caption { next, ..passing },
-        Some(prompt) => Caption { headline: prompt.sentence, sentence: prompt.explanation, next, ..passing },
-        None => Caption { next, ..passing },
+        Some(_) if frame.game.as_ref().is_some_and(|game| game.is_off_course) => passing,
+        Some(prompt) => Caption { headline: prompt.sentence, sentence: prompt.explanation, ..passing },
+        None => passing,
     }
 }
 
@@ -72,20 +55,13 @@ pub fn caption_on_the_way(story: &Story, place: &Place, frame: &Frame, words: &W
         is_answer,
         // A correct variant is no news to a class.
         note: note(frame, words).filter(|note| !matches!(note.tone, Tone::Variant | Tone::Paper)),
-        number: number(frame, words).unwrap_or_default(),
-        name: name(story, words),
-        progress: match &frame.game {
-            Some(game) if story.path == Path::Main => Progress::Parts(game.parts.clone(), game.current_part),
-            _ => Progress::Screens(place.nth, place.last),
+        name: match story.start.lesson {
+            Some(lesson) if story.title.is_empty() => lesson_summary::short_title(lesson, words).to_string(),
+            _ => name(story, words),
         },
-        next: String::new(),
+        nth: place.nth,
+        last: place.last,
     }
-}
-
-fn number(frame: &Frame, words: &Words) -> Option<String> {
-    let number = frame.lesson.filter(|lesson| lesson.is_pattern())?.number();
-    let count = LessonId::ALL.iter().filter(|lesson| lesson.is_pattern()).count();
-    Some(words.fill("story.number", &args([("number", plain(number)), ("of", plain(count))])))
 }
 
 /// The story's own title, or the name of its lesson, or of home's story, or else of any run.
@@ -124,34 +100,50 @@ fn next_action(story: &Story, place: &Place, frame: &Frame, words: &Words) -> Op
     }
 }
 
-/// The speaker's notes: the words, the lines that the slide leaves out, and the next action. A lesson begins with its
-/// problem, and ends with its solution.
-pub fn notes(caption: &Caption, screen: &Screen, words: &Words) -> Vec<String> {
-    let Screen { place, frame, summary } = screen;
+/// The speaker's notes: the words, the code, the lines that the slide leaves out, and the next action. A lesson begins
+/// with its problem, and ends with its solution.
+pub fn notes(story: &Story, caption: &Caption, screen: &Screen, words: &Words) -> Vec<String> {
+    let Screen { place, frame, is_summary } = screen;
     let mut notes = vec![caption.headline.clone(), caption.sentence.clone()];
-    if summary.is_empty() {
+    notes.extend(aside(screen, words).map(str::to_string));
+    if let Some(summary) = Summary::of(frame, words).filter(|_| *is_summary) {
+        notes.extend(summary.pane.iter().flat_map(|pane| pane.describe(words)));
+        notes.extend(summary.describe(words));
+    } else {
+        notes.extend(Pane::of(frame).iter().flat_map(|pane| pane.describe_briefly(words)));
         let lines = EpisodeView::of(frame, words).unwrap_or_default().lines;
         notes.extend(lines.iter().map(|line| format!("· {}", line.text())));
     }
     let of_lesson = |part: &str| Some(words.get(&format!("{}.{part}", frame.lesson?))?.to_string());
     if place.nth == 0 {
         notes.extend(of_lesson("why"));
-    } else if !summary.is_empty() {
+    } else if *is_summary {
         notes.extend(of_lesson("how"));
     }
-    notes.push(caption.next.clone());
+    let next = next_action(story, place, frame, words);
+    notes.extend(next.map(|action| words.fill("story.next", &args([("action", plain(action))]))));
     notes.retain(|it| !it.is_empty());
     notes
 }
 
+/// A remark on this stop for which the screen has no room.
+fn aside<'a>(screen: &Screen, words: &'a Words) -> Option<&'a str> {
+    let game = screen.frame.game.as_ref()?;
+    let stop = if screen.is_summary {
+        Some("summary")
+    } else {
+        game.main_button.as_ref().and_then(MainButton::name)
+    };
+    words.get(&game.text_key(&format!("aside-{}", stop?)))
+}
+
 /// The screen as one picture, which needs the page's style sheet.
 pub fn still(story: &Story, page: StoryPage, screen: &Screen, words: &Words) -> StillScreen {
-    let Screen { place, frame, summary: frames } = screen;
-    let caption = caption(story, place, frame, frames, words);
+    let Screen { place, frame, is_summary } = screen;
+    let caption = caption(story, place, frame, *is_summary, words);
     let scene = draw_at_rest(frame, &page.layout(frame));
-    let figures = frame.lesson.map(|lesson| summary(lesson, frames, words).figures).unwrap_or_default();
-    let picture =
-        if frames.is_empty() { Still::Run(frame, &scene) } else { Still::Summary(frames, &figures) };
+    let summary = Summary::of(frame, words).filter(|_| *is_summary);
+    let picture = summary.as_ref().map_or(Still::Run(frame, &scene), Still::Summary);
     StillScreen {
         svg: story_slide::still(&picture, &caption, words),
         description: picture.description(words),

@@ -130,20 +130,20 @@ impl Player {
     }
 
     pub(crate) fn show_screen(&mut self, screen: Screen, until: Option<Time>) {
-        let Screen { place, frame, summary } = screen;
+        let Screen { place, frame, is_summary } = screen;
         let nth = place.nth;
         self.story.place = Some(place);
         self.is_what_if = false;
         self.mode = Mode::Slide { press: self.press().min(self.last_press()).unwrap_or(0) };
         self.show_move(FrameReply { refused: None, hash: String::new(), frame });
-        self.hold = (!summary.is_empty()).then(|| Hold::Summary(summary.into()));
+        self.hold = is_summary.then_some(Hold::Summary);
         self.story.motion = match until {
             Some(until) => Motion::Plays { until },
             None if nth < self.wanted_screen() => Motion::Passes { since_ms: None },
             None => Motion::Rests,
         };
         if self.is_story_moving() {
-            self.play();
+            self.play_unless_waiting();
         }
     }
 

@@ -23,6 +23,7 @@ impl Speech {
                 words.fill(key, &args([("server", plain(server))]))
             }
             Speech::Wait(us) => words.fill("say.it-takes", &args([("time", plain(duration(*us, words)))])),
+            Speech::GivesUp(seconds) => words.fill("say.gives-up", &args([("count", plain(seconds))])),
             Speech::Left(swords) => {
                 words.fill("say.answer-stock", &args([("count", plain(grouped(*swords)))]))
             }

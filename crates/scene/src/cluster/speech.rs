@@ -17,6 +17,8 @@ pub enum Speech {
     Sword { server: ServerId, has_sword: bool },
     /// How long a purchase takes, in microseconds.
     Wait(u64),
+    /// He has had no reply for this many seconds.
+    GivesUp(u64),
     /// The swords in stock that a customer has read at a server.
     Stock { server: ServerId, swords: i64 },
     /// The same without the server.

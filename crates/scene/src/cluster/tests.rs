@@ -133,6 +133,8 @@ pub(crate) fn frame() -> Frame {
     let cheolsu = Endpoint::Client(ClientId::of_customer(1));
     Frame {
         function_names: Default::default(),
+        code: None,
+        summary: None,
         lesson: None,
         prices: Default::default(),
         at: Time::from_ms(2_150),

@@ -12,6 +12,11 @@ impl Point {
         Point { x, y }
     }
 
+    /// The attribute `viewBox` of a picture of this size.
+    pub fn view_box(self) -> String {
+        format!("0 0 {} {}", self.x, self.y)
+    }
+
     pub(crate) fn plus(self, direction: Point, length: f64) -> Point {
         Point::new(self.x + direction.x * length, self.y + direction.y * length)
     }

@@ -91,8 +91,7 @@ const STYLE_RULES: &[(&str, &str)] = &[
     ("bar-of-sign", "fill: none; stroke: var(--on-harm); stroke-width: 4; stroke-linecap: round"),
     ("pointer", "fill: none; stroke: var(--ink); stroke-width: 1.5; stroke-linecap: round"),
     ("cut-line", "fill: none; stroke: var(--harm); stroke-width: 4; stroke-linecap: round"),
-    ("frame-of-reason", "fill: var(--page); stroke: var(--harm); stroke-width: 3"),
-    ("term-disc", "fill: var(--gen)"),
+    ("message-card", "fill: var(--gen); stroke: var(--ink); stroke-width: 2"),
     ("contradicted", "fill: none; stroke: var(--harm); stroke-width: 4"),
     (
         "empty-slot",

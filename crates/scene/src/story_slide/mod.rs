@@ -4,7 +4,7 @@ mod still;
 
 use std::fmt;
 
-use model::frame::{Frame, LessonPart};
+use model::frame::Frame;
 use model::lesson::LessonId;
 use model::story::{Path, Story};
 use model::wire::Start;
@@ -25,27 +25,13 @@ pub struct Caption {
     pub sentence: String,
     /// Whether the sentence answers the headline's question.
     pub is_answer: bool,
+    /// The code pane takes its place.
     pub note: Option<RuleNote>,
-    /// Such as "Pattern 6 of 10". It is empty outside the ten patterns.
-    pub number: String,
+    /// Such as "6 · Generation clock".
     pub name: String,
-    pub progress: Progress,
-    /// Such as "Next: Retry request". It is empty on the last screen, and while the run plays.
-    pub next: String,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Progress {
-    /// The parts of a lesson, and the current one.
-    Parts(Vec<LessonPart>, LessonPart),
-    /// The current screen and the last one, counted from 0.
-    Screens(u16, u16),
-}
-
-impl Default for Progress {
-    fn default() -> Progress {
-        Progress::Screens(0, 0)
-    }
+    /// This screen and the last one, counted from 0.
+    pub nth: u16,
+    pub last: u16,
 }
 
 /// A story in the parameter `deck`: `story.<page>`, or `story.<page>.<stops>.<share string>[.<chapter>[.<title>]]`.
@@ -117,7 +103,8 @@ impl StoryItem {
     /// `share` is the story's run, unless it is a main path.
     pub fn of(page: StoryPage, story: &Story, share: Option<String>) -> StoryItem {
         let Story { start, path, title } = story;
-        StoryItem { page, path: path.clone(), share, chapter: start.chapter, title: title.clone(), first: 0 }
+        let chapter = if *path == Path::Main { 0 } else { start.chapter };
+        StoryItem { page, path: path.clone(), share, chapter, title: title.clone(), first: 0 }
     }
 
     pub fn parse(item: &str) -> Option<StoryItem> {

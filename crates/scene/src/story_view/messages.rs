@@ -5,6 +5,7 @@ use model::ids::Endpoint;
 use model::lesson::LessonId;
 
 use crate::cluster::layout::Layout;
+use crate::cluster::layout::LessonPictureKind::{HighWater, Overlap, Retry, TwoLeaders};
 use crate::cluster::message::{self, Look};
 use crate::cluster::{PacketShape, packet_shape};
 
@@ -54,9 +55,14 @@ pub(super) fn is_routine(frame: &Frame, layout: &Layout, packet: &Packet) -> boo
 
     let is_on_ring = layout.lesson_picture.is_none();
     match packet.kind {
-        MessageKind::Heartbeat => !matches!(game.lesson, LessonId::Heartbeat | LessonId::HighWaterMark),
-        // Arrows already show what the leader resends.
-        MessageKind::Append if game.lesson == LessonId::HighWaterMark => true,
+        // These pictures have words and arrows for what is on its way.
+        _ if matches!(layout.lesson_picture, Some(Overlap | HighWater)) => true,
+        MessageKind::Append | MessageKind::AppendAnswer if layout.lesson_picture == Some(Retry) => true,
+        // Only a refusal of the old leader belongs to the picture.
+        _ if layout.lesson_picture == Some(TwoLeaders) => {
+            packet.granted != Some(false) || packet.kind == MessageKind::VoteAnswer
+        }
+        MessageKind::Heartbeat => game.lesson != LessonId::Heartbeat,
         // The ring has no tile for such an entry to become.
         MessageKind::Append => is_on_ring && packet.item.is_none(),
         MessageKind::AppendAnswer => is_on_ring && acknowledges_committed_entries(frame, packet),

@@ -44,10 +44,8 @@ fn problem(lesson: LessonId, words: &Words) -> &str {
     words.text(&format!("path.{lesson}"))
 }
 
-/// The pattern's name, without Raft's word for it in parentheses.
 fn pattern(lesson: LessonId, words: &Words) -> &str {
-    let name = lesson_summary::name(lesson, words);
-    name.split_once('(').map_or(name, |(own, _)| own.trim_end())
+    lesson_summary::without_gloss(lesson_summary::name(lesson, words))
 }
 
 fn row_y(lesson: LessonId) -> f64 {

@@ -25,8 +25,7 @@ const MARGIN: f64 = 12.0;
 /// The first frame of a run that shows the premise, or else its last frame, which is at `end`.
 pub(super) fn premise_frame(lesson: LessonId, run: &mut Driver, end: Time) -> Result<Frame> {
     // The run's own first frame would include the moves that are made at time zero.
-    let start = Start { lesson: Some(lesson), seed: LessonId::SEED, ..Start::default() };
-    let mut frame = stills::first_frame(start)?;
+    let mut frame = stills::first_frame(Start::of_question(lesson))?;
     while !(row(lesson).premise)(&frame) && frame.at < end {
         frame = stills::frame(run, ToWorker::Seek { at: frame.at + SEARCH_STEP })?;
     }

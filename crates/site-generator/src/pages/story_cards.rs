@@ -3,13 +3,14 @@
 use std::sync::LazyLock;
 
 use driver::Driver;
+use lessons::Lesson;
+use model::frame::Frame;
 use model::lesson::LessonId;
 use model::story::{Path, Screen, Story};
 use model::words::{Words, plain};
 use player::host::offer::Offer;
 use player::story::name;
 use scene::cluster::layout::Form;
-use scene::lesson_summary::summary;
 use scene::story_slide::{StoryItem, StoryPage};
 use scene::text::labels::args;
 
@@ -51,7 +52,15 @@ fn card(item: &StoryItem, words: &Words) -> Card<'static> {
                     &args([("number", plain(lesson.number())), ("steps", plain(line))]),
                 );
             }
-            (summary(lesson, &last.summary, words).sentence, last.summary.last().unwrap_or(&last.frame))
+            let stops = &Lesson::of(lesson).summary;
+            let is_outcome = |frame: &&Frame| {
+                frame
+                    .game
+                    .as_ref()
+                    .is_some_and(|game| game.ending.as_deref() == stops.fix.or(Some(stops.failure)))
+            };
+            let outcome = all.iter().map(|screen| &screen.frame).find(is_outcome);
+            (words.text(&format!("{lesson}.game.summary")).to_string(), outcome.unwrap_or(&last.frame))
         }
         _ => (words.text("lecturers.point.two-buttons").to_string(), &last.frame),
     };

@@ -13,8 +13,12 @@ pub enum LessonPictureKind {
     WebServers,
     /// The memory and the disk of a cluster's only server.
     SingleDisk,
-    /// A ring in which every server shows its term, and the two leaders their balances.
+    /// Every server with its term, and the two leaders with their balances.
     TwoLeaders,
+    /// The servers that have a purchase, and those that elect the next leader.
+    Overlap,
+    /// An order and its retry, and what the leader keeps of them.
+    Retry,
     /// The purchases in each log, and the leader's commit index.
     HighWater,
     /// The log of each server, with its terms.

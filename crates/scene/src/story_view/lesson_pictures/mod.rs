@@ -1,11 +1,13 @@
-//! The pictures of lessons 1, 2, 3, 6, 8 and 9 and the boss, which replace the ordinary ring of servers. Each has fixed
+//! The pictures of lessons 1 to 3 and 6 to 10, and of the boss, which replace the ordinary ring of servers. Each has fixed
 //! places, once for wide screens and once for phones. Orders travel and wait in a [`lane`].
 
 pub mod bet;
 pub mod high_water;
 pub(crate) mod lane;
 pub mod machines;
+mod overlap;
 mod parts;
+mod retry;
 mod rounds;
 mod row_description;
 mod row_grid;
@@ -19,8 +21,8 @@ mod two_leaders;
 mod web_servers;
 mod workers;
 
-use model::frame::{DETAILED_CLIENTS_MAX, Frame};
-use model::ids::ServerId;
+use model::frame::{DETAILED_CLIENTS_MAX, Frame, LessonPart};
+use model::ids::{Endpoint, ServerId};
 use model::lesson::LessonId;
 use model::words::Words;
 
@@ -28,8 +30,11 @@ use crate::Scene;
 use crate::cluster::layout::{Arrangement, Layout, LessonPictureKind};
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::{Shape, group, line, path_shape};
+use crate::queries::is_isolated;
 use crate::text::description::{Detail, describe_servers};
 use high_water::HighWater;
+use overlap::Overlap;
+use retry::Retry;
 use rounds::Rounds;
 use rows::Rows;
 use shared::Shared;
@@ -49,11 +54,18 @@ impl LessonPictureKind {
                 LessonPictureKind::WebServers
             });
         }
-        if frame.servers.len() == 5 {
-            match frame.game.as_ref().map(|game| game.lesson) {
-                Some(LessonId::GenerationClock) => return Some(LessonPictureKind::TwoLeaders),
-                Some(LessonId::HighWaterMark) => return Some(LessonPictureKind::HighWater),
-                Some(LessonId::Boss) => return Some(LessonPictureKind::Rows),
+        if let Some(game) = frame.game.as_ref().filter(|_| frame.servers.len() == 5) {
+            let is_simple = frame.clients.len() == 1 && has_simple_faults(frame);
+            let is_one_order =
+                is_simple && game.current_part != LessonPart::Extra && frame.clients[0].requests.len() <= 1;
+            match game.lesson {
+                LessonId::GenerationClock if is_simple => return Some(LessonPictureKind::TwoLeaders),
+                LessonId::MajorityQuorum if is_one_order => return Some(LessonPictureKind::Overlap),
+                LessonId::HighWaterMark => return Some(LessonPictureKind::HighWater),
+                LessonId::IdempotentReceiver if is_one_order && retry::can_show(frame) => {
+                    return Some(LessonPictureKind::Retry);
+                }
+                LessonId::Boss => return Some(LessonPictureKind::Rows),
                 _ => {}
             }
         }
@@ -87,6 +99,8 @@ impl LessonPictureKind {
             LessonPictureKind::WebServers => web_servers::arrangement(frame, is_wide),
             LessonPictureKind::SingleDisk => single_disk::arrangement(frame, is_wide),
             LessonPictureKind::TwoLeaders => two_leaders::arrangement(frame, is_wide),
+            LessonPictureKind::Overlap => overlap::arrangement(frame, is_wide),
+            LessonPictureKind::Retry => retry::arrangement(frame, is_wide),
             LessonPictureKind::HighWater => high_water::plan(is_wide).arrangement(frame),
             LessonPictureKind::Rows | LessonPictureKind::Logs { .. } => {
                 rows::plan(is_wide).arrangement(frame)
@@ -99,6 +113,17 @@ impl LessonPictureKind {
             }
         }
     }
+}
+
+/// Whether the servers themselves can show each faulty link, because one of its ends is down or cut off from all others.
+fn has_simple_faults(frame: &Frame) -> bool {
+    let is_apart = |end| matches!(end, Endpoint::Server(id) if frame.is_down(id) || is_isolated(frame, id));
+    let is_server = |end| matches!(end, Endpoint::Server(_));
+    frame.links.iter().all(|link| {
+        link.cut
+            && [link.from, link.to].into_iter().all(is_server)
+            && (is_apart(link.from) || is_apart(link.to))
+    })
 }
 
 /// Lesson 9 has one large server. The other four stand at the right edge, or at the top of a phone.
@@ -130,7 +155,9 @@ enum Picture {
     WebServers(WebServers),
     SingleDisk(SingleDisk),
     TwoLeaders(TwoLeaders),
+    Overlap(Overlap),
     HighWater(HighWater),
+    Retry(Retry),
     Rows(Rows),
     Workers(Workers),
     Rounds(Rounds),
@@ -158,7 +185,9 @@ impl LessonPicture {
             Picture::SingleServer(picture) => (Detail::Roles, picture.describe(words)),
             Picture::WebServers(picture) => (Detail::Roles, picture.describe(words)),
             Picture::SingleDisk(picture) => return picture.describe(words),
-            Picture::TwoLeaders(picture) => (Detail::Orders, picture.describe(words)),
+            Picture::TwoLeaders(picture) => (Detail::Roles, picture.describe(words)),
+            Picture::Overlap(picture) => (Detail::Roles, picture.describe(words)),
+            Picture::Retry(picture) => (Detail::Roles, picture.describe(words)),
             Picture::HighWater(picture) => return picture.describe(frame, words),
             Picture::Rows(picture) => return row_description::describe(picture, frame, words),
             Picture::Workers(picture) => (Detail::Roles, picture.describe(words)),
@@ -174,7 +203,9 @@ impl LessonPicture {
             Picture::WebServers(picture) => picture.paint(words),
             Picture::SingleDisk(picture) => picture.paint(words),
             Picture::TwoLeaders(picture) => picture.paint(words),
+            Picture::Overlap(picture) => picture.paint(words),
             Picture::HighWater(picture) => picture.paint(words),
+            Picture::Retry(picture) => picture.paint(words),
             Picture::Rows(picture) => picture.paint(words),
             Picture::Workers(picture) => picture.paint(words),
             Picture::Rounds(picture) => picture.paint(words),
@@ -191,7 +222,9 @@ pub(super) fn draw(frame: &Frame, layout: &Layout) -> Option<Scene> {
         LessonPictureKind::WebServers => WebServers::draw(shared),
         LessonPictureKind::SingleDisk => SingleDisk::draw(shared),
         LessonPictureKind::TwoLeaders => TwoLeaders::draw(shared),
+        LessonPictureKind::Overlap => Overlap::draw(shared),
         LessonPictureKind::HighWater => HighWater::draw(shared),
+        LessonPictureKind::Retry => Retry::draw(shared),
         LessonPictureKind::Rows => Rows::draw(shared),
         LessonPictureKind::Logs { columns, marks_preceding } => {
             Some(Rows::draw_indexed(shared, columns, marks_preceding))

@@ -3,8 +3,8 @@
 use model::words::{Words, plain};
 
 use crate::graphics::geometry::{Point, Rect};
-use crate::graphics::label::{LINE, Label};
-use crate::graphics::shape::{Shape, rectangle};
+use crate::graphics::label::{Anchor, LINE, Label};
+use crate::graphics::shape::{Shape, group, line, path_shape, rectangle};
 use crate::text::labels::{args, grouped};
 
 /// The type size where a phone has no room for the usual one.
@@ -50,4 +50,23 @@ pub(super) fn below(at: Point, lines: f64) -> Point {
 
 pub(super) fn alarm(label: Label) -> Label {
     label.bold().class("alarm")
+}
+
+/// The lines of a text around this point.
+pub(super) fn lines(text: &str, middle: Point, font: f64, style: impl Fn(Label) -> Label) -> Vec<Shape> {
+    let height = 1.12 * font;
+    let top = middle.y - height * (text.lines().count() - 1) as f64 / 2.0;
+    let line =
+        |(nth, line)| style(label(line, Point::new(middle.x, top + height * nth as f64)).size(font)).shape();
+    text.lines().enumerate().map(line).collect()
+}
+
+/// A large speech bubble to the right of its speaker's `mouth`.
+pub(super) fn saying(text: &str, mouth: Point, font: f64, is_alarmed: bool) -> Shape {
+    let said = label(text, Point::new(mouth.x + 1.3 * font, mouth.y)).anchor(Anchor::Start).size(font).bold();
+    let body = Rect::around(said.rect().center(), said.width() + 1.4 * font, 1.8 * font);
+    let [upper, lower] = [0.25, 0.75].map(|share| body.at(0.03, share));
+    let tail = path_shape("bubble", &line(&[upper, mouth, lower]));
+    let shapes = vec![tail, rectangle("bubble", body, 0.6 * font), said.class("on-ink").shape()];
+    group(if is_alarmed { "alarmed" } else { "" }, shapes)
 }

@@ -1,18 +1,19 @@
 //! The servers, the messages and Cheolsu, as the lessons' own pictures need them.
 
-use model::frame::{Frame, Packet};
+use model::frame::{Frame, Packet, Role};
 use model::ids::{Endpoint, ServerId};
 
 use super::{LessonPicture, Picture};
 use crate::Scene;
 use crate::cluster::barriers;
 use crate::cluster::customer::ClientShape;
-use crate::cluster::layout::Layout;
-use crate::cluster::layout::LessonPictureKind;
+use crate::cluster::layout::{Layout, LessonPictureKind, Seat};
 use crate::cluster::message::{Look, is_in_story};
 use crate::cluster::{Face, PacketShape, ServerShape, links, packet_shape};
 use crate::graphics::geometry::Point;
 use crate::story_view::{customers, servers};
+
+const EYES_SCALE_MIN: f64 = 0.6;
 
 #[derive(Clone, Copy)]
 pub(super) struct Shared<'a> {
@@ -29,6 +30,16 @@ impl Shared<'_> {
         customers(self.frame, self.layout).into_iter().next()
     }
 
+    /// Cheolsu at this place, without his name and his balance.
+    pub(super) fn cheolsu_at(self, corner: Point) -> Option<ClientShape> {
+        let cheolsu = self.cheolsu()?;
+        Some(ClientShape {
+            seat: Seat { corner, has_name: false, ..cheolsu.seat },
+            shows_balance: false,
+            ..cheolsu
+        })
+    }
+
     /// Timers matter only in an election, and the lane shows the queue.
     pub(super) fn servers(self) -> impl Iterator<Item = ServerShape> {
         let has_election = self.frame.servers.len() > 1 && self.frame.leader().is_none();
@@ -40,16 +51,20 @@ impl Shared<'_> {
         })
     }
 
-    /// Servers that only head their rows have neither badges nor links.
-    pub(super) fn row_heads(self) -> Vec<ServerShape> {
-        let head = |server: ServerShape| ServerShape {
-            face: if self.is_wide() { server.face } else { Face::Plain },
+    /// The servers without timers and balances. The smallest have no room for eyes.
+    pub(super) fn bare_servers(self) -> impl Iterator<Item = ServerShape> {
+        self.servers().map(|server| ServerShape {
+            face: if server.scale < EYES_SCALE_MIN { Face::Plain } else { server.face },
             timer: None,
             speech: None,
-            is_isolated: false,
+            is_isolated: server.is_isolated && server.role != Role::Down,
             ..server
-        };
-        self.servers().map(head).collect()
+        })
+    }
+
+    /// Servers that only head their rows have neither badges nor links.
+    pub(super) fn row_heads(self) -> Vec<ServerShape> {
+        self.bare_servers().map(|server| ServerShape { is_isolated: false, ..server }).collect()
     }
 
     /// The messages in flight. `way` gives the path of each that travels between a customer and one of `servers`, which
@@ -89,6 +104,23 @@ impl Shared<'_> {
             servers: self.servers().collect(),
             links: links(self.frame, self.layout),
             clients: vec![ClientShape { speech, ..cheolsu }],
+            packets,
+            ..Scene::empty(self.frame, self.layout)
+        }
+    }
+
+    /// A picture without links, which has placed its messages itself.
+    pub(super) fn bare_scene(
+        self,
+        picture: Picture,
+        servers: Vec<ServerShape>,
+        cheolsu: ClientShape,
+        packets: Vec<PacketShape>,
+    ) -> Scene {
+        Scene {
+            lesson_picture: Some(LessonPicture { picture, wires: Vec::new() }),
+            servers,
+            clients: vec![cheolsu],
             packets,
             ..Scene::empty(self.frame, self.layout)
         }

@@ -24,20 +24,26 @@ impl Chooser {
     /// The area in which the line can be dragged.
     pub fn area(&self) -> Rect {
         let Plan { size, corner, .. } = *self.grid.plan;
-        Rect { left: corner.x, top: corner.y, width: size.x - corner.x, height: size.y - corner.y }
+        let top = self.grid.plan.heading_y() - self.grid.plan.font;
+        Rect { left: corner.x, top, width: size.x - corner.x, height: size.y - top }
     }
 
     /// The number of purchases to the left of a line at this position.
     pub fn value_at(&self, x: f64) -> u32 {
-        ((x - self.grid.plan.corner.x) / self.grid.width).round() as u32 + self.grid.hidden as u32
+        let distance = |number: &usize| (self.grid.edge_after(*number) - x).abs();
+        let numbers = self.grid.hidden..=self.grid.hidden + self.grid.count;
+        numbers.min_by(|one, other| distance(one).total_cmp(&distance(other))).unwrap_or(0) as u32
     }
 
     /// The line after this many purchases, and a handle that says how many servers have the last of them.
     pub fn shapes(&self, purchases: u32, copies: usize, words: &Words) -> Vec<Shape> {
         let plan = self.grid.plan;
         let x = self.grid.edge_after(purchases as usize);
-        let y = plan.footer_y();
-        let name = Label::new(counted("copies", copies as u32, words), 0.0, 0.0).bold().class("on-gold");
+        let y = plan.heading_y();
+        let name = Label::new(counted("copies", copies as u32, words), 0.0, 0.0)
+            .size(plan.note_font)
+            .bold()
+            .class("on-gold");
         let half = name.width() / 2.0 + 26.0;
         let height = 1.5 * plan.font;
         let arrow = |side: f64| {
@@ -51,7 +57,7 @@ impl Chooser {
         let handle =
             rectangle("chooser-handle", Rect::around(Point::default(), 2.0 * half, height), height / 2.0);
         vec![
-            path_shape("trail", &line(&[Point::new(x, plan.corner.y), Point::new(x, y)])),
+            path_shape("trail", &line(&[Point::new(x, y), Point::new(x, plan.size.y)])),
             group("", vec![handle, name.shape(), arrow(-1.0), arrow(1.0)])
                 .at(Point::new((x - half + 16.0).max(half + 2.0), y)),
         ]

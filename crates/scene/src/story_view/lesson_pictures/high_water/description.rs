@@ -3,11 +3,11 @@
 use model::frame::Frame;
 use model::words::{Words, plain};
 
-use super::lane::Lane;
-use super::{Absence, HighWater, Row};
-use crate::story_view::lesson_pictures::parts::text;
-use crate::text::description::{Detail, describe_network, describe_server};
-use crate::text::labels::{args, server_list};
+use super::grid::SWORD;
+use super::{HighWater, Row, Sword, is_cut_off};
+use crate::story_view::lesson_pictures::parts::counted;
+use crate::text::description::{Detail, describe_server};
+use crate::text::labels::args;
 
 impl HighWater {
     pub(in crate::story_view::lesson_pictures) fn describe(
@@ -15,41 +15,33 @@ impl HighWater {
         frame: &Frame,
         words: &Words,
     ) -> Vec<String> {
-        let mut all = describe_network(frame, words);
-        all.extend(self.title_text(words).map(|title| format!("{title}:")));
+        let mut all = Vec::new();
         for (nth, (row, server)) in self.rows.iter().zip(&frame.servers).enumerate() {
             let mut sentences = vec![describe_server(frame, server, Detail::Roles, words)];
             sentences.extend(entries(row, words));
-            if row.absence == Some(Absence::CutOff) {
-                sentences.push(aside(text("cut-off", words)));
-            }
-            let own_notes = self.notes.iter().filter(|note| note.subject == Some(nth));
-            sentences.extend(own_notes.map(|note| aside(&note.kind.text(words))));
+            sentences.extend(is_cut_off(frame, server.id).then(|| aside(words.text("part.cut-off"))));
+            let lost = self.sword.filter(|sword| *sword == Sword::Lost { row: nth });
+            sentences.extend(lost.map(|sword| aside(&HighWater::sword_text(sword, words))));
             all.push(sentences.join(" "));
         }
 
-        for note in self.notes.iter().filter(|note| note.subject.is_none()) {
-            let count = note.kind.text(words).replace('\n', " ");
-            all.push(
-                words
-                    .fill("described.trade", &args([("index", plain(note.number)), ("entry", plain(count))])),
+        let of_column = |number: usize, note: String| {
+            words.fill(
+                "described.trade",
+                &args([("index", plain(number)), ("entry", plain(note.replace('\n', " ")))]),
+            )
+        };
+        let waiting = self.sword.filter(|sword| !matches!(sword, Sword::Lost { .. }));
+        all.extend(waiting.map(|sword| of_column(SWORD, HighWater::sword_text(sword, words))));
+        if let Some(mark) = self.mark {
+            all.extend(self.count_text(mark, words).map(|count| of_column(mark.number, count)));
+            all.push(aside(&counted("high-water-mark", mark.number as u32, words)));
+            all.extend(
+                (!self.told_rows.is_empty()).then(|| about("described.heartbeat", mark.number, words)),
             );
         }
-        all.extend(self.mark.map(|mark| aside(&HighWater::flag_text(mark, words))));
-        all.extend(self.lane.as_ref().map(|lane| self.describe_lane(lane, words)));
+        all.extend(self.speech.iter().map(|speech| speech.text(words)));
         all
-    }
-
-    fn describe_lane(&self, lane: &Lane, words: &Words) -> String {
-        match lane {
-            Lane::Heartbeat(mark) => about("described.heartbeat", mark.number, words),
-            Lane::Resends { leader, rows, .. } => {
-                let behind: Vec<_> = rows.iter().map(|row| self.rows[*row].server).collect();
-                let behind = server_list(&behind, |id| id.to_string(), words);
-                words
-                    .fill("described.resends", &args([("server", plain(leader)), ("servers", plain(behind))]))
-            }
-        }
     }
 }
 
@@ -63,10 +55,8 @@ fn entries(row: &Row, words: &Words) -> Vec<String> {
     };
 
     let mut sentences = vec![about("described.stored", last, words)];
-    let committed = purchases.rfind(|(_, tile)| tile.is_committed);
-    sentences.extend(committed.map(|(number, _)| about("described.committed", number, words)));
-    let too_early = row.cells.iter().rfind(|cell| cell.is_too_early);
-    sentences.extend(too_early.map(|cell| about("described.applied-too-early", cell.number, words)));
+    let applied = purchases.rfind(|(_, tile)| tile.is_committed);
+    sentences.extend(applied.map(|(number, _)| about("described.applied", number, words)));
     sentences.extend(row.sword().map(|sword| about("described.sword", sword.number, words)));
     sentences
 }
@@ -76,5 +66,5 @@ fn about(key: &str, number: usize, words: &Words) -> String {
 }
 
 fn aside(label: &str) -> String {
-    format!("({})", label.replace('\n', " "))
+    format!("({label})")
 }

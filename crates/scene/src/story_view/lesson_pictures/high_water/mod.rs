@@ -1,32 +1,28 @@
-//! The picture of lesson 8: each server's log as a row of numbered entries. It can show what one server knows, and
-//! otherwise has the leader's mark as a line. Its lane has the heartbeat that carries that number, and then the
-//! entries that the leader resends.
+//! The picture of lesson 8: each server's log as a row of numbered entries. An outlined entry is stored, and a solid one
+//! is applied. It can show what one follower knows, and otherwise has the leader's mark as a line.
 
 mod chooser;
 mod description;
 mod grid;
 mod lane;
-mod notes;
 mod paint;
 
-use std::ops::Range;
-
-use model::frame::{Answer, Entry, Frame, MessageKind, Packet, Role, Server};
+use model::frame::{Answer, Entry, Frame, Role, Server};
 use model::ids::{ClientId, ServerId};
 use model::rules::{CommitIndexRule, Quorum};
 use model::shop::Item;
 
 use super::row_grid::Grid;
-use super::{LessonPicture, Picture, Shared};
+use super::{Picture, Shared};
 use crate::Scene;
-use crate::cluster::Speech;
 use crate::cluster::customer::ClientShape;
+use crate::cluster::{ServerShape, Speech};
+use crate::graphics::geometry::Point;
 use crate::graphics::tile::Tile;
-use crate::story_view::strip::Mark;
+use crate::queries::{Mood, is_isolated};
 pub use chooser::Chooser;
+use grid::SWORD;
 pub(super) use grid::plan;
-use lane::Lane;
-use notes::Note;
 
 const CHEOLSU: ClientId = ClientId::of_customer(1);
 
@@ -34,49 +30,28 @@ const CHEOLSU: ClientId = ClientId::of_customer(1);
 pub(super) struct HighWater {
     grid: Grid,
     rows: Vec<Row>,
-    viewpoint: Option<Viewpoint>,
     mark: Option<MarkLine>,
-    lane: Option<Lane>,
-    /// The first row below a partition.
-    cut_before: Option<usize>,
-    notes: Vec<Note>,
-    /// The handle takes the key's place.
-    has_key: bool,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq)]
-enum Viewpoint {
-    /// The other rows are covered.
-    Follower(ServerId),
-    /// `majority` is the number of the last entry of which it knows enough copies.
-    Leader { server: ServerId, majority: usize },
+    /// The followers that the heartbeat has told of the mark, while the leader has entries beyond it.
+    told_rows: Vec<usize>,
+    /// Present while too few servers have the sword.
+    sword: Option<Sword>,
+    speech: Option<Speech>,
+    /// Whether Cheolsu has seen or bought a sword that the leader lacks.
+    is_cheated: bool,
 }
 
 #[derive(Clone, Debug, PartialEq)]
 struct Row {
     server: ServerId,
     cells: Vec<Cell>,
-    /// The numbers of the leader's entries that it lacks, once it has heard the mark.
-    missing: Range<usize>,
     is_covered: bool,
-    absence: Option<Absence>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Cell {
     number: usize,
-    /// It has an item only if it is Cheolsu's sword. `None` for a no-op.
+    /// It has an item only if it is Cheolsu's sword, and counts as committed once it is applied. `None` for a no-op.
     tile: Option<Tile>,
-    /// The server has applied it, although it is not committed.
-    is_too_early: bool,
-    is_contradicted: bool,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Absence {
-    Down,
-    /// From a majority, and in a way that no single line between two rows can show.
-    CutOff,
 }
 
 /// The line after the leader's last committed purchase.
@@ -85,51 +60,42 @@ struct MarkLine {
     number: usize,
     leader_row: usize,
     term: u64,
-    /// The endings of the fix call it by its name.
-    is_named: bool,
-    news: News,
+    /// Whether another server knows it.
+    is_heard: bool,
 }
 
-/// How far the mark has come on its way to the followers.
+/// The state of a sword that is not on a majority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum News {
-    Unsent,
-    Flying,
-    Heard,
+enum Sword {
+    Stored,
+    /// Only this many servers have it, but one has applied it.
+    Applied {
+        copies: usize,
+    },
+    /// The leader in this row lacks it.
+    Lost {
+        row: usize,
+    },
 }
 
 impl Row {
-    fn of(frame: &Frame, server: &Server, grid: &Grid, viewpoint: Option<Viewpoint>) -> Row {
+    fn of(server: &Server, grid: &Grid, viewpoint: Option<ServerId>) -> Row {
         let cell = |entry: &Entry| {
             let item = if is_cheolsus_sword(entry) { entry.item } else { None };
-            let is_too_early = is_applied_too_early(frame, server, entry);
-            let is_committed = entry.index <= server.commit_index && !is_too_early;
-            let tile = Tile { item, is_committed, ..Tile::of(server, entry) };
-            Cell {
-                number: grid.number(entry.index),
-                tile: entry.item.map(|_| tile),
-                is_too_early,
-                is_contradicted: entry.item.is_some() && Mark::of(frame, server, entry).is_some(),
-            }
+            let tile = Tile { item, is_committed: entry.index <= server.applied, ..Tile::of(server, entry) };
+            Cell { number: grid.number(entry.index), tile: entry.item.map(|_| tile) }
         };
         let cells = server.log.iter().map(cell).filter(|cell| cell.number > grid.hidden).collect();
-        let is_covered = matches!(viewpoint, Some(Viewpoint::Follower(own)) if own != server.id);
-
-        let reached = frame.server_ids().filter(|other| !frame.is_cut(server.id, *other)).count();
-        let is_cut_off = 2 * reached <= frame.servers.len();
-        let absence = if server.role == Role::Down {
-            Some(Absence::Down)
-        } else if is_cut_off && is_decided(frame) && viewpoint.is_none() && cut_before(frame).is_none() {
-            Some(Absence::CutOff)
-        } else {
-            None
-        };
-        Row { server: server.id, cells, missing: 0..0, is_covered, absence }
+        Row { server: server.id, cells, is_covered: viewpoint.is_some_and(|own| own != server.id) }
     }
 
     /// The number of its last entry.
     fn end(&self) -> usize {
         self.cells.last().map_or(0, |cell| cell.number)
+    }
+
+    fn tile(&self, number: usize) -> Option<Tile> {
+        self.cells.iter().find(|cell| cell.number == number)?.tile
     }
 
     fn sword(&self) -> Option<&Cell> {
@@ -140,77 +106,87 @@ impl Row {
 impl HighWater {
     pub(super) fn draw(shared: Shared) -> Option<Scene> {
         let frame = shared.frame;
-        let game = frame.game.as_ref()?;
+        let (game, client) = (frame.game.as_ref()?, frame.client(CHEOLSU)?);
         let grid = Grid::of_purchases(frame, shared.is_wide());
-        let viewpoint = game.viewpoint.map(|server| viewpoint(frame, server, &grid));
-        let mut rows: Vec<Row> =
-            frame.servers.iter().map(|server| Row::of(frame, server, &grid, viewpoint)).collect();
+        let rows = Vec::from_iter(frame.servers.iter().map(|server| Row::of(server, &grid, game.viewpoint)));
         let mark = mark_line(frame, &grid);
-        let cut_before = if viewpoint.is_none() { cut_before(frame) } else { None };
+        // Before the decision, a note on the sword would give away the answer.
+        let sword = if game.viewpoint.is_none() && is_decided(frame) { sword(frame, &rows) } else { None };
 
-        // The words beside an absent server or a cut have the lane's place.
-        let is_whole = cut_before.is_none() && rows.iter().all(|row| row.absence.is_none());
-        let lane = if is_whole { mark.and_then(|mark| Lane::of(frame, &rows, mark)) } else { None };
-        if let Some(Lane::Resends { leader_row, .. }) = lane {
-            let leaders_end = rows[leader_row].end();
-            for row in &mut rows {
-                row.missing = row.end().max(grid.hidden) + 1..leaders_end + 1;
-            }
-        }
-
-        let notes = notes::of(&rows, viewpoint, frame);
-        let has_key = game.slider.is_none();
-        let picture = HighWater { grid, rows, viewpoint, mark, lane, cut_before, notes, has_key };
-        let in_flight = if is_whole { frame.packets.as_slice() } else { &[] };
-        Some(Scene {
-            packets: in_flight.iter().filter_map(|packet| picture.message(packet, frame)).collect(),
-            lesson_picture: Some(LessonPicture { picture: Picture::HighWater(picture), wires: Vec::new() }),
-            servers: shared.row_heads(),
-            clients: vec![cheolsu(shared.cheolsu()?, frame)],
-            ..Scene::empty(frame, shared.layout)
-        })
-    }
-}
-
-/// Under the wrong rule, a server raises its commit index to the end of its log. Only the copies tell how far that is
-/// true.
-fn is_applied_too_early(frame: &Frame, server: &Server, entry: &Entry) -> bool {
-    if frame.rules.commit_index != CommitIndexRule::ApplyOnAppend || entry.index > server.applied {
-        return false;
-    }
-    let copies = frame.servers.iter().filter(|other| other.entry(entry.index) == Some(entry)).count();
-    entry.item.is_some() && frame.quorum.as_ref().is_some_and(|quorum| copies < usize::from(quorum.copies))
-}
-
-/// The row above which no server has a link to this row or to any below it.
-fn cut_before(frame: &Frame) -> Option<usize> {
-    let ids: Vec<ServerId> = frame.server_ids().collect();
-    (1..ids.len()).find(|row| {
-        let (above, below) = ids.split_at(*row);
-        above
+        let is_confirmed = client
+            .requests
             .iter()
-            .all(|one| below.iter().all(|other| frame.is_cut(*one, *other) && frame.is_cut(*other, *one)))
-    })
+            .any(|it| it.item == Item::LegendarySword && it.answer == Some(Answer::Done));
+        let read = client.last_view.as_ref();
+        let read = read
+            .map(|read| (read.server, read.items.get(&Item::LegendarySword).is_some_and(|count| *count > 0)));
+        let has_seen_sword = read.is_some_and(|(_, has_sword)| has_sword);
+        let is_cheated = (is_confirmed || has_seen_sword) && matches!(sword, Some(Sword::Lost { .. }));
+        let speech = match read {
+            _ if is_cheated => Some(Speech::Slogan("say.where-is-my-sword")),
+            Some((server, has_sword)) if has_sword || !is_confirmed => {
+                Some(Speech::Sword { server, has_sword })
+            }
+            _ => None,
+        };
+
+        let mut cheolsu = shared.cheolsu_at(Point::new(2.0, 2.0))?;
+        cheolsu.account.items.retain(|item, _| *item == Item::LegendarySword);
+        let mood = match cheolsu.mood {
+            _ if is_cheated => Mood::Shocked,
+            Mood::Waiting if has_seen_sword => Mood::Happy,
+            mood => mood,
+        };
+        let cheolsu = ClientShape {
+            mood,
+            shows_items: is_confirmed && speech.is_none() && game.viewpoint.is_none(),
+            ..cheolsu
+        };
+        let head = |server: ServerShape| ServerShape { is_isolated: is_cut_off(frame, server.id), ..server };
+        let servers = shared.row_heads().into_iter().map(head).collect();
+
+        let told_rows = mark.map(|mark| told_rows(frame, &grid, mark)).unwrap_or_default();
+        let picture = HighWater { grid, rows, mark, told_rows, sword, speech, is_cheated };
+        let packets = frame.packets.iter().filter_map(|packet| picture.message(packet, frame)).collect();
+        Some(shared.bare_scene(Picture::HighWater(picture), servers, cheolsu, packets))
+    }
 }
 
 fn is_cheolsus_sword(entry: &Entry) -> bool {
     entry.client == Some(CHEOLSU) && entry.item == Some(Item::LegendarySword)
 }
 
-/// Until the user's move, the leader waits for all servers. That only sets the scene, so no line shows it.
+/// Until the user's move, the leader waits for all servers, and some of its links are cut. That only sets the scene, so
+/// the picture shows neither.
 fn is_decided(frame: &Frame) -> bool {
     let shortest = frame.servers.iter().map(|server| server.last_index).min().unwrap_or(0);
-    frame.rules.quorum != Quorum::All || frame.leader().is_some_and(|leader| leader.commit_index > shortest)
+    let has_committed = frame.leader().is_some_and(|leader| leader.commit_index > shortest);
+    frame.rules.quorum != Quorum::All
+        || has_committed && frame.rules.commit_index != CommitIndexRule::ApplyOnAppend
 }
 
-fn viewpoint(frame: &Frame, server: ServerId, grid: &Grid) -> Viewpoint {
-    let Some(leader) = frame.leader().filter(|leader| leader.id == server) else {
-        return Viewpoint::Follower(server);
-    };
-    let mut known: Vec<u64> =
-        leader.progress.iter().map(|it| it.matched).chain([leader.durable_index]).collect();
-    known.sort_unstable();
-    Viewpoint::Leader { server, majority: grid.number(known[(known.len() - 1) / 2]) }
+/// Whether a running server is cut off from a majority.
+fn is_cut_off(frame: &Frame, server: ServerId) -> bool {
+    let reached = frame.server_ids().filter(|other| !frame.is_cut(server, *other)).count();
+    let lacks_majority = frame.rules.quorum != Quorum::All && 2 * reached <= frame.servers.len();
+    !frame.is_down(server) && (lacks_majority || is_isolated(frame, server))
+}
+
+fn sword(frame: &Frame, rows: &[Row]) -> Option<Sword> {
+    let copies =
+        Vec::from_iter(rows.iter().filter_map(|row| row.tile(SWORD)).filter(|tile| tile.item.is_some()));
+    let leader = frame.leader().map(|leader| usize::from(leader.id.index()));
+    match leader {
+        _ if copies.is_empty() || 2 * copies.len() > rows.len() => None,
+        Some(row) if rows[row].sword().is_none() => Some(Sword::Lost { row }),
+        Some(row) if rows[row].tile(SWORD).is_none() => None,
+        _ if frame.rules.commit_index == CommitIndexRule::ApplyOnAppend
+            || copies.iter().any(|tile| tile.is_committed) =>
+        {
+            Some(Sword::Applied { copies: copies.len() })
+        }
+        _ => Some(Sword::Stored),
+    }
 }
 
 /// The number of the last purchase up to this index, or 0.
@@ -231,46 +207,27 @@ fn mark_line(frame: &Frame, grid: &Grid) -> Option<MarkLine> {
     }
     let leader = frame.leader()?;
     let number = last_purchase(leader, leader.commit_index, grid);
-    // A new leader may not know yet what is committed.
-    if number <= grid.hidden {
-        return None;
-    }
-
-    let is_follower = |server: &&Server| server.id != leader.id && server.leader == Some(leader.id);
-    let has_heard = frame.servers.iter().filter(is_follower).any(|it| grid.number(it.commit_index) >= number);
-    let carries_mark = |packet: &Packet| {
-        let carried = packet.rpc.leader_commit.map_or(0, |index| grid.number(index));
-        packet.kind == MessageKind::Heartbeat && !packet.cut && carried >= number
-    };
-    let news = if has_heard {
-        News::Heard
-    } else if frame.packets.iter().any(carries_mark) {
-        News::Flying
-    } else {
-        News::Unsent
-    };
-    let is_named = frame.game.as_ref().is_some_and(|game| game.is_complete() || has_told_followers(frame));
-    Some(MarkLine { number, leader_row: leader.id.index().into(), term: leader.term, is_named, news })
+    // A new leader has the mark from its predecessor, or may not know it yet.
+    let is_own =
+        leader.log.iter().any(|entry| grid.number(entry.index) == number && entry.term == leader.term);
+    let knows = |other: &Server| other.id != leader.id && grid.number(other.commit_index) >= number;
+    let is_heard = !is_own || frame.servers.iter().any(knows);
+    (number > grid.hidden).then_some(MarkLine {
+        number,
+        leader_row: leader.id.index().into(),
+        term: leader.term,
+        is_heard,
+    })
 }
 
-/// Whether the run has come to an ending without a crash. Such endings follow the heartbeat with the mark.
-fn has_told_followers(frame: &Frame) -> bool {
-    frame.has_ended() && frame.servers.iter().all(|server| server.role != Role::Down)
-}
-
-/// He holds the sword once it is confirmed. Until then, his bubble says whether his read had one.
-fn cheolsu(mut shape: ClientShape, frame: &Frame) -> ClientShape {
-    let is_confirmed =
-        shape.requests.iter().any(|it| it.item == Item::LegendarySword && it.answer == Some(Answer::Done));
-    let is_covered = frame.game.as_ref().is_some_and(|game| game.viewpoint.is_some());
-
-    if let Some(read) = frame.client(CHEOLSU).and_then(|client| client.last_view.as_ref()) {
-        let has_sword = read.items.get(&Item::LegendarySword).is_some_and(|count| *count > 0);
-        let is_outdated = is_confirmed && !has_sword;
-        shape.speech = (!is_outdated).then_some(Speech::Sword { server: read.server, has_sword });
-    }
-
-    shape.account.items.retain(|item, _| *item == Item::LegendarySword);
-    let shows_items = is_confirmed && shape.speech.is_none() && !is_covered;
-    ClientShape { shows_balance: false, shows_items, ..shape }
+fn told_rows(frame: &Frame, grid: &Grid, mark: MarkLine) -> Vec<usize> {
+    let leader = &frame.servers[mark.leader_row];
+    let is_told = |row: &usize| {
+        let server = &frame.servers[*row];
+        server.role == Role::Follower
+            && server.leader == Some(leader.id)
+            && !frame.is_cut(leader.id, server.id)
+    };
+    let has_more = last_purchase(leader, leader.last_index, grid) > mark.number;
+    (0..frame.servers.len()).filter(|_| mark.is_heard && has_more).filter(is_told).collect()
 }

@@ -1,135 +1,166 @@
 //! The places in lesson 6's picture.
+//!
+//! ```text
+//! ┌─────────┐╎┌─────────────────────────┐
+//! │ balance │╎│     verdict     balance │
+//! │    A ───┼╎┼───[ card ]────▶  B      │
+//! │   tag   │╎│     │ ╲  ╲      tag     │
+//! └─────────┘ │     C   D   E           │
+//!   Cheolsu   └─────────────────────────┘
+//! ```
 
 use model::frame::Frame;
 use model::ids::ServerId;
 
+use super::{A, B};
 use crate::cluster::layout::Arrangement;
-use crate::graphics::geometry::{Point, Rect};
-use crate::graphics::label::FONT;
+use crate::cluster::server_paint::{LEADER_SCALE, SERVER_HALF_SIZE};
+use crate::graphics::geometry::{Point, Rect, Route};
 
 #[derive(Debug, PartialEq)]
 pub(super) struct Plan {
     size: Point,
     /// From A to E.
-    pub servers: [Point; 5],
-    pub scale: f64,
-    pub floor_middle: Point,
-    pub floor_radius: f64,
-    /// The height of the line that cuts A off.
-    pub cut_y: f64,
-    /// Where A's messages begin, below its tag.
-    pub port: Point,
-    /// The name of the message, and the word below it.
-    pub message: Point,
-    pub verdict: Point,
-    /// Whether that name has room for the order between the arrows.
-    pub has_room_for_order: bool,
-    /// The bubbles of A and B, and the points at which their tails end.
-    pub bubbles: [(Rect, Point); 2],
-    pub tile: f64,
+    servers: [Point; 5],
+    /// Of A and B, and of the others. So are the next two.
+    scales: [f64; 2],
+    tag_fonts: [f64; 2],
+    tag_distances: [f64; 2],
+    /// The floor of A, and that of the others.
+    pub floors: [Rect; 2],
+    pub card: Rect,
+    /// The bubbles of A and B.
+    pub balances: [Rect; 2],
+    pub cheolsu: Point,
+    /// Where his messages start, and the point below the card that those to B pass.
+    pub hand: Point,
+    pub passage: Point,
     pub font: f64,
+    pub large_font: f64,
 }
 
 const WIDE: Plan = Plan {
-    size: Point::new(680.0, 490.0),
+    size: Point::new(600.0, 424.0),
     servers: [
-        Point::new(340.0, 72.0),
-        Point::new(570.0, 244.0),
-        Point::new(470.0, 424.0),
-        Point::new(210.0, 424.0),
-        Point::new(110.0, 244.0),
+        Point::new(99.0, 180.0),
+        Point::new(507.0, 180.0),
+        Point::new(306.0, 354.0),
+        Point::new(421.0, 354.0),
+        Point::new(536.0, 354.0),
     ],
-    scale: 1.0,
-    floor_middle: Point::new(340.0, 270.0),
-    floor_radius: 206.0,
-    cut_y: 146.0,
-    port: Point::new(340.0, 140.0),
-    message: Point::new(340.0, 292.0),
-    verdict: Point::new(340.0, 334.0),
-    has_room_for_order: true,
-    bubbles: [
-        (Rect { left: 412.0, top: 22.0, width: 164.0, height: 58.0 }, Point::new(392.0, 66.0)),
-        (Rect { left: 518.0, top: 100.0, width: 160.0, height: 58.0 }, Point::new(604.0, 186.0)),
+    scales: [1.0, 0.85],
+    tag_fonts: [25.0, 19.0],
+    tag_distances: [67.0, 49.0],
+    floors: [
+        Rect { left: 0.0, top: 0.0, width: 198.0, height: 286.0 },
+        Rect { left: 212.0, top: 0.0, width: 388.0, height: 424.0 },
     ],
-    tile: 36.0,
-    font: 19.0,
+    card: Rect { left: 226.0, top: 123.0, width: 160.0, height: 114.0 },
+    balances: [
+        Rect { left: 11.0, top: 10.0, width: 176.0, height: 80.0 },
+        Rect { left: 414.0, top: 10.0, width: 176.0, height: 80.0 },
+    ],
+    cheolsu: Point::new(30.0, 330.0),
+    hand: Point::new(160.0, 330.0),
+    passage: Point::new(250.0, 286.0),
+    font: 21.0,
+    large_font: 38.0,
 };
 
 const PHONE: Plan = Plan {
-    size: Point::new(400.0, 340.0),
+    size: Point::new(400.0, 252.0),
     servers: [
-        Point::new(196.0, 54.0),
-        Point::new(330.0, 170.0),
-        Point::new(286.0, 288.0),
-        Point::new(106.0, 288.0),
-        Point::new(66.0, 170.0),
+        Point::new(65.0, 108.0),
+        Point::new(337.0, 108.0),
+        Point::new(203.0, 208.0),
+        Point::new(279.0, 208.0),
+        Point::new(355.0, 208.0),
     ],
-    scale: 0.76,
-    floor_middle: Point::new(198.0, 190.0),
-    floor_radius: 138.0,
-    cut_y: 114.0,
-    port: Point::new(196.0, 112.0),
-    message: Point::new(196.0, 214.0),
-    verdict: Point::new(196.0, 247.0),
-    has_room_for_order: false,
-    bubbles: [
-        (Rect { left: 250.0, top: 4.0, width: 128.0, height: 46.0 }, Point::new(235.0, 44.0)),
-        (Rect { left: 270.0, top: 58.0, width: 128.0, height: 46.0 }, Point::new(358.0, 126.0)),
+    scales: [0.62, 0.48],
+    tag_fonts: [16.0, 15.0],
+    tag_distances: [41.0, 30.0],
+    floors: [
+        Rect { left: 0.0, top: 0.0, width: 130.0, height: 168.0 },
+        Rect { left: 140.0, top: 0.0, width: 260.0, height: 252.0 },
     ],
-    tile: 28.0,
-    font: FONT,
+    card: Rect { left: 147.0, top: 76.0, width: 112.0, height: 64.0 },
+    balances: [
+        Rect { left: 5.0, top: 4.0, width: 120.0, height: 50.0 },
+        Rect { left: 275.0, top: 4.0, width: 120.0, height: 50.0 },
+    ],
+    cheolsu: Point::new(14.0, 192.0),
+    hand: Point::new(108.0, 196.0),
+    passage: Point::new(165.0, 170.0),
+    font: 15.0,
+    large_font: 25.0,
 };
 
-/// From the middle of a server, before scaling: to the end of a message's way, and to the side of its tiles.
-const WAY_END: f64 = 66.0;
-const TILE_GAP: f64 = 48.0;
-
-/// From the edge of a tile to the middle of its count.
-const COUNT_DISTANCE: f64 = 11.0;
+/// The space between a server and the end of a way.
+const CLEARANCE: f64 = 10.0;
 
 impl Plan {
     pub(super) fn of(is_wide: bool) -> &'static Plan {
         if is_wide { &WIDE } else { &PHONE }
     }
 
-    /// The straight way from A to another server. It leaves a little aside, so that the ways do not share one point.
-    pub(super) fn way_from_a(&self, other: ServerId) -> [Point; 2] {
-        let server = self.servers[usize::from(other.index())];
-        let start = Point::new(self.port.x + 0.14 * (server.x - self.port.x), self.port.y);
-        [start, server.plus(server.direction_to(start), WAY_END * self.scale)]
+    fn at(&self, server: ServerId) -> Point {
+        self.servers[usize::from(server.index())]
     }
 
-    /// The way from Cheolsu's hand to a server other than A. It passes below A's tag and the words there.
-    pub(super) fn way_past_a(&self, hand: Point, other: ServerId) -> [Point; 3] {
-        let bend = Point::new(self.port.x - WAY_END * self.scale, self.port.y + WAY_END * self.scale);
-        let server = self.servers[usize::from(other.index())];
-        [hand, bend, server.plus(server.direction_to(bend), WAY_END * self.scale)]
+    /// The position of a server's measures in their pairs.
+    fn rank(server: ServerId) -> usize {
+        usize::from(server > B)
     }
 
-    /// The middle of one of a server's tiles, which stand above each other on its outer side. A has them on the
-    /// left.
-    pub(super) fn tile_at(&self, server: usize, nth: usize, count: usize) -> Point {
-        let at = self.servers[server];
-        let side = if at.x > self.port.x { 1.0 } else { -1.0 };
-        let below = nth as f64 - (count - 1) as f64 / 2.0;
-        Point::new(at.x + side * (TILE_GAP * self.scale + self.tile / 2.0), at.y + below * (self.tile + 4.0))
+    /// The middle and the type size of a server's tag.
+    pub(super) fn tag(&self, server: ServerId) -> (Point, f64) {
+        let (at, rank) = (self.at(server), Plan::rank(server));
+        (Point::new(at.x, at.y + self.tag_distances[rank]), self.tag_fonts[rank])
     }
 
-    /// The middle of a tile's "×2": below the last tile, and above one that has another below it.
-    pub(super) fn count_at(&self, tile: Point, is_last: bool) -> Point {
-        let distance = self.tile / 2.0 + COUNT_DISTANCE;
-        Point::new(tile.x, if is_last { tile.y + distance } else { tile.y - distance })
+    /// Where a way from the card ends: beside A and B, and above the others.
+    fn port(&self, server: ServerId) -> Point {
+        let (at, half) = (self.at(server), SERVER_HALF_SIZE * self.scales[Plan::rank(server)]);
+        match server {
+            A => Point::new(at.x + LEADER_SCALE * half + CLEARANCE, at.y),
+            B => Point::new(at.x - LEADER_SCALE * half - CLEARANCE - 4.0, at.y),
+            _ => Point::new(at.x, at.y - half - CLEARANCE - 4.0),
+        }
     }
 
-    /// The two ends of the floor's edge at this height.
-    pub(super) fn floor_chord(&self, y: f64) -> [Point; 2] {
-        let half = (self.floor_radius.powi(2) - (y - self.floor_middle.y).powi(2)).sqrt();
-        [Point::new(self.floor_middle.x - half, y), Point::new(self.floor_middle.x + half, y)]
+    /// Where a way from below ends, clear of the tags of A and B.
+    pub(super) fn lower_port(&self, server: ServerId) -> Point {
+        let (tag, font) = self.tag(server);
+        if server > B { self.port(server) } else { Point::new(tag.x, tag.y + font + CLEARANCE / 2.0) }
+    }
+
+    /// The straight way from the edge of the card to a server.
+    pub(super) fn way_from_card(&self, server: ServerId) -> [Point; 2] {
+        let start = match server.index() {
+            0 => self.card.at(0.0, 0.5),
+            1 => self.card.at(1.0, 0.5),
+            nth => self.card.at(0.5 + 0.2 * f64::from(nth - 2), 1.0),
+        };
+        [start, self.port(server)]
+    }
+
+    /// The way of a message between two servers. While the card names A's message, its copies set out from there.
+    pub(super) fn way(&self, from: ServerId, to: ServerId, has_card: bool) -> Vec<Point> {
+        match (from, to) {
+            (A, other) if has_card => self.way_from_card(other).to_vec(),
+            (A, other) => [self.port(A)].into_iter().chain(self.way_from_card(other)).collect(),
+            (other, A) => self.way(A, other, has_card).into_iter().rev().collect(),
+            _ => {
+                let [start, end] = [from, to].map(|server| self.lower_port(server));
+                let control = Point::new(start.middle(end).x, start.y.min(end.y).min(self.passage.y));
+                Route { start, control, end }.points()
+            }
+        }
     }
 }
 
 pub(in crate::story_view::lesson_pictures) fn arrangement(frame: &Frame, is_wide: bool) -> Arrangement {
     let plan = Plan::of(is_wide);
-    let servers = frame.server_ids().zip(plan.servers).map(|(id, at)| (id, at, plan.scale));
+    let servers = frame.server_ids().map(|id| (id, plan.at(id), plan.scales[Plan::rank(id)]));
     Arrangement { size: plan.size, servers: servers.collect() }
 }

@@ -1,0 +1,89 @@
+//! The code pane: a pattern's program beside its picture. Missing lines are a dashed gap, the pattern's lines are green,
+//! and the line that has just decided is a band of ink with the values that the server used.
+
+mod paint;
+mod rows;
+
+use model::frame::{Chip, Code, CodeValue, Frame, LineKind};
+use model::lesson::LessonId;
+use model::words::{Words, plain};
+
+pub use paint::PaneForm;
+
+use crate::text::labels::{args, server_list};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Pane {
+    lesson: LessonId,
+    code: Code,
+    /// The servers that have run the lit line, as they are now.
+    chips: Vec<Chip>,
+}
+
+impl Pane {
+    pub fn of(frame: &Frame) -> Option<Pane> {
+        let code = frame.code.clone()?;
+        let servers = code.servers.iter().filter_map(|id| frame.server(*id));
+        let chips = servers.map(|it| Chip { server: it.id, role: it.role, term: it.term }).collect();
+        Some(Pane { lesson: frame.lesson?, code, chips })
+    }
+
+    /// The whole program, for the lesson's last screen.
+    pub(crate) fn of_summary(frame: &Frame) -> Option<Pane> {
+        Some(Pane { lesson: frame.lesson?, code: frame.summary.as_ref()?.code.clone()?, chips: Vec::new() })
+    }
+
+    /// Says which servers the program is for.
+    fn header<'a>(&self, words: &'a Words) -> &'a str {
+        words.text(&format!("{}.game.runs-on", self.lesson))
+    }
+
+    /// The pane in words: its header, its rows, and what has run.
+    pub fn describe(&self, words: &Words) -> Vec<String> {
+        let mut all = vec![format!("{}:", self.header(words))];
+        for lines in rows::of(&self.code) {
+            let line = &self.code.lines[lines.start];
+            all.push(match line.kind {
+                LineKind::Missing => format!("({})", missing(lines.len(), words)),
+                LineKind::Added => format!("+ {}", line.text),
+                LineKind::Wrong => format!("✕ {}", line.text),
+                LineKind::Plain => format!("  {}", line.text),
+            });
+        }
+        all.extend(self.describe_decision(words));
+        all
+    }
+
+    /// How many lines are missing, and what has run.
+    pub fn describe_briefly(&self, words: &Words) -> Vec<String> {
+        let count = self.code.lines.iter().filter(|line| line.kind == LineKind::Missing).count();
+        (count > 0).then(|| missing(count, words)).into_iter().chain(self.describe_decision(words)).collect()
+    }
+
+    /// The lit line with its servers and values.
+    fn describe_decision(&self, words: &Words) -> Option<String> {
+        let ran = self.code.ran.as_ref()?;
+        let servers = server_list(&self.code.servers, |id| id.to_string(), words);
+        let line = self.code.lines[ran.lines.start].text.trim();
+        let sentence = words.fill("code.ran", &args([("servers", plain(servers)), ("line", plain(line))]));
+
+        let named = ran.values.iter().filter(|(_, value)| *value != CodeValue::Operator);
+        let values = named.map(|(part, value)| format!("{part}: {}", text_of(part, value, words)));
+        let values = Vec::from_iter(values.chain(ran.holds.map(|holds| holds.to_string())));
+        Some(if values.is_empty() { sentence } else { format!("{sentence} ({})", values.join("; ")) })
+    }
+}
+
+fn missing(count: usize, words: &Words) -> String {
+    words.fill("code.missing", &args([("count", plain(count))]))
+}
+
+fn text_of(part: &str, value: &CodeValue, words: &Words) -> String {
+    match value {
+        CodeValue::Text(text) => text.clone(),
+        CodeValue::Term(term) => words.fill("shop.term", &args([("term", plain(term))])),
+        CodeValue::Order(client, number) => format!("{} #{number}", words.customer(*client)),
+        CodeValue::Answer(answer) => words.text(&format!("say.answer-{}", answer.name())).to_string(),
+        CodeValue::Operator => part.to_string(),
+    }
+}
