@@ -80,8 +80,8 @@ async function preview() {
 
 /** A lesson's last screen, as its story shows it. */
 async function lesson() {
-  const page = await open('en/idempotent-receiver/?story=main&step=last', 1280, 720);
-  await page.locator('.summary').waitFor();
+  const page = await open('en/heartbeat/?story=main&motion=reduce&step=3', 1280, 720);
+  await page.locator('.ballot-box').waitFor();
   await save(page, 'docs/lesson.png', 1280);
   await page.close();
 }

@@ -49,7 +49,7 @@ const CHECKS = {
   }])),
   'lesson: high-water-mark': async () => {
     await open('en/high-water-mark/?speed=10');
-    for (const name of ['#switch', '#move-show', '#switch', '#move-tell', '#move-send', '#move-catch-up', '#sum-up', '#extra']) await press(name);
+    for (const name of ['#move-show', '#move-cut-power', '#switch', '#move-send', '#move-cut-power', '#sum-up', '#extra']) await press(name);
     await until('the slider', () => document.getElementById('slider'));
     await pullSlider(3);
     await press('#move-final');

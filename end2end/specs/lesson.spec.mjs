@@ -9,8 +9,8 @@ import { test, expect } from '../support/test.mjs';
 // plays every lesson to its first ending, and tests/it/games.rs to all of them.
 const SAMPLE = {
   mouse: ['write-ahead-log'],
-  touch: ['generation-clock', 'majority-quorum'],
-  keyboard: ['generation-clock', 'high-water-mark'],
+  touch: ['stateless-web-servers', 'majority-quorum'],
+  keyboard: ['stateless-web-servers', 'high-water-mark'],
 };
 
 for (const [hand, lang] of [['mouse', 'en'], ['touch', 'ko'], ['keyboard', 'en']]) {
@@ -27,7 +27,7 @@ for (const [hand, lang] of [['mouse', 'en'], ['touch', 'ko'], ['keyboard', 'en']
           const before = await headline.innerText();
           await play(page, steps, HANDS[hand]);
           found += 1;
-          await expect(headline).not.toHaveText(before);
+          if (steps.length > 0) await expect(headline).not.toHaveText(before);
           await expect(dots).toHaveCount(found);
         }
         await page.reload();
@@ -40,14 +40,14 @@ for (const [hand, lang] of [['mouse', 'en'], ['touch', 'ko'], ['keyboard', 'en']
 // The endings that the main button must pass, in order. tests/it/games.rs checks the same for every lesson.
 const MAIN_PATHS = {
   'write-ahead-log': ['half', 'all-or-nothing'],
-  'high-water-mark': ['shown', 'told', 'caught-up'],
+  'high-water-mark': ['shown', 'told', 'unseen'],
   heartbeat: ['elected'],
   'single-server': ['fine', 'slow', 'fire'],
-  'stateless-web-servers': ['still-a-line', 'web-server', 'database'],
+  'stateless-web-servers': ['still-a-line', 'web-server'],
   'leader-and-followers': ['two-sold', 'ask-a'],
   'generation-clock': ['two-truths', 'stepped-down'],
-  'majority-quorum': ['too-early', 'safe'],
-  'update-queue': ['debt', 'one-line', 'one-by-one', 'batched'],
+  'majority-quorum': ['too-early', 'forever', 'safe'],
+  'update-queue': ['one-by-one', 'batched'],
   'idempotent-receiver': ['twice', 'receipt'],
   boss: ['overwritten', 'nobody-lied'],
   'new-machines': ['closed', 'moved'],
@@ -74,8 +74,8 @@ for (const [lesson, expected] of sampleFirst(Object.entries(MAIN_PATHS))) {
     await expect(summary.locator('[aria-current=step]')).toHaveText('Pattern');
     await expect(summary.locator('.main')).toBeFocused();
     if (lesson === 'write-ahead-log') {
-      await expect(summary.getByRole('img')).toHaveText([/no sword/, /90,000/]);
-      await expect(summary.locator('figcaption')).toHaveText(['Without a log', 'With a log']);
+      await expect(summary.locator('.two-outcomes li').first()).toContainText('Without these lines: Half saved');
+      await expect(summary.locator('.large-form .code-line.added')).toHaveCount(4);
     }
     await page.locator('#explain').click();
     await expect(page.locator('#why h2')).toBeInViewport();
@@ -86,7 +86,7 @@ for (const [lesson, expected] of sampleFirst(Object.entries(MAIN_PATHS))) {
 test('a reload keeps the place, and a link opens the beginning', async ({ page }) => {
   const playground = await Playground.open(page, 'en/leader-and-followers/', { speed: 10 });
   const [headline, part] = [page.locator('#heading'), page.locator('#lesson [aria-current=step]')];
-  await play(page, ['at-once', 'switch', 'at-once'], HANDS.mouse);
+  await play(page, ['at-once', 'switch', 'write', 'apply'], HANDS.mouse);
   await page.locator('#sum-up').waitFor();
   const ending = await headline.textContent();
   await page.reload();
@@ -139,43 +139,50 @@ test('the last lesson\'s card shows the notice that answers its button', async (
 });
 
 test('a server opens its menu, unless the lesson has a move for it', { tag: '@core' }, async ({ page }) => {
-  const playground = await Playground.open(page, 'en/heartbeat/', { motion: 'reduce', speed: 10 });
-  await playground.servers().first().click();
+  await Playground.open(page, 'en/stateless-web-servers/', { motion: 'reduce', speed: 10 });
+  await page.locator('#server-web-1').click();
   await expect(page.getByRole('menuitem', { name: 'Crash', exact: true })).toBeFocused();
   await page.keyboard.press('Escape');
-  await play(page, ['crash', { see: '.server.asked' }], HANDS.mouse);
-  await playground.servers().first().click();
-  await expect(page.getByRole('menuitem', { name: 'Restart', exact: true })).toBeVisible();
-  await page.keyboard.press('Escape');
-  await play(page, [{ server: 'B' }], HANDS.mouse);
-  await expect(page.locator('.dots .found')).toHaveCount(1);
+  await play(page, LESSONS['stateless-web-servers'].slice(0, 2).flat(), HANDS.mouse);
+  await expect(page.locator('.dots .found')).toHaveCount(2);
   await expect(page.getByRole('menu')).toHaveCount(0);
 });
 
-test('a lesson says what is missing, and then that it is there', async ({ page }) => {
+test('the pane says what is missing, and then that it is there', async ({ page }) => {
   await Playground.open(page, 'en/leader-and-followers/', { motion: 'reduce', speed: 10 });
-  await expect(page.getByRole('note')).toHaveText('Without a leader');
+  const pane = page.locator('.code-pane .large-form');
+  await expect(pane).toContainText('2 lines missing');
   await play(page, ['at-once', 'switch'], HANDS.mouse);
-  await expect(page.getByRole('note')).toHaveText('With a leader');
+  await expect(pane.locator('.lit').first()).toHaveText('if me != leader:');
+  await expect(pane).not.toContainText('missing');
+});
+
+test('the countdowns run between two messages, and a slide plays heartbeats before its first screen', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await Playground.open(page, 'en/heartbeat/', { story: 'main' });
+  const bar = page.locator('.picture .countdown').first();
+  const widths = await bar.evaluate(async element => {
+    const seen = new Set();
+    while (seen.size < 20) {
+      seen.add(element.getAttribute('width'));
+      await new Promise(requestAnimationFrame);
+    }
+    return seen.size;
+  });
+  expect(widths).toBe(20);
+  await expect(page.locator('.story-heading h1')).toHaveText('Leader A sends a heartbeat every second.');
+  await expect(page.locator('.trails .heart')).toHaveCount(4);
 });
 
 test('a bet on the line is answered, and the next try has its own', async ({ page }) => {
   await Playground.open(page, 'en/single-server/', { motion: 'reduce', speed: 10 });
-  const [more, line] = [page.locator('#move-more'), page.getByRole('slider', { name: 'How long will the queue get?' })];
-  for (const buyers of ['10,000', '30,000']) {
-    await expect(page.locator('#lesson')).toContainText(`One server has ${buyers} customers.`);
-    await more.click();
-  }
+  const line = page.getByRole('slider', { name: 'How long will the queue get?' });
   // The first place is next to the server, in the lower right corner.
   const { width, height } = await line.boundingBox();
   await line.click({ position: { x: width - 20, y: height - 20 } });
   await expect(line).toHaveAttribute('aria-valuetext', 'Position 1 of 24');
   await line.press('ArrowRight');
-  // A press before the worker has answered the last one would count as the same press.
-  for (const [buyers, move] of [['50,000', 'more'], ['70,000', 'more'], ['90,000', 'few']]) {
-    await expect(page.locator('#lesson')).toContainText(`At ${buyers} customers`);
-    await page.locator(`#move-${move}`).click();
-  }
+  await page.locator('#move-rise').click();
   await expect(page.locator('#lesson')).toContainText(/You guessed 2, and \d+ are waiting\./);
   await page.locator('#move-million').click();
   await page.locator('#again').click();
@@ -186,8 +193,8 @@ test('the orders in a lane move for a few seconds at rest, and not at all with r
   const moving = () => page.evaluate(() => document.querySelector('.picture').getAnimations({ subtree: true }).length);
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await Playground.open(page, 'en/stateless-web-servers/', {});
-  await page.locator('#move-start').click();
-  await page.locator('#move-add.main').waitFor();
+  await page.locator('#move-add').click();
+  await page.locator('#move-add-two.main').waitFor();
   expect(await moving()).toBeGreaterThan(0);
   await expect.poll(moving).toBe(0);
   test.skip(browserName === 'firefox', 'Playwright cannot emulate reduced motion in Firefox');
@@ -229,17 +236,17 @@ test('a double click on the main button makes one move', async ({ page }) => {
 
 test('a loading lesson says so, shows a waiting press, and skips nothing unseen', async ({ page }) => {
   const release = await holdWasm(page, /worker_bg\.wasm/);
-  await page.goto('en/majority-quorum/?speed=0.01');
+  await page.goto('en/update-queue/?speed=0.01');
   await new Playground(page).ready();
   const note = () => page.locator('.stage > .pictures').evaluate(it => getComputedStyle(it, '::after').content);
   await expect.poll(note).toBe('"Loading…"');
-  await page.locator('#move-start').click();
+  await page.locator('#move-serve').click();
   await expect(page.locator('#skip')).toHaveCSS('opacity', '0.6');
   await page.locator('#skip').click();
   release();
   await expect.poll(note).toBe('none');
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  await expect(page.locator('#move-start')).toBeEnabled();
+  await expect(page.locator('#move-serve')).toBeEnabled();
 });
 
 test('an incident disables the commands of its panel, and the main button closes the panel and the notice', async ({ page }) => {
@@ -277,8 +284,8 @@ test('a lesson leads to its challenge', async ({ page }) => {
 
 test('while a chapter plays, the main button keeps its place and the focus, and skips', { tag: '@core' }, async ({ page }) => {
   // At this speed, the chapter would outlast the test.
-  await Playground.open(page, 'en/generation-clock/', { speed: 0.01 });
-  const main = await page.locator('#move-return').elementHandle();
+  await Playground.open(page, 'en/idempotent-receiver/', { speed: 0.01 });
+  const main = await page.locator('#move-ask-again').elementHandle();
   const { x, y } = await main.boundingBox();
   await main.focus();
   // Timers fire in order, so on any machine the second click of a double press comes before the guard ends.
@@ -311,11 +318,11 @@ test('on a small phone, the lines of a playing incident stand between the headin
 
 test('on a phone, the main button keeps its place whether or not links stand above it', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
-  await Playground.open(page, 'en/heartbeat/', { speed: 10 });
+  await Playground.open(page, 'en/update-queue/', { speed: 10 });
   const main = page.locator('.moves > :first-child');
   const { y } = await main.boundingBox();
   // In Firefox, Playwright would scroll the page before a click.
   await main.press('Enter');
-  await page.getByText('Tap a server to guess').waitFor();
+  await page.locator('#again').waitFor();
   expect((await main.boundingBox()).y).toBe(y);
 });

@@ -20,7 +20,7 @@ const tick = (page, lesson) => page.locator(`.done > [data-found="${lesson}"]`);
 test('a lesson is done at its fix, and not at its failure', async ({ page, context }) => {
   const home = await context.newPage();
   await Playground.open(page, 'en/leader-and-followers/', { speed: 10 });
-  for (const [steps, found, ticks] of [[['at-once'], 1, 0], [['switch', 'at-once'], 2, 1]]) {
+  for (const [steps, found, ticks] of [[['at-once'], 1, 0], [['switch', 'write', 'apply'], 2, 1]]) {
     await page.bringToFront();
     await play(page, steps, HANDS.mouse);
     await expect(page.locator('.dots .found')).toHaveCount(found);

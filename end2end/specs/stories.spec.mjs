@@ -6,7 +6,7 @@ import { Playground } from '../support/page.mjs';
 import { copyCode, deckWith, download, follow, pressInDialog } from '../support/slides.mjs';
 import { test, expect } from '../support/test.mjs';
 
-const next = page => slideOf(page).locator('.signpost .next');
+const reached = page => slideOf(page).locator('.dots-of-story .reached');
 
 async function makeSlideOfCrash(page) {
   await Playground.open(page, 'en/', { speed: 10 });
@@ -23,11 +23,11 @@ test('one press presents the ten patterns, and an impatient press finishes its s
   await jumpTo(page, 'Crash and retry');
   await expect(slideOf(page).locator('.signpost .name')).toHaveText('Crash and retry');
   await press(page, 'PageDown', 2);
-  await expect(next(page)).toHaveText('Next: Crash leader');
+  await expect(reached(page)).toHaveCount(2);
   await press(page, 'PageDown', 2);
-  await expect(next(page)).toHaveText('Next: Retry request');
+  await expect(reached(page)).toHaveCount(3);
   await page.reload();
-  await expect(next(page)).toHaveText('Next: Retry request');
+  await expect(reached(page)).toHaveCount(3);
   await press(page, 'PageUp', 4);
   await expect(position(page)).toHaveText('11 / 13');
   await jumpTo(page, 'From one server to Raft');

@@ -21,7 +21,7 @@ test('a ready lecture opens with its outline, and the clicker presses the two bu
   await expect(page.locator('.lecture-outline li')).toHaveCount(11);
   await downloaded(page);
   await page.keyboard.press('PageDown');
-  await expect(slideOf(page).locator('.signpost .next')).toHaveText('Next: Crash leader');
+  await expect(slideOf(page).locator('.dots-of-story .reached')).toHaveCount(2);
   for (const question of ['Who takes over?', 'Will Cheolsu pay twice?']) {
     // The second press finishes the first.
     await press(page, 'ArrowRight', 2);

@@ -1,14 +1,10 @@
 // How to play each lesson, by its buttons, its slider and its servers.
 import { expect } from '@playwright/test';
 
-/** So many columns have a wait. */
-const measured = count => ({ see: `.column:has-text("ms") >> nth=${count - 1}` });
-
 /** One server after the other. */
 const joins = servers => [...servers].flatMap(server => ['join', { see: `#server-${server}` }]);
 const leave = servers => [...servers].flatMap(server => ['leave', { see: `html:not(:has(#server-${server}))` }]);
-// Soon after a press, "add" moves to the main button, which ignores a click that was already on its way.
-const addWebServers = numbers => [...numbers].flatMap((nth, index) => [index ? { main: 'add' } : 'add', { see: `#server-web-${nth}` }]);
+const mains = names => names.split(' ').map(main => ({ main }));
 const touch = servers => [...servers].map(server => ({ server }));
 
 /**
@@ -17,31 +13,22 @@ const touch = servers => [...servers].map(server => ({ server }));
  * main button. `again`, `switch`, `onward` and `extra` start another run. `extra` goes by the last screen.
  */
 export const LESSONS = {
-  'single-server': [
-    ['more', measured(2), 'more'], ['more', measured(4), 'more', measured(5), 'few'], ['million'],
-  ],
-  'stateless-web-servers': [addWebServers('234'), [{ server: 'web-3' }], [{ server: 'database' }]],
+  'single-server': [[], ['rise'], ['million']],
+  'stateless-web-servers': [mains('add add-two'), [{ server: 'web-3' }], ['crash-database']],
   'write-ahead-log': [
-    ['start', { main: 'pull' }],
-    ['again', 'start', 'go', { see: '.client.happy' }, 'pull'],
-    ['switch', 'start', { main: 'pull' }],
+    mains('pull'), ['again', 'go', { see: '.client.happy' }, 'pull'], ['switch', ...mains('pull restart')],
   ],
-  'leader-and-followers': [['at-once'], ['again', 'in-turn'], ['switch', 'at-once']],
-  // One bet is enough here.
-  heartbeat: [['crash', { server: 'B' }], ['extra', 'crash', 'together'], ['switch', 'crash', 'together']],
-  'generation-clock': [[{ server: 'B' }], ['again', { server: 'A' }], ['switch', { server: 'A' }, { main: 'answer' }]],
-  'majority-quorum': [
-    ['start', { main: 'bought' }], ['onward', 'start', { main: 'bought' }], ['again', 'start', 'go'],
-  ],
+  'leader-and-followers': [['at-once'], ['again', 'in-turn'], ['switch', ...mains('write apply')]],
+  heartbeat: [mains('crash elect ask count announce'), ['extra', 'crash', 'together'], ['switch', 'crash', 'together']],
+  'generation-clock': [mains('cut sell return'), ['again', ...mains('cut sell'), 'ask-b'], ['switch', ...mains('answer')]],
+  'majority-quorum': [mains('cut-power'), ['onward'], ['onward', ...mains('cut-power')]],
   'high-water-mark': [
-    ['switch', { main: 'show' }], ['switch', { main: 'tell' }, { main: 'send' }], [{ main: 'catch-up' }],
+    mains('show cut-power'), ['switch', ...mains('send')], mains('cut-power'),
     ['extra', { slide: 3 }, 'final'], ['again', { slide: 1 }, 'final'], ['again', { slide: 2 }, 'final'],
     ['switch', { slide: 2 }, 'final'],
   ],
-  'update-queue': [['twice'], ['again', 'buy', { see: '.client.happy' }, 'buy'], ['switch', 'twice']],
-  'idempotent-receiver': [
-    ['catch', 'ask-again'], ['switch', { see: '#move-ask-again' }, 'ask-again'], ['extra', 'catch', 'ask-again'],
-  ],
+  'update-queue': [mains('serve'), ['switch', ...mains('write replicate')], ['again', { see: '#move-write' }, 'crash']],
+  'idempotent-receiver': [mains('ask-again'), ['switch', ...mains('ask-again')]],
   boss: [
     [...touch('A'), 'go'], ['again', ...touch('ABE'), 'go'], ['switch', ...touch('ABE'), 'go'],
   ],
@@ -95,7 +82,8 @@ export async function play(page, steps, hand) {
     } else if (['again', 'switch', 'onward', 'extra'].includes(step)) {
       if (step === 'extra') await press(page.locator('#sum-up'));
       await press(page.locator(`#${step}`));
-      await page.locator('#again').waitFor({ state: 'detached' });
+      // A chapter may play to its ending by itself.
+      if (step !== 'onward') await page.locator('#again').waitFor({ state: 'detached' });
     } else await press(page.locator(`#move-${step}`));
   }
 }

@@ -14,7 +14,7 @@ use scene::Scene;
 use scene::cluster::motion::Moment;
 use scene::graphics::shape::Shape;
 use scene::paint::moving;
-use scene::paint::moving::Pose;
+use scene::paint::moving::{Pose, Setting};
 
 /// A press is aimed at what was on the screen up to this many milliseconds ago.
 const REACTION_MS: f64 = 350.0;
@@ -57,8 +57,10 @@ pub fn animate(store: Store, scene: Memo<Scene>, layer: NodeRef<svg::G>) -> Stor
                 if old.get(nth).is_none_or(|old| old.class != pose.class) {
                     let _ = element.set_attribute("class", &pose.class);
                 }
-                let (name, value) = pose.place.attribute();
-                let _ = element.set_attribute(name, &value);
+                match pose.place.setting() {
+                    Setting::Attribute(name, value) => drop(element.set_attribute(name, &value)),
+                    Setting::Text(text) => element.set_text_content(Some(&text)),
+                }
             }
             *old = new;
         });

@@ -238,7 +238,7 @@ fn an_ending_names_the_servers_of_the_run_or_offers_another_try() {
 fn a_lessons_own_moves_stay_on_course() {
     parallel_for_each(0..sample_size(1, 20), |nth| {
         for lesson in Lesson::ALL {
-            for walkthrough in lesson.endings().filter_map(|ending| ending.walkthrough) {
+            for walkthrough in lesson.endings().map(|ending| ending.walkthrough) {
                 let frame = World::of(Driver::play(lesson.id, walkthrough, LessonId::SEED + nth)).frame();
                 assert!(
                     !frame.game.expect("a game").is_off_course,

@@ -12,8 +12,6 @@ use model::rules::{CheckQuorum, Rule, Rules};
 use model::time::Time;
 use model::wire::{Part, Start, ToWorker};
 
-use std::collections::BTreeSet;
-
 use tests::{World, sample_size, words};
 
 use crate::support::claims::leaders;
@@ -50,7 +48,6 @@ fn play(lesson: LessonId, walkthrough: &str, seed: u32) -> Frame {
 fn every_ending_is_reached_with_nearly_every_seed_and_breaks_its_promise() {
     for lesson in Lesson::ALL.iter().chain(Lesson::INCIDENTS) {
         for Ending { name, walkthrough, breaks, .. } in lesson.endings() {
-            let Some(walkthrough) = walkthrough else { continue };
             let comes = |seed: u32| {
                 let frame = play(lesson.id, walkthrough, seed);
                 let keeps_all = *name != "cured" || broken(&frame).is_empty();
@@ -88,15 +85,14 @@ fn the_main_button_alone_leads_through_failure_and_fix_to_the_last_screen() {
             steps.extend((game.main_button == Some(MainButton::Summary)).then_some("summary"));
         }
         let expected = match lesson.id {
-            // These two pose the problem that the later lessons solve.
-            LessonId::SingleServer | LessonId::StatelessWebServers => "failure done",
-            // One run has the silence and the election.
-            LessonId::Heartbeat => "fix done",
+            // It poses the problem that the later lessons solve.
+            LessonId::SingleServer => "failure done",
+            // One run has the problem and the fix.
+            LessonId::StatelessWebServers | LessonId::Heartbeat => "fix done",
             // It waits for too few copies, and then for too many.
             LessonId::MajorityQuorum => "failure failure fix done",
             // The second game first shows what a lease gains.
             LessonId::StaleReads => "failure fix done fix failure fix done",
-            _ if lesson.second_game.is_some() => "failure fix done failure fix done",
             _ => "failure fix done",
         };
         assert_eq!(steps.join(" "), format!("{expected} summary"), "{}", lesson.id);
@@ -126,7 +122,9 @@ fn a_chapter_waits_for_the_first_press_unless_it_replays_a_fault() {
                         LessonId::GenerationClock | LessonId::HighWaterMark | LessonId::IdempotentReceiver,
                         1,
                     )
+                    | (LessonId::WriteAheadLog | LessonId::LeaderAndFollowers, 1)
                     | (LessonId::MajorityQuorum, 1 | 2) => (false, false),
+                    (LessonId::UpdateQueue, 1) if part == Part::SecondGame => (false, false),
                     _ => (true, true),
                 };
                 assert_eq!(
@@ -153,7 +151,7 @@ fn the_main_button_leads_back_from_another_ending() {
 #[test]
 fn no_ending_of_a_lesson_is_overdue() {
     for lesson in Lesson::ALL {
-        for walkthrough in lesson.endings().filter_map(|ending| ending.walkthrough) {
+        for walkthrough in lesson.endings().map(|ending| ending.walkthrough) {
             let frame = play(lesson.id, walkthrough, LessonId::SEED);
             assert!(!frame.game.expect("a game").is_overdue(frame.at), "{} {walkthrough}", lesson.id);
         }
@@ -163,8 +161,7 @@ fn no_ending_of_a_lesson_is_overdue() {
 #[test]
 fn response_time_of_a_single_server_rises_steeply() {
     for seed in LessonId::SEED..LessonId::SEED + sample_size(3, 20) {
-        let load =
-            play(LessonId::SingleServer, "more more more more few million", seed).load.expect("a server");
+        let load = play(LessonId::SingleServer, "page rise million", seed).load.expect("a server");
         let points: Vec<_> = load.points.iter().chain(&load.point).collect();
         println!("{seed}: {:?}", points.iter().map(|point| point.mean_us).collect::<Vec<_>>());
         assert!(points.len() == 7 && points.is_sorted_by_key(|point| point.mean_us), "{seed}: {points:?}");
@@ -178,7 +175,7 @@ fn response_time_of_a_single_server_rises_steeply() {
 
 #[test]
 fn a_missing_ending_has_a_hint_that_fits_the_rule_in_force() {
-    use Hint::{Between, Chance, Earlier, Extra, Later, Left, Right, Switch, Wait};
+    use Hint::{Between, Earlier, Extra, Later, Left, Right, Switch, Wait};
     let hints = |lesson, is_switched| -> Vec<Hint> {
         let game = begin(lesson, is_switched, LessonId::SEED).frame().game.expect("a game");
         game.endings.into_iter().map(|ending| ending.hint).collect()
@@ -194,7 +191,7 @@ fn a_missing_ending_has_a_hint_that_fits_the_rule_in_force() {
     let in_extra = in_extra.map(|ending| Lesson::of(LessonId::HighWaterMark).game.hint(ending, false, true));
     assert_eq!(in_extra.collect::<Vec<_>>(), [Right, Left, Between, Switch]);
     assert_eq!(hints(LessonId::MajorityQuorum, false), [Earlier, Between, Later, Wait]);
-    assert_eq!(hints(LessonId::Heartbeat, false), [press("crash"), Chance, Chance, Extra, Extra, Extra]);
+    assert_eq!(hints(LessonId::Heartbeat, false), [press("crash"), Extra, Extra, Extra]);
 }
 
 #[test]
@@ -203,29 +200,10 @@ fn each_question_for_a_class_is_answered_by_an_ending() {
         let frame = play(lesson.id, question.walkthrough, LessonId::SEED);
         assert!((1..=3).contains(&question.right) && ending(&frame).is_some(), "{}", lesson.id);
     }
-    // A class that expects the next server in order to win must lose its bet.
-    assert_eq!(ending(&play(LessonId::Heartbeat, "crash 2000 b", LessonId::SEED)), Some("missed"));
-}
-
-#[test]
-fn exactly_one_bet_wins() {
-    let mut winners = BTreeSet::new();
-    // Stop before seed 84, where three servers campaign at once and the vote splits.
-    for seed in 0..80 {
-        let bets = ["b", "c", "d", "e"];
-        let guessed = |bet: &&str| {
-            let frame = play(LessonId::Heartbeat, &format!("crash 2000 {bet}"), seed);
-            match ending(&frame) {
-                Some("guessed") => true,
-                Some("missed") => false,
-                other => panic!("{other:?}"),
-            }
-        };
-        let right: Vec<&str> = bets.into_iter().filter(guessed).collect();
-        assert_eq!(right.len(), 1, "one server wins, whatever you bet: seed {seed}");
-        winners.extend(right);
-    }
-    assert!(winners.len() >= 3, "there is no next in line");
+    // A class that expects the next server in order to win must be proved wrong.
+    let winner =
+        play(LessonId::Heartbeat, "crash", LessonId::SEED).leader().map(|leader| leader.id.to_string());
+    assert_eq!(winner.as_deref(), Some("D"));
 }
 
 /// Returns whether the lesson's rule must be switched to make all rules right, or `None` if neither

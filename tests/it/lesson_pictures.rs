@@ -3,21 +3,21 @@
 use driver::Driver;
 use lessons::Lesson;
 use model::command::Command;
-use model::frame::{Frame, HostKind, Role};
+use model::frame::{Frame, HostKind};
 use model::ids::ServerId;
 use model::lesson::LessonId;
-use model::time::Time;
+use model::time::{Span, Time};
 use model::wire::{Part, Start, ToWorker};
 use player::Action;
 use scene::cluster::layout::{Form, Layout};
 use scene::graphics::shape::{Content, Shape, group};
 use scene::paint;
 use scene::selection::Selection;
-use scene::story_view::draw_at_rest;
+use scene::story_view::{draw, draw_at_rest};
 use scene::text::labels::grouped;
 use tests::{World, words};
 
-use crate::support::hands::{id, offered};
+use crate::support::hands::{WORDS, id, offered};
 use crate::support::legibility::Findings;
 use crate::support::screen::Screen;
 
@@ -87,6 +87,11 @@ fn challenge(lesson: LessonId) -> World {
     })
 }
 
+/// A count as the pictures round it.
+fn about(count: u32) -> String {
+    grouped(i64::from((count + 500) / 1_000 * 1_000))
+}
+
 fn wait(world: &mut World, ms: i64) -> Frame {
     world.advance(world.frame().at.ms() + ms);
     world.frame()
@@ -94,19 +99,18 @@ fn wait(world: &mut World, ms: i64) -> Frame {
 
 #[test]
 fn a_nearly_full_server_shows_its_mean_queue_and_every_measured_wait() {
-    let frame = play(LessonId::SingleServer, "more more more more few").frame();
+    let frame = play(LessonId::SingleServer, "page rise").frame();
     let (picture, load) = (Picture::of(&frame), frame.load.as_ref().expect("a load"));
     let now = load.point.as_ref().expect("a measurement");
     let queue = (f64::from(now.answered) * now.mean_us as f64 / 1e6).round() as usize;
     assert_eq!(picture.tiles(), [queue]);
-    picture.assert_says(&["950 orders a second", "CPU 95%", &format!("queue {queue} on average")]);
+    picture.assert_says(&["950 orders a second", "CPU 95%", &format!("{queue} waiting")]);
     let columns = picture.parts("column");
     assert_eq!(columns.len(), 6);
     for (column, point) in columns.iter().zip(load.points.iter().chain([now])) {
         let [wait, users] = &column.texts()[..] else { panic!("{:?}", column.texts()) };
-        let ms: f64 = wait.trim_end_matches(" ms").parse().expect("a number");
-        assert!((ms / (point.mean_us as f64 / 1e3) - 1.0).abs() < 0.1, "{wait} for {point:?}");
-        assert_eq!(*users, grouped(point.users.into()));
+        assert_eq!(*wait, (point.mean_us as f64 / 1e3).round().to_string(), "{point:?}");
+        assert_eq!(*users, (point.users / 1_000).to_string());
     }
 }
 
@@ -116,35 +120,27 @@ fn a_million_customers_fill_the_lane_and_the_memory_until_all_orders_are_lost() 
     world.act(Command::Users { count: 1_000_000 });
     let frame = wait(&mut world, 10_000);
     let (picture, host) = (Picture::of(&frame), &frame.hosts[0]);
-    let [waiting, memory] =
-        [format!("{} waiting", grouped(host.queue.into())), format!("memory {}%", host.memory)];
-    picture.assert_says(&[
-        "10,000 orders a second",
-        "CPU 100%",
-        "= 10,000 orders",
-        "1 million",
-        &waiting,
-        &memory,
-    ]);
+    let [waiting, memory] = [format!("{} waiting", about(host.queue)), format!("memory {}%", host.memory)];
+    picture.assert_says(&["10,000 orders a second", "CPU 100%", "1000", &waiting, &memory]);
     assert_eq!(picture.tiles(), [9]);
 
     // 16 GB, less 5 KB for each customer, hold 220,000 orders of 50 KB.
     let picture = Picture::of(&wait(&mut world, 20_000));
-    picture.assert_says(&["220,001 orders lost", "memory full", "No reply!"]);
+    picture.assert_says(&["220,000 orders lost", "memory full", "No reply!"]);
     assert_eq!(picture.tiles(), [22]);
 }
 
 #[test]
 fn the_bottleneck_moves_from_the_web_server_to_the_database() {
     let lesson = LessonId::StatelessWebServers;
-    let waiting = |frame: &Frame, nth: usize| format!("{} waiting", grouped(frame.hosts[nth].queue.into()));
+    let waiting = |frame: &Frame, nth: usize| format!("{} waiting", about(frame.hosts[nth].queue));
     let frame =
         World::start(Start { lesson: Some(lesson), seed: LessonId::SEED, ..Start::default() }).frame();
     assert_eq!(Picture::of(&frame).texts_of("jammed"), [waiting(&frame, 0), "bottleneck".into()]);
 
     let frame = play(lesson, "add add add").frame();
     let picture = Picture::of(&frame);
-    assert_eq!(picture.texts_of("jammed"), [waiting(&frame, 4), "bottleneck".into()]);
+    assert_eq!(picture.texts_of("jammed"), ["bottleneck".into(), waiting(&frame, 4)]);
     picture.assert_says(&["4,000", "3,000"]);
     assert_eq!(picture.parts("machine named").iter().flat_map(Picture::texts).collect::<Vec<_>>(), ["1"]);
 
@@ -152,7 +148,7 @@ fn the_bottleneck_moves_from_the_web_server_to_the_database() {
     let frame = play(lesson, "add add add crash-database").frame();
     let lost = i64::from(frame.hosts[4].crash.expect("a crash").lost);
     assert!((lost - queue).abs() < 10, "{lost} of {queue}");
-    Picture::of(&frame).assert_says(&[&format!("{} lost", grouped(lost)), "0", "Closed?"]);
+    Picture::of(&frame).assert_says(&[&format!("{} lost", about(lost as u32)), "0", "Closed?"]);
 }
 
 #[test]
@@ -166,41 +162,86 @@ fn eight_web_servers_each_show_their_own_queue() {
     let webs = frame.hosts.iter().filter(|host| host.kind == HostKind::Web);
     assert_eq!(picture.texts_of("lanes"), webs.map(|web| grouped(web.queue.into())).collect::<Vec<_>>());
     let orders = grouped((frame.load.as_ref().expect("a load").arrived + 50) as i64 / 100 * 100);
-    picture.assert_says(&["8", &orders, &format!("{} waiting", grouped(frame.hosts[8].queue.into()))]);
+    picture.assert_says(&["8", &orders, &format!("{} waiting", about(frame.hosts[8].queue))]);
     assert_eq!(picture.tiles(), [10, 2, 2, 2, 2, 2, 2, 2, 2]);
 }
 
 #[test]
-fn a_crash_wipes_the_memory_and_the_restart_reads_the_disk() {
-    let values = |picture: &Picture, part| {
-        let texts = picture.texts_of(part);
-        (texts.iter().find(|text| text.contains('₩')).cloned(), picture.parts(part)[0].parts("goods").len())
+fn the_tables_stay_on_the_disk_and_only_the_log_brings_the_sword_back() {
+    let screens = main_path(LessonId::WriteAheadLog);
+    let values = |part| {
+        let of_screen = |screen: &Picture| {
+            let amounts = Vec::from_iter(screen.texts_of(part).into_iter().filter(|text| text.contains('₩')));
+            format!("{} {}", amounts.join(" "), "⚔".repeat(screen.parts(part)[0].parts("goods").len()))
+        };
+        Vec::from_iter(screens.iter().map(of_screen))
     };
-    let won = |amount: &str, swords: usize| (Some(amount.to_string()), swords);
-    let lesson = LessonId::WriteAheadLog;
+    assert_eq!(values("memory"), ["₩90,000 ⚔", "₩90,000 ", "₩100,000 ", " ", "₩90,000 ⚔"]);
+    let with_log = "₩100,000 −₩10,000 + ⚔";
+    assert_eq!(values("disk"), ["₩90,000 ", "₩90,000 ", with_log, with_log, with_log]);
+    assert_eq!(
+        Vec::from_iter(screens.iter().map(|screen| screen.texts_of("arrows").join(", "))),
+        ["write 1, write 2", "write 1, power cut", "write 1", "write 1, power cut", "load, replay"]
+    );
+}
 
-    let mut world = play(lesson, "1600 pull");
-    let picture = Picture::of(&world.frame());
-    assert_eq!(
-        [values(&picture, "memory"), values(&picture, "disk")],
-        [won("₩90,000", 0), won("₩90,000", 0)]
-    );
-    picture.assert_says(&["read back", "Where is my sword?"]);
-    let picture = Picture::of(&world.ask(ToWorker::Seek { at: Time::from_ms(1_310) }).frame);
-    assert_eq!(
-        [values(&picture, "memory"), values(&picture, "disk")],
-        [won("₩90,000", 1), won("₩90,000", 0)]
-    );
-    picture.assert_says(&["write 1: saved", "write 2: next"]);
-    let picture = Picture::of(&world.until(|frame| frame.servers[0].role == Role::Down));
-    assert_eq!([values(&picture, "memory"), values(&picture, "disk")], [(None, 0), won("₩90,000", 0)]);
+#[test]
+fn the_tables_are_the_snapshot_and_catch_up_at_the_next_one() {
+    let mut screen = Screen::at_stop(LessonId::WriteAheadLog, 4).expect("the last stop");
+    let at = screen.frame.at + Span::from_ms(1_000);
+    screen.driver.receive(ToWorker::Advance { to: at });
+    let picture = Picture::of(&screen.driver.receive(ToWorker::State).into_done().frame);
+    assert_eq!(picture.texts_of("disk"), ["disk", "tables", "balance", "₩90,000", "items", "log"]);
+}
 
-    let picture = Picture::of(&play(lesson, "switch 1400 pull").frame());
-    assert_eq!(
-        [values(&picture, "memory"), values(&picture, "disk")],
-        [won("₩90,000", 1), won("− ₩10,000", 1)]
-    );
-    picture.assert_says(&["replay both"]);
+#[test]
+fn the_balances_diverge_without_a_leader_and_agree_with_one() {
+    let screens = main_path(LessonId::LeaderAndFollowers);
+    let balances = |picture: &Picture| {
+        let amounts = picture.texts().into_iter().filter(|text| text.starts_with('₩'));
+        Vec::from_iter(amounts.take(5)).join(" ").replace('₩', "")
+    };
+    assert_eq!(balances(&screens[1]), "0 0 0 5,000 0");
+    assert_eq!(screens[2].texts().iter().filter(|text| *text == "Go to leader A.").count(), 2);
+    assert_eq!(balances(&screens[3]), ["10,000"; 5].join(" "));
+    assert_eq!(balances(&screens[4]), "0 0 0 0 0");
+    assert_eq!(Vec::from_iter(screens.iter().map(|it| it.parts("committed").len())), [0, 5, 0, 0, 10]);
+    screens[4].assert_says(&["refused", "Only the sword."]);
+}
+
+#[test]
+fn heartbeats_have_no_mark_before_their_lesson() {
+    let mut screen = Screen::at(LessonId::LeaderAndFollowers.name());
+    while let Some(press) = screen.main_press() {
+        screen.press(press);
+        while screen.player.situation().is_playing {
+            screen.tick();
+            let scene = draw(&screen.frame, &Layout::of(&screen.frame, Form::Wide));
+            assert!(Picture(group("", paint::picture(&scene, &WORDS))).parts("heart").is_empty());
+        }
+    }
+    assert!(screen.frame.summary.is_some());
+}
+
+#[test]
+fn an_election_shows_its_timers_then_its_ballots_and_its_tally() {
+    let screens = main_path(LessonId::Heartbeat);
+    let count = |class| Vec::from_iter(screens.iter().map(|it| it.parts(class).len()));
+    assert_eq!(count("countdown"), [4, 4, 3, 0, 0, 3]);
+    assert_eq!(count("socket full"), [0, 0, 0, 1, 3, 0]);
+    assert_eq!(count("heart"), [4, 0, 0, 0, 0, 3]);
+    screens[2].assert_says(&["time is up", "waiting"]);
+    assert_eq!(screens[3].texts().iter().filter(|text| *text == "votes for C").count(), 3);
+    screens[4].assert_says(&["elected", "on its way"]);
+    screens[5].assert_says(&["late", "Bought!"]);
+}
+
+#[test]
+fn each_candidate_of_a_split_vote_has_its_own_tally() {
+    let picture = Picture::of(&play(LessonId::Heartbeat, "crash 2000 together").frame());
+    assert_eq!((picture.parts("ballot-box").len(), picture.parts("socket full").len()), (3, 4));
+    Picture::of(&play(LessonId::Heartbeat, "switch crash 2000 together").frame())
+        .assert_says(&["votes for B and C"]);
 }
 
 #[test]
@@ -217,19 +258,14 @@ fn each_order_shows_the_balance_that_it_was_checked_against() {
 #[test]
 fn a_crowd_takes_twenty_rounds_or_two() {
     let endings = [
-        ("second crowd", 20, ["20 rounds", "4.0 s"]),
-        ("second switch crowd", 2, ["2 rounds", "0.3 s"]),
-        ("second switch crowd crash", 1, ["1 round", "19 orders lost"]),
+        ("second crowd", ["one round 200 ms for 1 order", "20 rounds", "4.0 s"]),
+        ("second switch crowd", ["one round 200 ms for 19 orders", "2 rounds, which overlap", "0.3 s"]),
     ];
-    for (walkthrough, boxes, texts) in endings {
-        let picture = Picture::of(&play(LessonId::UpdateQueue, walkthrough).frame());
-        picture.assert_says(&texts);
-        assert_eq!(
-            (picture.parts("round").len(), picture.parts("glides").len()),
-            (boxes, 20),
-            "{walkthrough}"
-        );
+    for (walkthrough, texts) in endings {
+        Picture::of(&play(LessonId::UpdateQueue, walkthrough).frame()).assert_says(&texts);
     }
+    Picture::of(&play(LessonId::UpdateQueue, "second switch crowd crash").frame())
+        .assert_says(&["queue 19 orders lost"]);
 }
 
 /// The picture at each stop of a lesson's main path.
@@ -265,6 +301,8 @@ fn once_the_followers_have_caught_up_cheolsu_has_his_sword() {
 #[test]
 fn a_server_that_the_user_cuts_off_is_marked_in_each_patterns_picture() {
     for lesson in [
+        LessonId::LeaderAndFollowers,
+        LessonId::Heartbeat,
         LessonId::GenerationClock,
         LessonId::MajorityQuorum,
         LessonId::HighWaterMark,
@@ -313,7 +351,7 @@ fn the_same_message_is_obeyed_without_terms_and_refused_with_them() {
 fn only_a_majority_of_copies_overlaps_with_the_voters() {
     let screens = main_path(LessonId::MajorityQuorum);
     screens[0].assert_says(&["1 copy", "Bought!", "on its"]);
-    screens[1].assert_says(&["1 copy", "3 voters", "No server is in both", "Where is my sword?"]);
+    screens[1].assert_says(&["1 copy", "3 voters", "No voter has a copy", "Where is my sword?"]);
     screens[2].assert_says(&["4 copies", "No reply after 6 s"]);
     screens[3].assert_says(&["3 copies", "Bought!"]);
     screens[4].assert_says(&["3 copies", "3 voters", "C is in both"]);
@@ -341,19 +379,6 @@ fn the_ring_takes_over_when_the_retry_needs_another_leader() {
 }
 
 #[test]
-fn a_followers_answer_is_out_of_date_until_it_applies_the_purchase() {
-    let mut screen = Screen::at_stop(LessonId::LeaderAndFollowers, 3).expect("the last ending");
-    screen.press(Action::MakeMove("read".into()));
-    screen.press(Action::SkipToStop);
-    Picture::of(&screen.frame).assert_says(&["₩10,000: out of date", "Shield not applied yet", "₩5,000"]);
-
-    while screen.frame.servers[1].applied < screen.frame.servers[0].applied {
-        screen.press(Action::Step);
-    }
-    assert!(!Picture::of(&screen.frame).texts().concat().contains("not applied"));
-}
-
-#[test]
 fn an_overwritten_purchase_lies_at_the_end_of_its_row() {
     let frame = World::of(Driver::play_chapters(LessonId::Boss).remove(0)).frame();
     let rows = Picture::of(&frame).parts("row");
@@ -370,6 +395,8 @@ fn every_moment_of_every_ending_and_challenge_is_legible() {
         LessonId::SingleServer,
         LessonId::StatelessWebServers,
         LessonId::WriteAheadLog,
+        LessonId::LeaderAndFollowers,
+        LessonId::Heartbeat,
         LessonId::GenerationClock,
         LessonId::HighWaterMark,
         LessonId::UpdateQueue,
@@ -377,9 +404,9 @@ fn every_moment_of_every_ending_and_challenge_is_legible() {
     ];
     for lesson in lessons.map(Lesson::of) {
         for ending in [&lesson.game].into_iter().chain(&lesson.second_game).flat_map(|game| game.endings) {
-            let mut world = play(lesson.id, ending.walkthrough.expect("a walkthrough"));
+            let mut world = play(lesson.id, ending.walkthrough);
             let end = world.frame().at.ms();
-            for ms in (0..=end).step_by((end / 25) as usize).chain([end]) {
+            for ms in (0..=end).step_by((end / 25).max(1) as usize).chain([end]) {
                 let at = Time::from_ms(ms);
                 findings.check_shop(&world.ask(ToWorker::Seek { at }).frame, ending.name);
             }

@@ -1,8 +1,10 @@
 //! Compares the numbers on a lesson's last screen with the stops of its main path.
 
+use std::collections::BTreeSet;
+
 use driver::Driver;
 use lessons::Lesson;
-use model::frame::{Entry, Frame, MainButton};
+use model::frame::{Entry, EventKind, Frame, MainButton};
 use model::lesson::LessonId::{self, *};
 use model::story::{Path, Story};
 use model::wire::Start;
@@ -39,11 +41,26 @@ fn numbers_of_run(lesson: LessonId, frame: &Frame) -> Vec<i64> {
             frame.load.iter().map(|load| rounded(load.answered)).chain([down]).collect()
         }
         WriteAheadLog => paid.chain(swords).collect(),
-        GenerationClock => cheolsu().map(|account| account.money).collect(),
+        LeaderAndFollowers | GenerationClock => cheolsu().map(|account| account.money).collect(),
         MajorityQuorum | HighWaterMark => vec![has_order(newest_order), frame.servers.len() as i64],
         IdempotentReceiver => {
             let orders = [frame.clients[0].requests.len() as i64, frame.score.requests_repeated.into()];
             paid.take(1).chain(swords.take(1)).chain(orders).collect()
+        }
+        Heartbeat => {
+            let ordered_at = frame.game.as_ref().and_then(|game| game.ordered_at).expect("an order");
+            let won =
+                frame.episode.iter().flat_map(|it| &it.lines).find(|line| line.kind == EventKind::Leads);
+            let times =
+                won.map(|line| line.at).into_iter().chain(frame.clients[0].requests[0].timeline.committed_at);
+            times.map(|at| (at.since(ordered_at).ms() as i64 + 500) / 1_000).collect()
+        }
+        UpdateQueue => {
+            let timelines = || frame.clients.iter().map(|client| client.requests[0].timeline);
+            let commits = BTreeSet::from_iter(timelines().filter_map(|timeline| timeline.committed_at));
+            let start = timelines().filter_map(|timeline| timeline.accepted_at).min().expect("an order");
+            let tenths = commits.last().expect("a commit").since(start).ms() as i64 / 100;
+            vec![frame.clients.len() as i64, commits.len() as i64, tenths / 10, tenths % 10]
         }
         _ => Vec::new(),
     }

@@ -15,6 +15,7 @@ mod completeness;
 mod disks;
 mod editing;
 mod editing_at_random;
+mod election_lesson;
 mod endings;
 mod episodes;
 mod evidence;

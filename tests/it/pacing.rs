@@ -6,6 +6,7 @@ use model::command::Command;
 use model::frame::{MessageKind, Stride};
 use model::ids::ServerId;
 use model::lesson::LessonId;
+use model::rules::{Rule, Writes};
 use model::shop::Item;
 use model::time::Time;
 use model::wire::{FromWorker, Start, ToWorker};
@@ -109,7 +110,8 @@ fn a_lesson_without_a_cluster_keeps_its_own_speed() {
 
 #[test]
 fn stepping_stops_wherever_a_game_pauses() {
-    let start = Start { lesson: Some(LessonId::WriteAheadLog), seed: LessonId::SEED, ..Start::default() };
+    let rules = vec![Rule::Writes(Writes::LeaderOnly)];
+    let start = Start { chapter: 3, rules, ..Start::of_lesson(LessonId::LeaderAndFollowers) };
     let buttons = |advance: fn(&mut Screen)| {
         let (mut screen, mut seen) = (Screen::open(start.clone(), View::Story), Vec::new());
         while screen.frame.at < Time::from_ms(4_000) {

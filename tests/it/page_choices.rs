@@ -111,7 +111,7 @@ fn the_main_button_skips_while_a_chapter_plays() {
 #[test]
 fn a_move_on_a_server_gets_a_button_in_the_timeline() {
     let has_touch = |screen: &Screen| screen.frame.game.as_ref().is_some_and(|game| game.touch.len() > 1);
-    let mut stops = (0..).map_while(|stop| Screen::at_stop(LessonId::Heartbeat, stop));
+    let mut stops = (0..).map_while(|stop| Screen::at_stop(LessonId::StatelessWebServers, stop));
     let mut screen = stops.find(has_touch).expect("the lesson asks for a server");
     let before = screen.buttons().others.len();
     screen.press(Action::ShowView(StageView::Timeline));

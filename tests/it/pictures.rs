@@ -179,19 +179,18 @@ fn every_cluster_size_fits() {
 #[test]
 fn the_endings_of_lessons_4_to_10_keep_their_evidence_drawn() {
     let expected = [
-        ["Sword at B: sold", "Sword at A: can’t pay"],
-        ["Each voted twice", "B, C, E voted once"],
+        ["₩5,000", "refused"],
+        ["late", ""],
         ["obeyed", "Refused"],
-        ["No server is in both", "4 copies"],
+        ["No voter has a copy", "4 copies"],
         ["no sword", "mark = 4"],
-        ["sold again", "refused"],
+        ["20 rounds", "2 rounds, which overlap"],
         ["₩80,000", "Reply cache"],
     ];
     let (findings, phone) = (Findings::default(), Screen::Story(Form::Narrow));
     for (lesson, expected) in LessonId::ALL[3..].iter().zip(expected) {
         let runs = Driver::play_chapters(*lesson).into_iter().map(|run| World::of(run).frame());
-        // Lesson 5 begins with an ordinary election.
-        for (frame, expected) in runs.skip(usize::from(*lesson == LessonId::Heartbeat)).zip(expected) {
+        for (frame, expected) in runs.zip(expected) {
             let texts: Vec<String> =
                 look(&frame, phone, &LANGUAGES[0]).1.into_iter().map(|it| it.content).collect();
             assert!(texts.iter().any(|it| it == expected), "{lesson}: {texts:?}");

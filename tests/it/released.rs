@@ -152,7 +152,7 @@ fn the_digests_are_up_to_date() {
     for lesson in LessonId::ALL.iter().chain(LessonId::INCIDENTS).copied().map(Lesson::of) {
         let games =
             lesson.second_game.iter().chain([&lesson.game]).filter(|game| game.speed_percent.is_none());
-        for walkthrough in games.flat_map(|game| game.endings).filter_map(|ending| ending.walkthrough) {
+        for walkthrough in games.flat_map(|game| game.endings).map(|ending| ending.walkthrough) {
             let digest = digest_of_steps(lesson.id, walkthrough);
             writeln!(text, "{digest:016x} steps of {} \"{walkthrough}\"", lesson.id).unwrap();
         }

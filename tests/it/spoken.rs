@@ -97,9 +97,16 @@ fn the_description_has_each_cut_link_and_only_the_numbers_that_are_drawn() {
 #[test]
 fn a_lessons_own_picture_is_described_by_what_it_shows() {
     for (lesson, walkthrough, expected) in [
-        (LessonId::SingleServer, "more more more more few", &["95,000 customers: wait ", "queue: "][..]),
+        (LessonId::SingleServer, "page rise", &["95,000 customers: wait ", "queue: "][..]),
         (LessonId::StatelessWebServers, "add add add", &["Web server 4: running.", "waiting, bottleneck."]),
-        (LessonId::WriteAheadLog, "1600 pull", &["disk: balance ₩90,000, items no sword."]),
+        (LessonId::WriteAheadLog, "1600 pull", &["disk, tables: balance ₩90,000, items no sword."]),
+        (LessonId::LeaderAndFollowers, "at-once", &["D: Magic Shield (sold), Cheolsu’s balance ₩5,000."]),
+        (LessonId::Heartbeat, "crash 2000 together", &["B: votes of B and E, needs 3.", "E: votes for B."]),
+        (
+            LessonId::UpdateQueue,
+            "second crowd",
+            &["one round: 200 ms for 1 order.", "time: 4.0 s, 20 rounds."],
+        ),
         (LessonId::UpdateQueue, "buy 150 buy", &["two workers at once.", "saw ₩10,000, sold again."]),
     ] {
         let frame = World::of(Driver::play(lesson, walkthrough, LessonId::SEED)).frame();

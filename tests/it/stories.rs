@@ -42,6 +42,7 @@ fn press_and_watch(screen: &mut Screen, press: u16) {
 fn screens(url: &str) -> Vec<String> {
     let mut screen = Screen::at(url);
     screen.frame_ms = 100.0;
+    play_to_rest(&mut screen);
     let mut all = vec![seen(&mut screen)];
     while let Some(press) = screen.player.adjacent_press(true) {
         press_and_watch(&mut screen, press);

@@ -13,7 +13,7 @@ use scene::cluster::{LinkKind, message};
 use scene::graphics::geometry::Point;
 use scene::story_view::{self, episode_notes::Note};
 use scene::{Scene, lesson_prompt};
-use tests::{World, words};
+use tests::{CHEOLSU, World, words};
 
 use crate::support::legibility::with_class;
 
@@ -186,12 +186,14 @@ fn the_receipt_beside_a_purchase_is_not_that_of_a_refused_order() {
     let frame =
         World::of(Driver::play(LessonId::LeaderAndFollowers, "switch at-once", LessonId::SEED)).frame();
     let sold = frame.clients[0].requests.iter().find(|it| it.answer == Some(Answer::Done)).expect("a sale");
-    assert_eq!(draw(&frame).strips[0].receipt, Some(sold.number));
+    let ring = Layout::without_lesson_picture(&frame, &[CHEOLSU], Form::Wide);
+    assert_eq!(story_view::draw(&frame, &ring).strips[0].receipt, Some(sold.number));
 }
 
 #[test]
 fn each_new_web_server_gets_its_own_answer_once_it_has_worked() {
-    let answers = [("add", "Two web servers sell more."), ("add add", "Three sell no more than two.")];
+    let answers =
+        [("add", "Two web servers sell 3,000 a second."), ("add add", "Three sell no more than two.")];
     for (moves, expected) in answers {
         let mut world = after_moves(LessonId::StatelessWebServers, moves);
         assert_eq!(heading(&world.frame()), None);

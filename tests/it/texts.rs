@@ -158,7 +158,7 @@ fn lesson_texts_are_complete_and_short() {
         needed.extend(games().map(|(table, _)| format!("{table}.question")));
         needed.insert("game.summary".to_string());
         needed.extend(lesson.program.as_ref().map(|_| "game.runs-on".to_string()));
-        needed.extend(lesson.second_game.as_ref().map(|_| "game.to-second".to_string()));
+        needed.extend(lesson.has_two_parts().then(|| "game.to-second".to_string()));
         let optional = |part: &str| {
             let in_game =
                 part.strip_prefix("game.second.").or(part.strip_prefix("game.")).unwrap_or_default();
@@ -176,7 +176,7 @@ fn lesson_texts_are_complete_and_short() {
             ];
             starts.iter().any(|start| in_game.starts_with(start))
                 || part.strip_suffix("-follow-up").is_some_and(|ending| needed.contains(ending))
-                || part.starts_with(if lesson.program.is_some() { "comments." } else { "sketch." })
+                || (part.starts_with("comments.") && lesson.program.is_some())
                 || (part.starts_with("term-") && !needed.contains(part))
                 // Allow the variants of a task that explain a failed attempt, and those of an ending.
                 || needed.iter().any(|key| key.contains(".task-") && part.starts_with(&format!("{key}-")))

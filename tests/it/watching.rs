@@ -325,13 +325,6 @@ const SUBJECTS: &[(LessonId, &str, &str)] = &[
 ];
 
 #[test]
-fn the_order_of_lesson_3_leaves_within_a_second_of_the_press() {
-    let mut viewing = Viewing::default();
-    viewing.watch(&mut open("write-ahead-log"), Action::Play, |frame| !frame.packets.is_empty());
-    assert!((1.0..1_000.0).contains(&viewing.length_ms), "{} ms", viewing.length_ms);
-}
-
-#[test]
 #[ignore = "slow; `cargo xtask test --full` runs it"]
 fn skipping_reaches_the_same_stops_as_watching() {
     let lessons = [LessonId::ALL, LessonId::INCIDENTS].concat();

@@ -83,9 +83,9 @@ impl Run {
         let status = Status::of(&sim, &promises);
         let challenge = start.lesson.filter(|_| start.part == Part::Challenge).map(Lesson::of);
         let goal = challenge.and_then(|lesson| Some((lesson.challenge.as_ref()?.goal)()));
-        let game = start.lesson.filter(|_| start.part == Part::Game).map(Lesson::of);
+        let program = start.lesson.and_then(|lesson| Lesson::of(lesson).program_of(start));
         Run {
-            program: game.and_then(|lesson| Some(ProgramTracker::new(lesson.program.as_ref()?, &sim))),
+            program: program.map(|program| ProgramTracker::new(program, &sim)),
             steps: Steps::new(&sim),
             episodes: episodes_of(start, &sim),
             sim,

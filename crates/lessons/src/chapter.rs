@@ -8,7 +8,7 @@ use model::frame::LessonPart;
 use model::ids::ServerId;
 use model::rules::Rule;
 
-use super::{LessonStep, Situation};
+use super::{LessonStep, Program, Situation};
 
 pub struct Chapter {
     /// Selects texts: `to-<name>` labels the button that leads here if the game's `switch` stays the same,
@@ -20,6 +20,10 @@ pub struct Chapter {
     pub number: Option<u8>,
     /// The rule that it adds to the game's set-up, usually the game's `switch`.
     pub rule: Option<Rule>,
+    /// The option that it adds, by name.
+    pub option: Option<(&'static str, u32)>,
+    /// It takes the place of the lesson's program.
+    pub program: Option<&'static Program>,
     pub part: LessonPart,
     /// Whether a chapter that begins with the problem has come to the fix.
     pub is_fixed: fn(&Situation) -> bool,
@@ -45,6 +49,8 @@ impl Chapter {
             name: "failure",
             number: None,
             rule: None,
+            option: None,
+            program: None,
             part: LessonPart::Problem,
             is_fixed: |_| false,
             fits: |_| true,

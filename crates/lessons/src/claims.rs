@@ -31,14 +31,20 @@ pub struct Claims {
     pub check: fn(&str, &Situation, &[EpisodeLine]) -> Option<Names>,
     /// Names the texts that say more about this run than the general ones. It also gets the main button's move.
     pub variant: fn(&str, &Situation, &[EpisodeLine]) -> Option<&'static str>,
+    /// The servers that the prompts name before an ending.
+    pub names: fn(&Situation) -> Names,
     /// Whether the run can no longer answer the game's question.
     pub is_pointless: fn(&Situation) -> bool,
 }
 
 impl Claims {
     /// For a game in which the condition of each ending is all that its texts say.
-    pub(crate) const NONE: Claims =
-        Claims { check: |_, _, _| Some(Names::new()), variant: |_, _, _| None, is_pointless: |_| false };
+    pub(crate) const NONE: Claims = Claims {
+        check: |_, _, _| Some(Names::new()),
+        variant: |_, _, _| None,
+        names: |_| Names::new(),
+        is_pointless: |_| false,
+    };
 
     /// Whether a game without an ending and without a move will not get either.
     pub fn is_stalled(&self, now: &Situation) -> bool {

@@ -85,7 +85,7 @@ impl Game {
     /// Returns a hint for reaching `ending`. `is_switched` says whether the lesson's rule is switched
     /// on.
     pub fn hint(&self, ending: &Ending, is_switched: bool, is_in_extra: bool) -> Hint {
-        let Some(walkthrough) = ending.walkthrough else { return Hint::Chance };
+        let walkthrough = ending.walkthrough;
         let needs_switch = walkthrough.split_whitespace().any(|word| word == "switch");
         let mut of_extra = self.moves.iter().filter(|one| one.offer == Offer::InExtra);
         let has_move_of_extra =
@@ -100,7 +100,7 @@ impl Game {
         }
         // The same moves can lead to different endings, depending on timing or the slider position.
         let (moves, number) = split(walkthrough);
-        let others = self.endings.iter().filter_map(|other| Some(split(other.walkthrough?)));
+        let others = self.endings.iter().map(|other| split(other.walkthrough));
         let others: Vec<u32> = others.filter(|other| other.0 == moves).map(|other| other.1).collect();
         let is_first = others.iter().all(|other| number <= *other);
         let is_last = others.iter().all(|other| number >= *other);
@@ -112,7 +112,7 @@ impl Game {
             (false, true) if by_slider => Hint::Right,
             (false, true) => Hint::Later,
             (true, true) => match moves.rsplit(' ').next().unwrap_or_default() {
-                "" | "second" | "switch" => Hint::Wait,
+                "" | "page" | "second" | "switch" => Hint::Wait,
                 last => Hint::Move(last.trim_end_matches('-').to_string()),
             },
         }
@@ -195,9 +195,9 @@ impl Move {
 pub struct Ending {
     pub name: &'static str,
     /// The walkthrough that reaches this ending: move names, and milliseconds to wait between them. A
-    /// leading `second` selects the lesson's second game, and then `switch` turns on `Game::switch`. `None`
-    /// if the ending depends on randomness.
-    pub walkthrough: Option<&'static str>,
+    /// leading `second` selects the lesson's second game, and `page` the run with which its page opens. Then `switch`
+    /// turns on `Game::switch`.
+    pub walkthrough: &'static str,
     /// The promise that this ending breaks.
     pub breaks: Option<PromiseId>,
     /// Whether this is a bad outcome, with or without a broken promise.
@@ -205,20 +205,16 @@ pub struct Ending {
 }
 
 pub(crate) const fn good_ending(name: &'static str, walkthrough: &'static str) -> Ending {
-    Ending { name, walkthrough: Some(walkthrough), breaks: None, is_bad: false }
+    Ending { name, walkthrough, breaks: None, is_bad: false }
 }
 
 pub(crate) const fn breaks(promise: PromiseId, name: &'static str, walkthrough: &'static str) -> Ending {
-    Ending { name, walkthrough: Some(walkthrough), breaks: Some(promise), is_bad: true }
+    Ending { name, walkthrough, breaks: Some(promise), is_bad: true }
 }
 
 /// A bad ending that breaks no promise. Promises cover clusters and customers, not machines under load.
 pub(crate) const fn bad_ending(name: &'static str, walkthrough: &'static str) -> Ending {
-    Ending { name, walkthrough: Some(walkthrough), breaks: None, is_bad: true }
-}
-
-pub(crate) const fn random_ending(name: &'static str) -> Ending {
-    Ending { name, walkthrough: None, breaks: None, is_bad: false }
+    Ending { name, walkthrough, breaks: None, is_bad: true }
 }
 
 /// A read-only view of the run, from which moves and endings are determined.

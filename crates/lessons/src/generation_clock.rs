@@ -158,6 +158,7 @@ const PROGRAM: Program = Program {
     ],
     wrong_rules: &[Rule::TermRule(TermRule::Ignored)],
     ran,
+    ..Program::EMPTY
 };
 
 fn checks_terms(rules: &Rules) -> bool {

@@ -48,6 +48,16 @@ pub(crate) const fn buy_at(server: ServerId, item: Item, count: u32) -> Command 
     Command::Buy { client: CHEOLSU, item, count: Some(count), server: Some(server) }
 }
 
+/// From here on, a message takes up to this many milliseconds longer than the latency.
+pub(crate) const fn jitter(ms: u32) -> LessonStep {
+    LessonStep::Do(Command::Network {
+        loss_percent: None,
+        latency_ms: None,
+        jitter_ms: Some(ms),
+        reorder: None,
+    })
+}
+
 /// The rack with A and B loses power, and their messages in flight are lost. E is restarted if necessary, so that the
 /// remaining three can elect a leader.
 pub(crate) fn rack_fails() -> Vec<LessonStep> {

@@ -168,6 +168,7 @@ const PROGRAM: Program = Program {
     ],
     wrong_rules: &[APPLY_EARLY, Rule::Quorum(Quorum::All)],
     ran,
+    ..Program::EMPTY
 };
 
 fn sets_mark(rules: &Rules) -> bool {
@@ -194,7 +195,7 @@ fn ran(noted: &Noted) -> Option<Ran> {
         }
         Note::CommitIndexRises { commit_index, .. }
             if noted.comes_with(|note| *note == Note::Skips(Check::CommitFirst))
-                && node.leader() != Some(noted.server)
+                && !noted.is_leader()
                 && is_purchase(commit_index) =>
         {
             Some(Ran::lines(7..8).with_text("n", number(commit_index)))

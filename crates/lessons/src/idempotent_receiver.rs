@@ -159,6 +159,7 @@ const PROGRAM: Program = Program {
     ],
     wrong_rules: &[NO_CACHE],
     ran,
+    ..Program::EMPTY
 };
 
 fn saves_replies(rules: &Rules) -> bool {

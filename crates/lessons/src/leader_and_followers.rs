@@ -4,24 +4,25 @@
 
 use model::command::Command;
 use model::frame::EventKind::{Buy, Learns, Redirects, Sees};
-use model::frame::{self, ChallengeTask, EpisodeLine, Fact};
+use model::frame::{self, ChallengeTask, CodeValue, EpisodeLine, Fact, MessageKind, Ran};
 use model::ids::{ClientId, Endpoint, Index, ReadNumber, ServerId};
 use model::lesson::LessonId;
 use model::promise::PromiseId;
 use model::rules::{Rule, Rules, Writes};
-use model::shop::{Item, Owner};
+use model::shop::{Item, Owner, ReadTarget};
 use model::sorted::{SortedMap, SortedSet};
 use model::time::Span;
 use narration::episode::Narration;
 use raft::shop::{Account, Outcome};
-use raft::{Note, ReadResult};
-use simulation::sim::{Answer, Detail, Options, Sim, TraceEvent};
+use raft::{Node, Note, ReadResult};
+use simulation::sim::{Answer, Cause, Detail, MessageInfo, Options, Request, Sim, TraceEvent};
 
 use super::claims::{Claims, Names};
-use super::cluster_state::do_accounts_differ;
+use super::cluster_state::{can_talk, do_accounts_differ};
 use super::game::{breaks, good_ending};
 use super::goal::task;
-use super::helpers::{A, B, CHEOLSU, D, E, buy, client_got_reply};
+use super::helpers::{A, B, C, CHEOLSU, D, E, buy, client_got_reply, jitter};
+use super::program::{Line, Noted, Program, item_arg, item_of, trade_of};
 use super::{
     Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, Summary,
     led_by_a,
@@ -48,16 +49,13 @@ pub(crate) const LESSON: Lesson = Lesson {
                 name: "in-turn",
                 has_its_servers: |now| now.is_up(D),
                 is_possible: has_not_bought,
-                steps: |_, _| vec![sword(), LessonStep::After(|sim, _| has_purchase(sim, D)), shield()],
-                ..Move::BUTTON
-            },
-            Move {
-                name: "read",
-                is_live: true,
-                outlasts_ending: true,
-                has_its_servers: |now| now.leads(A) && now.is_up(B),
-                is_possible: |now| now.may_end_early && ending(now) == Some("ask-a") && !has_asked_b(now),
-                steps: |_, _| vec![LessonStep::Do(READ_AT_B)],
+                steps: |_, _| {
+                    vec![
+                        sword(),
+                        LessonStep::After(|sim, _| sim.node(D).is_some_and(|it| orders_in(it) > 0)),
+                        shield(),
+                    ]
+                },
                 ..Move::BUTTON
             },
         ],
@@ -67,17 +65,20 @@ pub(crate) const LESSON: Lesson = Lesson {
             good_ending("ask-a", "switch at-once"),
         ],
         chapters: &[
-            Chapter::failure(&["two-sold"], &[]),
-            Chapter::fix(&["ask-a"], &[Cue::resume("read", has_answer_from_b)]).with(FIX),
+            Chapter::failure(&["two-sold"], &[]).numbered(2).opening_with(read_balance),
+            Chapter::fix(&["ask-a"], &[APPLY, WRITE])
+                .numbered(3)
+                .with(FIX)
+                .opening_with(|| [read_balance(), vec![sword(), shield()]].concat()),
         ],
         ending,
-        claims: Claims { check, is_pointless: has_other_orders, ..Claims::NONE },
+        claims: Claims { check, variant, is_pointless: has_other_orders, ..Claims::NONE },
         narration: Narration::of(&[Learns, Redirects, Buy, Sees]),
         has_detours: false,
         speed_percent: None,
     },
     second_game: None,
-    program: None,
+    program: Some(PROGRAM),
     summary: Summary::of("two-sold", "ask-a"),
     challenge: Some(Challenge {
         setup: || {
@@ -111,7 +112,58 @@ pub(crate) const LESSON: Lesson = Lesson {
     ],
 };
 
-const READ_AT_B: Command = Command::View { client: CHEOLSU, server: Some(B) };
+const PROGRAM: Program = Program {
+    lines: &[
+        Line::plain("on order:"),
+        Line::added("  if me != leader:", |rules| rules.has(FIX)),
+        Line::added("    return redirect(leader)", |rules| rules.has(FIX)),
+        Line::plain("  log.append_and_sync(order)"),
+        Line::plain("  send(others, order)"),
+        Line::plain("on commit(order):"),
+        Line::plain("  return shop.apply(order)"),
+        Line::plain("on read: return shop.balance"),
+    ],
+    wrong_rules: &[Rule::Writes(Writes::AnyServer)],
+    ran,
+    ..Program::EMPTY
+};
+
+fn ran(noted: &Noted) -> Option<Ran> {
+    let node = noted.node;
+    let is_copy = matches!(noted.event.cause, Cause::Arrived(MessageInfo { kind: MessageKind::Append, .. }));
+    match *noted.note {
+        Note::Redirects { leader: Some(leader), .. } => {
+            let ran = Ran::lines(1..3).finding(true).skipping(3..5);
+            let ran = noted.one_more(ran, "me", CodeValue::Text(noted.server.to_string()));
+            Some(ran.with_operator("!=").with_text("leader", leader))
+        }
+        Note::Appends { first, last } if !is_copy => {
+            let item = CodeValue::phrase("item", &[item_arg(noted.trades(first, last).next()?)]);
+            Some(noted.one_more(Ran::lines(3..5), "order", item))
+        }
+        // Without a leader, nothing is committed. Of several entries at once, the last one stays lit.
+        Note::Applies { entry, outcome: Some(outcome), .. }
+            if noted.rules.has(FIX) && entry.id.index == node.last_applied() =>
+        {
+            let name = if outcome == Outcome::Done { "item-sold" } else { "item-refused" };
+            let result = CodeValue::phrase(name, &[item_arg(trade_of(entry.payload)?)]);
+            Some(Ran::lines(6..7).with("shop.apply(order)", result))
+        }
+        Note::Shows { client, target: ReadTarget::Account, .. } => Some(
+            Ran::lines(7..8).with_text("shop.balance", node.shop().accounts().get(&client.owner())?.money),
+        ),
+        _ => None,
+    }
+}
+
+const WRITE: Cue = Cue::resume("write", |now| is_on_the_way(now) && are_both_redirected(now));
+const APPLY: Cue =
+    Cue::resume("apply", |now| is_on_the_way(now) && followers_all(now, |node| orders_in(node) == 2));
+
+/// Without jitter, the sword always comes first.
+fn read_balance() -> Vec<LessonStep> {
+    vec![jitter(0), LessonStep::Do(Command::View { client: CHEOLSU, server: Some(C) }), LessonStep::At(500)]
+}
 
 /// Cheolsu can afford only one item.
 fn poor_cheolsu() -> Setup {
@@ -131,20 +183,25 @@ fn has_not_bought(now: &Situation) -> bool {
     now.requests(CHEOLSU).is_empty()
 }
 
-fn has_asked_b(now: &Situation) -> bool {
-    now.did(|command| *command == READ_AT_B)
+fn is_on_the_way(now: &Situation) -> bool {
+    now.may_end_early && now.sim.leader().is_some() && ending(now).is_none()
 }
 
-/// Playback pauses here, because B catches up a moment later.
-fn has_answer_from_b(now: &Situation) -> bool {
-    let has_answer = now.sim.clients().first().is_some_and(|client| client.last_view.is_some());
-    now.may_end_early && has_asked_b(now) && has_answer && ending(now).is_some()
+fn are_both_redirected(now: &Situation) -> bool {
+    let has_asked = now.did(|it| *it == buy(Item::LegendarySword, Some(B)))
+        && now.did(|it| *it == buy(Item::MagicShield, Some(D)));
+    let is_at_a = |request: &Request| request.waiting.is_some_and(|waiting| waiting.asked == A);
+    has_asked && now.leads(A) && now.requests(CHEOLSU).iter().all(is_at_a)
 }
 
-/// Whether the server's log contains a purchase.
-fn has_purchase(sim: &Sim, server: ServerId) -> bool {
-    let entries = sim.node(server).map(|node| node.log().entries_from(Index(1))).unwrap_or_default();
-    entries.iter().any(|entry| entry.payload.request().is_some())
+fn orders_in(node: &Node) -> usize {
+    node.log().entries_from(Index(1)).iter().filter(|entry| entry.payload.request().is_some()).count()
+}
+
+/// Whether this holds of the leader, and of each server that it reaches.
+fn followers_all(now: &Situation, holds: impl Fn(&Node) -> bool) -> bool {
+    let is_reached = |id| now.sim.leader().is_some_and(|leader| can_talk(now, leader, id));
+    now.sim.nodes().all(|(id, node)| !is_reached(id) || holds(node))
 }
 
 fn ending(now: &Situation) -> Option<&'static str> {
@@ -153,8 +210,29 @@ fn ending(now: &Situation) -> Option<&'static str> {
     match now.sim.rules().writes {
         _ if now.is_broken(PromiseId::SameOrder) => Some("two-sold"),
         Writes::AnyServer => is_refused.then_some("too-slow"),
-        Writes::LeaderOnly => is_refused.then_some("ask-a"),
+        Writes::LeaderOnly => {
+            (is_refused && (!now.may_end_early || have_all_applied(now))).then_some("ask-a")
+        }
     }
+}
+
+fn have_all_applied(now: &Situation) -> bool {
+    followers_all(now, |node| {
+        let mut unapplied = node.log().entries_from(Index(node.last_applied().0 + 1)).iter();
+        orders_in(node) >= 2 && unapplied.all(|entry| entry.payload.request().is_none())
+    })
+}
+
+/// While five copies agree, the texts name the item that was refused.
+fn variant(stop: &str, now: &Situation, _: &[EpisodeLine]) -> Option<&'static str> {
+    let [first, second] = now.requests(CHEOLSU) else { return None };
+    let is_refused = |request: &&Request| request.answer == Some(Answer::Outcome(Outcome::NotEnoughMoney));
+    let refused = [first, second].into_iter().find(is_refused)?;
+    let is_true = stop == "ask-a"
+        && item_of(first.trade) != item_of(second.trade)
+        && now.sim.nodes().count() == 5
+        && !do_accounts_differ(now);
+    is_true.then(|| item_of(refused.trade).name())
 }
 
 /// The question is about both orders, and every move sends both.

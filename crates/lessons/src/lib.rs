@@ -53,9 +53,9 @@ pub struct Lesson {
     /// A question that a lecturer can ask before the class plays.
     pub question: Option<Question>,
     pub game: Game,
-    /// A second part, with its own failure and fix. Its texts are under `<lesson>.game.second`.
+    /// Another game, with its own failure and fix. Its texts are under `<lesson>.game.second`.
     pub second_game: Option<Game>,
-    /// The lines that the code pane shows during the first game.
+    /// The lines that the code pane shows during the game with which the lesson opens.
     pub program: Option<Program>,
     pub summary: Summary,
     /// `None` for the boss level, the levels after it and the incidents.
@@ -143,6 +143,25 @@ impl Lesson {
             Part::SecondGame => self.second_game.as_ref(),
             Part::Challenge | Part::FirstRelease => None,
         }
+    }
+
+    /// The program that the code pane shows during a run.
+    pub fn program_of(&'static self, start: &Start) -> Option<&'static Program> {
+        let game = self.game_of(start.part).filter(|_| start.part == Part::main_of(self.id))?;
+        let of_link =
+            || game.chapters.iter().find(|it| it.rule.is_some_and(|rule| start.rules.contains(&rule)));
+        let chapter = game.started_chapter(start).map(|index| &game.chapters[index]).or_else(of_link);
+        chapter.and_then(|chapter| chapter.program).or(self.program.as_ref())
+    }
+
+    /// Its own program, and that of its extra.
+    pub fn programs(&self) -> impl Iterator<Item = &Program> {
+        self.program.iter().chain(self.game.chapters.iter().find_map(|chapter| chapter.program))
+    }
+
+    /// Whether its second game follows the first.
+    pub fn has_two_parts(&self) -> bool {
+        self.second_game.is_some() && Part::main_of(self.id) == Part::Game
     }
 
     /// The endings of both games.

@@ -149,6 +149,7 @@ const PROGRAM: Program = Program {
     ],
     wrong_rules: &[ONE, ALL],
     ran,
+    ..Program::EMPTY
 };
 
 fn waits(rules: &Rules) -> bool {

@@ -6,34 +6,44 @@
 use std::borrow::Cow;
 
 use model::command::Command;
-use model::frame::{Code, CodeLine, LineKind, Ran};
-use model::ids::{ServerId, Term};
+use model::frame::{Code, CodeLine, CodeValue, LineKind, Ran};
+use model::ids::{Index, ServerId, Term};
 use model::rules::{Rule, Rules};
+use model::shop::Item;
 use model::time::Time;
+use model::words::{Arg, word};
 use narration::ChangeTracker;
-use raft::{Node, Note};
+use raft::shop::Trade;
+use raft::{Node, Note, Payload};
 use simulation::sim::{Cause, Sim, TraceEvent};
 
 use super::Situation;
 
 pub struct Program {
-    /// The comment of the nth line, counted from 1, has the key `<lesson>.comments.<nth>`.
+    /// The comment of a lesson's nth line, counted from 1 through all its programs, has the key `<lesson>.comments.<nth>`.
     pub(crate) lines: &'static [Line],
     /// The wrong rules that the lines can show.
     pub(crate) wrong_rules: &'static [Rule],
+    /// Whether the run has the figures that the lines name.
+    pub(crate) has_its_figures: fn(&Sim) -> bool,
     /// The line that stands for a note.
     pub(crate) ran: fn(&Noted) -> Option<Ran>,
+    pub(crate) ran_without_note: RanWithoutNote,
 }
+
+/// The server and the line that stand for an event, such as a heartbeat. It also gets the line that is lit.
+type RanWithoutNote = fn(&Sim, &TraceEvent, Option<usize>) -> Option<(ServerId, Ran)>;
 
 type Condition = fn(&Rules) -> bool;
 
 #[derive(Clone, Copy)]
 pub(crate) struct Line {
     text: &'static str,
-    /// For a line of the pattern, whether the servers follow it.
-    is_followed: Option<Condition>,
-    /// What they may follow instead.
-    wrong: Option<(&'static str, Condition)>,
+    kind: LineKind,
+    /// Whether the servers follow it.
+    is_followed: Condition,
+    /// The line that they follow instead under this condition.
+    variant: Option<(&'static str, LineKind, Condition)>,
 }
 
 /// A server's note, with the state right after its event.
@@ -52,46 +62,95 @@ impl Noted<'_> {
     pub(crate) fn comes_with(&self, is_wanted: fn(&Note) -> bool) -> bool {
         self.event.notes().any(|(server, note)| server == self.server && is_wanted(note))
     }
+
+    pub(crate) fn is_leader(&self) -> bool {
+        self.node.leader() == Some(self.server)
+    }
+
+    /// The orders in this part of the server's log.
+    pub(crate) fn trades(&self, first: Index, last: Index) -> impl Iterator<Item = Trade> {
+        let entries = self.node.log().entries_from(first).iter().take_while(move |it| it.id.index <= last);
+        entries.filter_map(|entry| trade_of(entry.payload))
+    }
+
+    /// The value joins those with which the same line has just run.
+    pub(crate) fn one_more(&self, ran: Ran, part: &'static str, value: CodeValue) -> Ran {
+        ran.with_one_more(part, self.server, value)
+    }
+}
+
+pub(crate) fn trade_of(payload: Payload) -> Option<Trade> {
+    if let Payload::Request { trade, .. } = payload { Some(trade) } else { None }
+}
+
+pub(crate) fn item_of(trade: Trade) -> Item {
+    let (Trade::Buy(goods) | Trade::Sell(goods)) = trade;
+    goods.item
+}
+
+/// The argument that names a trade's item in a phrase.
+pub(crate) fn item_arg(trade: Trade) -> (&'static str, Arg) {
+    ("item", word(format!("code.{}", item_of(trade).name())))
 }
 
 impl Line {
     pub(crate) const fn plain(text: &'static str) -> Line {
-        Line { text, is_followed: None, wrong: None }
+        Line { text, kind: LineKind::Plain, is_followed: |_| true, variant: None }
     }
 
     pub(crate) const fn added(text: &'static str, is_followed: Condition) -> Line {
-        Line { text, is_followed: Some(is_followed), wrong: None }
+        Line { kind: LineKind::Added, is_followed, ..Line::plain(text) }
+    }
+
+    /// A line of the pattern that no rule leaves out. It looks like one from when a server first runs such a line.
+    pub(crate) const fn unreached(text: &'static str) -> Line {
+        Line { kind: LineKind::Unreached, ..Line::plain(text) }
     }
 
     pub(crate) const fn or_wrong(self, text: &'static str, is_followed: Condition) -> Line {
-        Line { wrong: Some((text, is_followed)), ..self }
+        Line { variant: Some((text, LineKind::Wrong, is_followed)), ..self }
     }
 
-    fn under(&self, rules: &Rules) -> CodeLine {
-        let (text, kind) = match (self.wrong, self.is_followed) {
-            (Some((text, is_followed)), _) if is_followed(rules) => (text, LineKind::Wrong),
-            (_, Some(is_followed)) if is_followed(rules) => (self.text, LineKind::Added),
-            (_, Some(_)) => (self.text, LineKind::Missing),
-            (_, None) => (self.text, LineKind::Plain),
+    pub(crate) const fn or_plain(self, text: &'static str, is_followed: Condition) -> Line {
+        Line { variant: Some((text, LineKind::Plain, is_followed)), ..self }
+    }
+
+    fn under(&self, rules: &Rules, is_reached: bool) -> CodeLine {
+        let (text, kind) = match self.variant {
+            Some((text, kind, is_followed)) if is_followed(rules) => (text, kind),
+            _ if !(self.is_followed)(rules) => (self.text, LineKind::Missing),
+            _ if self.kind == LineKind::Unreached && is_reached => (self.text, LineKind::Added),
+            _ => (self.text, self.kind),
         };
         CodeLine { text: Cow::Borrowed(text), kind }
     }
 }
 
 impl Program {
+    /// The defaults.
+    pub(crate) const EMPTY: Program = Program {
+        lines: &[],
+        wrong_rules: &[],
+        has_its_figures: |_| true,
+        ran: |_| None,
+        ran_without_note: |_, _, _| None,
+    };
+
     /// The program under Raft's rules.
     pub fn whole(&self) -> Code {
-        self.under(&Rules::default())
+        Code { lines: self.under(&Rules::default(), true), ..Code::default() }
     }
 
-    fn under(&self, rules: &Rules) -> Code {
-        Code { lines: self.lines.iter().map(|line| line.under(rules)).collect(), ..Code::default() }
+    fn under(&self, rules: &Rules, is_reached: bool) -> Vec<CodeLine> {
+        self.lines.iter().map(|line| line.under(rules, is_reached)).collect()
     }
 
     /// False under user code or another wrong rule, and if the user commits in the leader's place.
     fn can_show(&self, now: &Situation) -> bool {
         let mut changed = now.sim.rules().non_default().into_iter();
-        changed.all(|rule| rule.is_variant() || self.wrong_rules.contains(&rule)) && !now.has_manual_commit()
+        changed.all(|rule| rule.is_variant() || self.wrong_rules.contains(&rule))
+            && (self.has_its_figures)(now.sim)
+            && !now.has_manual_commit()
     }
 }
 
@@ -102,11 +161,14 @@ pub struct ProgramTracker {
     code: Code,
     /// When a server last ran the lit line.
     lit_at: Time,
+    /// Whether a server has run a [`Line::unreached`].
+    is_reached: bool,
 }
 
 impl ProgramTracker {
     pub fn new(program: &'static Program, sim: &Sim) -> ProgramTracker {
-        ProgramTracker { program, code: program.under(sim.rules()), lit_at: sim.now() }
+        let code = Code { lines: program.under(sim.rules(), false), ..Code::default() };
+        ProgramTracker { program, code, lit_at: sim.now(), is_reached: false }
     }
 
     pub fn code(&self, now: &Situation) -> Option<Code> {
@@ -116,40 +178,45 @@ impl ProgramTracker {
     /// Call this after every event, before `changes` sees it.
     pub fn see(&mut self, sim: &Sim, event: &TraceEvent, changes: &ChangeTracker) {
         if let Cause::Command(command) = &event.cause {
-            let unlit = self.program.under(sim.rules());
+            let lines = self.program.under(sim.rules(), self.is_reached);
             // An earlier decision says nothing about another order, or about another program.
-            if matches!(command, Command::Buy { .. } | Command::Retry { .. })
-                || unlit.lines != self.code.lines
-            {
-                self.code = unlit;
+            if matches!(command, Command::Buy { .. } | Command::Retry { .. }) || lines != self.code.lines {
+                self.code = Code { lines, ..Code::default() };
             }
+        }
+        let lit = self.code.ran.as_ref().map(|ran| ran.lines.start);
+        if let Some((server, ran)) = (self.program.ran_without_note)(sim, event, lit) {
+            self.light(ran, server, sim);
         }
         for (server, note) in event.notes() {
             let Some(node) = sim.node(server) else { continue };
             let earlier_term = changes.earlier_term(server);
             let noted = Noted { note, server, node, event, rules: sim.rules(), earlier_term };
             if let Some(ran) = (self.program.ran)(&noted) {
-                self.light(ran, server, event);
+                self.light(ran, server, sim);
             }
         }
     }
 
     /// Of several different decisions at one instant, the first stays lit.
-    fn light(&mut self, ran: Ran, server: ServerId, event: &TraceEvent) {
+    fn light(&mut self, ran: Ran, server: ServerId, sim: &Sim) {
         let code = &mut self.code;
-        if code.lines[ran.lines.start].kind == LineKind::Missing {
-            return;
-        }
-        if code.ran.as_ref() != Some(&ran) {
-            if code.ran.is_some() && self.lit_at == event.at {
-                return;
+        match code.lines[ran.lines.start].kind {
+            LineKind::Missing => return,
+            LineKind::Unreached => {
+                self.is_reached = true;
+                code.lines = self.program.under(sim.rules(), true);
             }
-            code.ran = Some(ran);
-            code.servers.clear();
+            _ => {}
+        }
+        match &mut code.ran {
+            Some(lit) if lit.is_like(&ran) => lit.join(ran),
+            Some(_) if self.lit_at == sim.now() => return,
+            _ => (code.ran, code.servers) = (Some(ran), Vec::new()),
         }
         if let Err(place) = code.servers.binary_search(&server) {
             code.servers.insert(place, server);
         }
-        self.lit_at = event.at;
+        self.lit_at = sim.now();
     }
 }

@@ -1,9 +1,9 @@
-//! Lesson 1: a single server. The user raises the load step by step and sees response times explode
+//! Lesson 1: a single server. The user raises the load and sees response times explode
 //! before the server reaches full utilization. The lesson runs on the queueing model in `load`, not on a
 //! cluster.
 
 use model::command::{Command, Timed};
-use model::frame::{ChallengeTask, EpisodeLine};
+use model::frame::{ChallengeTask, EpisodeLine, Load};
 use model::ids::ServerId;
 use model::lesson::LessonId;
 use model::shop::Item;
@@ -20,23 +20,16 @@ use super::{Challenge, Chapter, Game, Goal, Lesson, LessonStep, Move, Question, 
 
 pub(crate) const LESSON: Lesson = Lesson {
     id: LessonId::SingleServer,
-    question: Some(Question { right: 3, walkthrough: "more more more more few" }),
+    question: Some(Question { right: 3, walkthrough: "page rise" }),
     game: Game {
         setup,
         opening: Vec::new,
         switch: None,
-        // The three moves appear as one button that is pressed six times.
         moves: &[
             Move {
-                name: "more",
-                is_possible: |now| is_measured(now, 0..=70_000),
-                steps: |sim, _| set_users(sim.options().users + 20_000),
-                ..PRESS
-            },
-            Move {
-                name: "few",
-                is_possible: |now| is_measured(now, 70_001..=94_999),
-                steps: |_, _| set_users(95_000),
+                name: "rise",
+                is_possible: |now| is_measured(now, 0..=94_999),
+                steps: |sim, _| rise(sim.options().users, 95_000),
                 ..PRESS
             },
             Move {
@@ -54,11 +47,13 @@ pub(crate) const LESSON: Lesson = Lesson {
             },
         ],
         endings: &[
-            good_ending("fine", "more more"),
-            good_ending("slow", "more more more more few"),
-            bad_ending("fire", "more more more more few million"),
+            good_ending("fine", "page"),
+            good_ending("slow", "page rise"),
+            bad_ending("fire", "page rise million"),
         ],
-        chapters: &[Chapter::failure(&["fire"], &[])],
+        chapters: &[Chapter::failure(&["fire"], &[]).numbered(1).opening_with(|| {
+            [rise(FIRST_USERS, 50_000), vec![LessonStep::Later(MEASURING_TIME.ms())]].concat()
+        })],
         ending,
         claims: Claims { check, ..Claims::NONE },
         narration: Narration::of(&[]),
@@ -104,13 +99,15 @@ fn setup() -> Setup {
     Setup {
         begin: Time::ZERO - MEASURING_TIME,
         prelude: vec![Timed { at: Time::from_ms(-1_000), command: order() }],
-        ..machines(0, 10_000)
+        ..machines(0, FIRST_USERS)
     }
 }
 
 fn order() -> Command {
     buy(Item::LegendarySword, None)
 }
+
+const FIRST_USERS: u32 = 10_000;
 
 const PRESS: Move = Move { outlasts_ending: true, ..Move::BUTTON };
 
@@ -120,8 +117,19 @@ const MEASURING_TIME: Span = Span::from_ms(10_000);
 /// Near full utilization the queue fluctuates more slowly, so the measurement takes longer.
 const MEASURING_TIME_NEARLY_FULL: Span = Span::from_ms(60_000);
 
-fn set_users(count: u32) -> Vec<LessonStep> {
-    vec![LessonStep::Do(Command::Users { count }), LessonStep::Do(order())]
+/// Raises the number of users through the columns of the chart, with a measurement at each but the last.
+fn rise(from: u32, to: u32) -> Vec<LessonStep> {
+    let measure = |count| {
+        [
+            LessonStep::Do(Command::Users { count }),
+            LessonStep::Do(order()),
+            LessonStep::Later(MEASURING_TIME.ms()),
+        ]
+    };
+    let counts = Load::MEASURED_USERS.into_iter().filter(|count| (from + 1..=to).contains(count));
+    let mut steps = Vec::from_iter(counts.flat_map(measure));
+    steps.pop();
+    steps
 }
 
 /// Whether the number of users is in this range, and has been constant long enough for a measurement.
@@ -146,7 +154,8 @@ fn ending(now: &Situation) -> Option<&'static str> {
 }
 
 fn check(ending: &str, now: &Situation, _: &[EpisodeLine]) -> Option<Names> {
-    let is_true = ending != "fire" || !is_crashed_under_present_load(now);
+    let has_million = now.sim.options().users == 1_000_000;
+    let is_true = ending != "fire" || (has_million && !is_crashed_under_present_load(now));
     is_true.then(Names::new)
 }
 

@@ -35,12 +35,20 @@ pub(crate) const LESSON: Lesson = Lesson {
                 },
                 ..Move::BUTTON
             },
+            Move {
+                name: "add-two",
+                is_live: true,
+                is_possible: |now| web_servers(now) + 2 == WEB_SERVERS_MAX,
+                steps: |_, _| vec![LessonStep::Do(Command::WebServers { count: WEB_SERVERS_MAX })],
+                ..Move::BUTTON
+            },
             crash("crash-web-1", ServerId::web(1), |_, _| vec![crashes(ServerId::web(1))]),
             crash("crash-web-2", ServerId::web(2), |_, _| vec![crashes(ServerId::web(2))]),
             crash("crash-web-3", ServerId::web(3), |_, _| vec![crashes(ServerId::web(3))]),
             crash("crash-web-4", ServerId::web(4), |_, _| vec![crashes(ServerId::web(4))]),
             Move {
                 is_possible: |now| matches!(ending(now), Some("still-a-line" | "web-server")),
+                server: None,
                 ..crash("crash-database", ServerId::DATABASE, |_, _| vec![crashes(ServerId::DATABASE)])
             },
         ],
@@ -52,13 +60,16 @@ pub(crate) const LESSON: Lesson = Lesson {
         chapters: &[Chapter {
             is_fixed: |now| now.sim.options().web_servers > 1,
             ..Chapter::failure(
-                &["database"],
+                &["web-server", "database"],
                 &[
                     Cue::resume("start", |now| now.done.is_empty() && now.sim.now() < QUEUE_HAS_GROWN),
-                    Cue::press("add", |now| now.done.is_empty() || now.idle_for(2_500)),
+                    Cue::press("add-two", has_settled),
+                    Cue::press("add", has_settled),
                 ],
             )
-        }],
+        }
+        .numbered(1)
+        .opening_with(|| vec![LessonStep::At(QUEUE_HAS_GROWN.ms())])],
         ending,
         claims: Claims { check, ..Claims::NONE },
         narration: Narration::of(&[]),
@@ -101,6 +112,10 @@ const WEB_SERVERS_MAX: u8 = 4;
 const fn crash(name: &'static str, server: ServerId, steps: fn(&Sim, u32) -> Vec<LessonStep>) -> Move {
     let is_possible: fn(&Situation) -> bool = |now| ending(now) == Some("still-a-line");
     Move { name, server: Some(server), outlasts_ending: true, is_possible, steps, ..Move::BUTTON }
+}
+
+fn has_settled(now: &Situation) -> bool {
+    now.done.is_empty() || now.idle_for(2_500)
 }
 
 fn crashes(server: ServerId) -> LessonStep {

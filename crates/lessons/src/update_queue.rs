@@ -1,6 +1,6 @@
-//! Lesson 9: singular update queue. Cheolsu can afford one sword, but clicks twice. With concurrent
-//! writers both purchases pass the balance check; a single queue applies them in order and refuses the
-//! second. The second game, on throughput, is in `batching.rs`.
+//! Lesson 9: singular update queue. Its main path, on throughput, is in `batching.rs`. The game here is its extra:
+//! Cheolsu can afford one sword, but sends two orders. With concurrent writers both pass the balance check; a single
+//! worker applies them in order and refuses the second.
 
 use model::command::Command;
 use model::frame::EventKind::{Buy, DecidesBeforeWriting, Learns, Queues};
@@ -40,14 +40,14 @@ pub(crate) const LESSON: Lesson = Lesson {
                 name: "buy",
                 is_live: true,
                 is_possible: |now| now.requests(CHEOLSU).len() < 2,
-                steps: |_, _| vec![click()],
+                steps: |_, _| vec![order()],
                 ..Move::BUTTON
             },
             Move {
                 name: "twice",
                 is_live: true,
                 is_possible: |now| now.requests(CHEOLSU).is_empty(),
-                steps: |_, _| vec![click(), LessonStep::Later(40), click()],
+                steps: |_, _| vec![order(), LessonStep::Later(40), order()],
                 ..Move::BUTTON
             },
         ],
@@ -57,8 +57,8 @@ pub(crate) const LESSON: Lesson = Lesson {
             good_ending("one-line", "switch twice"),
         ],
         chapters: &[
-            Chapter::failure(&["debt"], &[Cue::press("twice", |_| true)]),
-            Chapter::fix(&["one-line"], &[Cue::press("twice", |_| true)]).with(FIX),
+            Chapter::failure(&["debt"], &[Cue::press("twice", |_| true)]).in_extra(),
+            Chapter::fix(&["one-line"], &[Cue::press("twice", |_| true)]).with(FIX).in_extra(),
         ],
         ending,
         claims: Claims { check, ..Claims::NONE },
@@ -67,8 +67,8 @@ pub(crate) const LESSON: Lesson = Lesson {
         speed_percent: None,
     },
     second_game: Some(batching::GAME),
-    program: None,
-    summary: Summary::of("debt", "one-line"),
+    program: Some(batching::PROGRAM),
+    summary: Summary::of("one-by-one", "batched"),
     challenge: Some(Challenge {
         setup: || shop_with(BUYERS),
         goal: || Goal::new(ServeAllChallenge::observe, ServeAllChallenge::tasks),
@@ -79,7 +79,7 @@ pub(crate) const LESSON: Lesson = Lesson {
         },
     }),
     code: &["raft/decisions/mod.rs", "raft/update_queue.rs"],
-    example_url: "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/",
+    example_url: "https://etcd.io/docs/v3.5/op-guide/performance/",
     sources: &[
         (
             "Patterns of Distributed Systems: Singular Update Queue",
@@ -92,7 +92,7 @@ pub(crate) const LESSON: Lesson = Lesson {
     ],
 };
 
-fn click() -> LessonStep {
+fn order() -> LessonStep {
     LessonStep::Do(buy(Item::LegendarySword, None))
 }
 

@@ -3,21 +3,27 @@
 //! log, the purchase is atomic.
 
 use model::command::{Command, Timed};
-use model::frame::ChallengeTask;
 use model::frame::EventKind::{Applies, Buy, Complete, Crash, Learns, OverwritesInPlace, Recovers, Start};
+use model::frame::{ChallengeTask, CodeValue, Ran};
+use model::ids::{RequestNumber, ServerId};
 use model::lesson::LessonId;
 use model::promise::PromiseId;
 use model::rules::{LogRule, Rule, Rules};
 use model::shop::Item;
 use model::time::{Span, Time};
+use model::words::plain;
 use narration::episode::Narration;
-use simulation::sim::{Detail, Options, Sim, TraceEvent};
+use raft::Note;
+use raft::shop::Trade;
+use simulation::sim::{Cause, Detail, Options, Sim, TraceEvent};
 
 use super::claims::{Claims, Names};
+use super::cluster_state::holders;
 use super::crash_challenge::{CrashChallenge, Stage};
 use super::game::{breaks, good_ending};
 use super::goal::task;
 use super::helpers::{A, CHEOLSU, appended, buy, client_got_reply};
+use super::program::{Line, Noted, Program, item_arg, trade_of};
 use super::{
     Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, Summary,
 };
@@ -29,9 +35,7 @@ pub(crate) const LESSON: Lesson = Lesson {
     question: Some(Question { right: 2, walkthrough: "1600 pull" }),
     game: Game {
         setup: || Setup { rules: Rules { log: LogRule::InPlace, ..Rules::default() }, ..slow_disk(500) },
-        opening: || {
-            vec![LessonStep::Open, LessonStep::At(ORDER_MS), LessonStep::Do(buy(Item::LegendarySword, None))]
-        },
+        opening: || [vec![LessonStep::Open], order()].concat(),
         switch: Some(FIX),
         moves: &[
             Move {
@@ -55,10 +59,21 @@ pub(crate) const LESSON: Lesson = Lesson {
             good_ending("too-late", "3500 pull"),
             good_ending("all-or-nothing", "switch 1200 pull"),
         ],
-        chapters: &[Chapter::failure(&["half"], CUES), Chapter::fix(&["all-or-nothing"], CUES).with(FIX)],
+        chapters: &[
+            Chapter::failure(&["half"], &[PULL])
+                .numbered(2)
+                .opening_with(|| [order(), vec![LessonStep::At(FIRST_WRITE_DURABLE_MS)]].concat()),
+            // A snapshot is what the picture calls the tables.
+            Chapter {
+                option: Some(("snapshot-every", 2)),
+                ..Chapter::fix(&["all-or-nothing"], &[PULL, RESTART])
+            }
+            .with(FIX),
+        ],
         ending,
         claims: Claims {
             check: |_, now, _| (now.requests(CHEOLSU).len() == 1).then(Names::new),
+            variant: |stop, now, _| (stop == "all-or-nothing" && has_replayed(now)).then_some("replayed"),
             ..Claims::NONE
         },
         narration: Narration::of(&[
@@ -75,7 +90,7 @@ pub(crate) const LESSON: Lesson = Lesson {
         speed_percent: None,
     },
     second_game: None,
-    program: None,
+    program: Some(PROGRAM),
     summary: Summary::of("half", "all-or-nothing"),
     challenge: Some(Challenge {
         setup: || slow_disk(100),
@@ -113,14 +128,100 @@ pub(crate) const LESSON: Lesson = Lesson {
     ],
 };
 
-/// When Cheolsu orders his sword.
-const ORDER_MS: i64 = 700;
+const PROGRAM: Program = Program {
+    lines: &[
+        Line::plain("on order:"),
+        Line::added("  log.append(order)", has_log),
+        Line::added("  log.sync_to_disk()", has_log),
+        Line::plain("  reply(shop.apply(order))").or_plain("  shop.apply(order)", |rules| !has_log(rules)),
+        Line::added("later: checkpoint(tables)", has_log)
+            .or_wrong("  save(balance); save(items)", |rules| !has_log(rules)),
+        Line::plain("on restart:"),
+        Line::plain("  shop = load(tables)"),
+        Line::added("  replay(log.after(tables))", has_log),
+    ],
+    wrong_rules: &[Rule::LogRule(LogRule::InPlace)],
+    has_its_figures: |sim| sim.options().servers == 1,
+    ran,
+    ran_without_note: saves,
+};
+
+fn has_log(rules: &Rules) -> bool {
+    rules.has(FIX)
+}
+
+fn ran(noted: &Noted) -> Option<Ran> {
+    let shop = noted.node.shop();
+    let change = |trade: Trade| {
+        let (goods, pays, gets) = match trade {
+            Trade::Buy(goods) => (goods, '−', '+'),
+            Trade::Sell(goods) => (goods, '+', '−'),
+        };
+        let money = plain(format!("{pays}{}", shop.price(goods)));
+        let count = plain(format!("{gets}{}", goods.count));
+        CodeValue::phrase("change", &[("money", money), ("count", count), item_arg(trade)])
+    };
+    match *noted.note {
+        Note::Appends { first, last } => {
+            Some(Ran::lines(1..3).skipping(3..5).with("order", change(noted.trades(first, last).last()?)))
+        }
+        Note::Applies { entry, .. } if has_log(noted.rules) => {
+            // Each restart begins a new term.
+            let is_replay = entry.id.term < noted.node.term();
+            let (lines, part) = if is_replay { (7..8, "log.after(tables)") } else { (3..4, "order") };
+            Some(Ran::lines(lines).with(part, change(trade_of(entry.payload)?)))
+        }
+        Note::Recovers { .. } => {
+            let account = shop.accounts().get(&CHEOLSU.owner())?;
+            let swords = account.count(Item::LegendarySword);
+            let name = if swords == 0 { "no-sword" } else { "swords" };
+            let tables =
+                CodeValue::phrase(name, &[("money", plain(account.money)), ("count", plain(swords))]);
+            Some(Ran::lines(6..7).with("tables", tables))
+        }
+        _ => None,
+    }
+}
+
+/// The two writes without a log. The server has no note for the moment at which one becomes durable.
+fn saves(sim: &Sim, event: &TraceEvent, lit: Option<usize>) -> Option<(ServerId, Ran)> {
+    let is_order = |note: &Note| matches!(note, Note::Applies { outcome: Some(_), .. });
+    let has_begun = !has_log(sim.rules()) && event.notes().any(|(_, note)| is_order(note));
+    if !has_begun && !(matches!(event.cause, Cause::Synced { .. }) && lit == Some(4)) {
+        return None;
+    }
+    let memory = sim.shop(A)?.accounts().get(&CHEOLSU.owner())?;
+    let stored = sim.server(A).disk.stored().in_place.get(&CHEOLSU.owner());
+    let state = |is_saved| CodeValue::phrase(if is_saved { "done" } else { "not-yet" }, &[]);
+    let ran = Ran::lines(4..5)
+        .with("save(balance)", state(stored.is_some_and(|it| it.money == memory.money)))
+        .with("save(items)", state(stored.is_some_and(|it| it.counts() == memory.counts())));
+    Some((A, ran))
+}
+
+/// Cheolsu orders at 0.7 s, and the first write is durable 0.6 s later.
+const FIRST_WRITE_DURABLE_MS: i64 = 1_310;
+
+fn order() -> Vec<LessonStep> {
+    vec![LessonStep::At(700), LessonStep::Do(buy(Item::LegendarySword, None))]
+}
 
 /// Both chapters cut the power at the same moment.
-const CUES: &[Cue] = &[
-    Cue::resume("start", |now| !has_ordered(now) && !has_crashed(now)),
-    Cue::press("pull", is_first_write_durable),
-];
+const PULL: Cue = Cue::press("pull", is_first_write_durable);
+
+const RESTART: Cue = Cue::resume("restart", |now| {
+    let is_only_logged =
+        holders(now, ORDER) == [A] && now.ledger.timeline(CHEOLSU, ORDER).committed_at.is_none();
+    now.may_end_early && !now.is_up(A) && !now.later.is_empty() && is_only_logged
+});
+
+const ORDER: RequestNumber = RequestNumber(1);
+
+/// Whether the order was first applied after a crash.
+fn has_replayed(now: &Situation) -> bool {
+    let crash = now.done.iter().find(|timed| matches!(timed.command, Command::Crash { .. }));
+    crash.is_some_and(|crash| now.ledger.timeline(CHEOLSU, ORDER).committed_at > Some(crash.at))
+}
 
 /// One server with a disk slow enough to watch. In the game, Cheolsu does not retry, because that would
 /// hide the effect of the crash.

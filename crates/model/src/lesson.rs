@@ -96,11 +96,24 @@ impl LessonId {
     /// runs build on the set-up and on chapter 0, so those cannot change.
     pub const fn first_chapter(self) -> (u8, Option<Rule>) {
         match self {
-            LessonId::GenerationClock => (2, None),
+            LessonId::SingleServer | LessonId::StatelessWebServers => (1, None),
+            LessonId::WriteAheadLog
+            | LessonId::LeaderAndFollowers
+            | LessonId::GenerationClock
+            | LessonId::UpdateQueue => (2, None),
+            LessonId::Heartbeat => (3, None),
             LessonId::MajorityQuorum => (2, Some(Rule::Quorum(Quorum::One))),
             LessonId::HighWaterMark => (1, Some(Rule::CommitIndexRule(CommitIndexRule::ApplyOnAppend))),
             LessonId::IdempotentReceiver => (4, Some(Rule::Dedupe(Dedupe::Off))),
             _ => (0, None),
+        }
+    }
+
+    /// The present name of an ending that a browser has stored.
+    pub fn renamed_ending(self, stored: &str) -> &str {
+        match (self, stored) {
+            (LessonId::Heartbeat, "guessed" | "missed") => "elected",
+            _ => stored,
         }
     }
 

@@ -39,15 +39,22 @@ pub struct Start {
 /// variants at the end.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Part {
-    /// The guided game with which the lesson opens.
+    /// The guided game.
     #[default]
     Game,
     /// The challenge in free play.
     Challenge,
     /// Free play with the lesson's configuration from the first release, so that old links still open.
     FirstRelease,
-    /// The game that follows the first one in a lesson with two parts.
+    /// Another game of the same lesson.
     SecondGame,
+}
+
+impl Part {
+    /// The game with which a lesson opens. Lesson 9's first game is its extra.
+    pub fn main_of(lesson: LessonId) -> Part {
+        if lesson == LessonId::UpdateQueue { Part::SecondGame } else { Part::Game }
+    }
 }
 
 /// A message flies for many milliseconds, so that commands fit in between. The jitter lets two candidates split the
@@ -89,6 +96,7 @@ impl Start {
         let (chapter, rule) = lesson.first_chapter();
         Start {
             lesson: Some(lesson),
+            part: Part::main_of(lesson),
             chapter,
             seed: LessonId::SEED,
             rules: Vec::from_iter(rule),
@@ -96,10 +104,10 @@ impl Start {
         }
     }
 
-    /// The run of a lesson's class question. It is the set-up, except that lesson 8 asks about its first screen.
+    /// The run of a lesson's class question. It is the set-up, except that lessons 1 and 8 ask about their first screens.
     pub fn of_question(lesson: LessonId) -> Start {
         match lesson {
-            LessonId::HighWaterMark => Start::of_lesson(lesson),
+            LessonId::SingleServer | LessonId::HighWaterMark => Start::of_lesson(lesson),
             _ => Start { lesson: Some(lesson), seed: LessonId::SEED, ..Start::default() },
         }
     }

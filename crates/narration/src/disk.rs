@@ -7,9 +7,10 @@ use raft::{Record as Stored, Recovered};
 use simulation::sim;
 
 use super::entries::entry;
-use model::frame::{Disk, InPlace, LOG_COLUMNS, Record, RecordState};
+use model::frame::{Disk, InPlace, LOG_COLUMNS, Record, RecordState, Tables};
 
-pub(super) fn disk(disk: &sim::Disk, was_recovered: bool) -> Disk {
+/// Every customer begins with `opening_money`.
+pub(super) fn disk(disk: &sim::Disk, was_recovered: bool, opening_money: i64) -> Disk {
     let (stored, written) = (disk.stored(), disk.written());
     let earlier = written.records.len().saturating_sub(LOG_COLUMNS);
     let record = |record: &Stored| Record { entry: entry(&record.entry), state: state(stored, record) };
@@ -25,7 +26,23 @@ pub(super) fn disk(disk: &sim::Disk, was_recovered: bool) -> Disk {
         records: written.records[earlier..].iter().map(record).collect(),
         earlier: earlier as u64,
         accounts: written.in_place.iter().map(account).collect(),
+        tables: tables(stored, &written, opening_money),
         was_recovered,
+    }
+}
+
+fn tables(stored: &Recovered, written: &Recovered, opening_money: i64) -> Tables {
+    let (owner, opening) = (Owner::Customer(1), Account { money: opening_money, ..Account::default() });
+    let of_snapshot = stored.snapshot.as_ref().and_then(|snapshot| snapshot.shop.accounts().get(&owner));
+    let account = stored.in_place.get(&owner).or(of_snapshot).unwrap_or(&opening);
+
+    let covered = written.snapshot.as_ref().map(|snapshot| snapshot.last.index);
+    let mut outgoing = stored.records.iter().filter(|record| Some(record.entry.id.index) <= covered);
+    let trade = outgoing.rfind(|record| record.entry.payload.request().is_some());
+    Tables {
+        money: account.money,
+        items: account.counts(),
+        outgoing: trade.map(|record| Record { entry: entry(&record.entry), state: state(stored, record) }),
     }
 }
 

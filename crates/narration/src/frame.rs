@@ -95,6 +95,8 @@ pub fn frame(
         rules: *sim.rules(),
         function_names: sim.rules().written.map(decisions::defined_function_names).unwrap_or_default(),
         prices: sim.options().prices,
+        latency: sim.options().latency,
+        sync: sim.options().sync,
         score: ledger.score(),
         crash_leader_refusal: sim.leader().is_none().then_some(Refusal::NoLeader),
         ..Frame::default()
@@ -107,7 +109,8 @@ fn server(sim: &Sim, id: ServerId, server: &SimServer, tracker: &ChangeTracker, 
         None => crashed_server(sim, id, server, focus.columns),
     };
     let is_shown = focus.disk_of == Some(id) || sim.options().servers == 1;
-    Server { disk: is_shown.then(|| disk(&server.disk, tracker.crashes.was_recovered(id))), ..shown }
+    let disk = || disk(&server.disk, tracker.crashes.was_recovered(id), sim.options().money as i64);
+    Server { disk: is_shown.then(disk), ..shown }
 }
 
 fn running_server(sim: &Sim, id: ServerId, server: &SimServer, node: &Node, columns: Option<u64>) -> Server {

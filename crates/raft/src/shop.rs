@@ -156,7 +156,7 @@ impl Shop {
         *to.items.get_or_default(goods.item) += count;
     }
 
-    fn price(&self, goods: Goods) -> i64 {
+    pub fn price(&self, goods: Goods) -> i64 {
         self.prices.of(goods.item) * i64::from(goods.count)
     }
 

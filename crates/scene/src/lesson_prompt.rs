@@ -7,11 +7,10 @@ use model::time::Time;
 use model::words::{Args, Words, plain};
 
 use crate::story_view::lesson_pictures::high_water::committed_purchases;
-use crate::story_view::lesson_pictures::single_server::people;
-use crate::story_view::lesson_pictures::throughput;
+use crate::story_view::lesson_pictures::{election, single_server, throughput, web_servers};
 use crate::text::Wording;
 use crate::text::headline::headline;
-use crate::text::labels::{args, grouped, server_list};
+use crate::text::labels::{args, server_list};
 
 /// The card's sentence and its explanation. `None` while the game plays without offering a move.
 pub fn prompt(frame: &Frame, words: &Words) -> Option<Wording> {
@@ -129,17 +128,18 @@ fn has_line_after(frame: &Frame, time: Time) -> bool {
     frame.episode.iter().flat_map(|episode| &episode.lines).any(|line| line.at > time)
 }
 
-fn values(frame: &Frame, words: &Words) -> Args {
+/// The arguments of a lesson's texts.
+pub(crate) fn values(frame: &Frame, words: &Words) -> Args {
+    let mut args = match frame.lesson {
+        Some(LessonId::SingleServer) => single_server::text_args(frame),
+        Some(LessonId::StatelessWebServers) => web_servers::text_args(frame),
+        Some(LessonId::Heartbeat) => election::text_args(frame, words),
+        Some(LessonId::HighWaterMark) => args([("mark", plain(committed_purchases(frame)))]),
+        Some(LessonId::UpdateQueue) => throughput::text_args(frame, words),
+        _ => Args::new(),
+    };
     let leader = frame.leader().map(|leader| leader.id.to_string()).unwrap_or_default();
-    let buyers = frame.load.as_ref().map_or(0, |load| load.users);
-    let queue_length = frame.load.as_ref().map_or(0, people);
-    let mut args = args([
-        ("server", plain(leader)),
-        ("buyers", plain(grouped(buyers.into()))),
-        ("line", plain(queue_length)),
-        ("mark", plain(committed_purchases(frame))),
-    ]);
-    args.extend(throughput::text_args(frame, words));
+    args.insert("server".to_string(), plain(leader));
     for (name, servers) in frame.game.iter().flat_map(|game| &game.named_servers) {
         args.insert(name.clone(), plain(server_list(servers, |id| id.to_string(), words)));
     }
@@ -187,6 +187,7 @@ mod tests {
             slider: None,
             commands: 1,
             last_command: Time::ZERO,
+            ordered_at: None,
             waits: true,
             ending: ending.map(str::to_string),
             speed_percent: None,

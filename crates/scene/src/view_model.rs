@@ -6,6 +6,7 @@ use model::time::Time;
 use crate::cluster::Scissors;
 use crate::cluster::customer::ClientShape;
 use crate::cluster::layout::Layout;
+use crate::cluster::stopwatch::Stopwatch;
 use crate::cluster::{Floor, LinkShape, PacketShape, ServerShape};
 use crate::graphics::arrow::Arrow;
 use crate::graphics::geometry::Point;
@@ -55,6 +56,7 @@ pub struct Scene {
     pub links: Vec<LinkShape>,
     pub scissors: Vec<Scissors>,
     pub packets: Vec<PacketShape>,
+    pub stopwatches: Vec<Stopwatch>,
     /// The messages that have just been dropped, and where they were.
     pub dropped: Vec<(u64, Point)>,
     /// The names of the messages that the current step explains.

@@ -14,8 +14,6 @@ pub(crate) struct Row {
     pub illustration: Illustration,
     /// Whether a frame shows what the class question takes for granted.
     pub premise: fn(&Frame) -> bool,
-    /// `!` marks a line that the lesson's failure leaves out, and `#` stands for the next comment in `<lesson>.sketch`.
-    pub pseudocode: Option<&'static str>,
 }
 
 pub(crate) enum Illustration {
@@ -36,25 +34,23 @@ pub(crate) const ROWS: &[Row; LessonId::ALL.len() + LessonId::INCIDENTS.len()] =
     Row {
         id: LessonId::SingleServer,
         illustration: Illustration::Thumbnail(Shot {
-            moves: &["more", "more", "more", "more", "few", "million"],
+            moves: &["rise", "million"],
             until: |frame| frame.hosts[0].queue > 90_000,
-            figures: &[(Picture(136.0, 40.0), 0.0, 14.0, 0.375)],
+            figures: &[(Picture(336.0, 110.0), 0.0, 20.0, 0.352)],
         }),
         premise: |frame| {
             let measured = frame.load.as_ref().and_then(|load| load.point.as_ref());
             measured.is_some_and(|point| point.users == 50_000 && point.ms >= 9_000)
         },
-        pseudocode: None,
     },
     Row {
         id: LessonId::StatelessWebServers,
         illustration: Illustration::Thumbnail(Shot {
             moves: &["add", "add", "add"],
             until: |frame| frame.hosts.last().is_some_and(|host| host.queue > 5_000),
-            figures: &[(Picture(130.0, 58.0), 0.0, 0.0, 0.372)],
+            figures: &[(Picture(150.0, 50.0), 0.0, 2.0, 0.335)],
         }),
         premise: |_| true,
-        pseudocode: None,
     },
     Row {
         id: LessonId::WriteAheadLog,
@@ -62,22 +58,9 @@ pub(crate) const ROWS: &[Row; LessonId::ALL.len() + LessonId::INCIDENTS.len()] =
         illustration: Illustration::Thumbnail(Shot {
             moves: &[],
             until: |frame| frame.at >= Time::from_ms(1_310),
-            figures: &[(Picture(146.0, 46.0), 8.0, 0.0, 0.355)],
+            figures: &[(Picture(0.0, 86.0), 2.0, 4.0, 0.345)],
         }),
         premise: |_| true,
-        pseudocode: Some(
-            "
-on order:
-!  log.append(order) #
-!  disk.sync() #
-  reply(shop.apply(order))
-
-on restart:
-  log.drop_torn_entry() #
-  shop = new_shop()
-  for order in log:
-    shop.apply(order) #",
-        ),
     },
     Row {
         id: LessonId::LeaderAndFollowers,
@@ -91,21 +74,6 @@ on restart:
             ],
         }),
         premise: |_| true,
-        pseudocode: Some(
-            "
-on order:
-!  if not is_leader:
-!    return redirect(leader) #
-  log.append(order)
-  send(followers, order)
-
-on commit(entry): #
-  result = shop.apply(entry) #
-  if is_leader: reply(result)
-
-on read_balance:
-  reply(shop.balance) #",
-        ),
     },
     Row {
         id: LessonId::Heartbeat,
@@ -119,25 +87,6 @@ on read_balance:
             ],
         }),
         premise: |frame| count(frame, Role::Down) > 0,
-        pseudocode: Some(
-            "
-every second, if is_leader:
-  send(followers, heartbeat)
-
-on heartbeat or granted vote:
-  timer = random(3 s, 6 s) #
-
-on timeout:
-  term += 1; save_vote(me)
-  if ask_for_votes() >= 3: lead() #
-
-on vote_request(candidate):
-  if its_term < term: return no #
-  if its_term > term: join_term() #
-!  if voted_for_other: return no #
-  if its_log_is_behind: return no
-  save_vote(candidate); return yes",
-        ),
     },
     Row {
         id: LessonId::GenerationClock,
@@ -154,7 +103,6 @@ on vote_request(candidate):
             },
         ),
         premise: |frame| count(frame, Role::Leader) == 2,
-        pseudocode: None,
     },
     Row {
         id: LessonId::MajorityQuorum,
@@ -164,7 +112,6 @@ on vote_request(candidate):
             figures: &[(Server(0), 105.0, 52.0, 0.68), (Copies, 105.0, 104.0, 1.0)],
         }),
         premise: |frame| copies(frame) > 0,
-        pseudocode: None,
     },
     Row {
         id: LessonId::HighWaterMark,
@@ -173,30 +120,15 @@ on vote_request(candidate):
             Shot { moves: &[], until: Frame::has_ended, figures: &[(Log, 25.0, 62.0, 1.25)] },
         ),
         premise: |frame| copies(frame) > 1,
-        pseudocode: None,
     },
     Row {
         id: LessonId::UpdateQueue,
         illustration: Illustration::Thumbnail(Shot {
-            moves: &["twice"],
-            until: Frame::has_ended,
-            figures: &[(Picture(110.0, 74.0), 0.0, 0.0, 0.43)],
+            moves: &["crowd"],
+            until: |frame| frame.servers[0].queue > 18,
+            figures: &[(Picture(0.0, 16.0), 0.0, 10.0, 0.35)],
         }),
         premise: |_| true,
-        pseudocode: Some(
-            "
-on order:
-  if queue.is_full: return busy
-!  queue.push(order) #
-
-one worker, forever:
-  batch = queue.take_batch() #
-  log.append(batch)
-  send(followers, batch)
-
-on commit(entry): #
-  reply(shop.apply(entry)) #",
-        ),
     },
     Row {
         id: LessonId::IdempotentReceiver,
@@ -206,7 +138,6 @@ on commit(entry): #
             figures: &[(Cheolsu, 26.0, 10.0, 1.0), (Question, 160.0, 42.0, 1.5)],
         }),
         premise: |frame| copies(frame) == frame.servers.len(),
-        pseudocode: None,
     },
     Row {
         id: LessonId::Boss,
@@ -221,7 +152,6 @@ on commit(entry): #
             ],
         }),
         premise: |frame| copies(frame) >= 3,
-        pseudocode: None,
     },
     Row {
         id: LessonId::NewMachines,
@@ -236,7 +166,6 @@ on commit(entry): #
             ],
         }),
         premise: |frame| frame.voters() == 6,
-        pseudocode: None,
     },
     Row {
         id: LessonId::StaleReads,
@@ -250,7 +179,6 @@ on commit(entry): #
             ],
         }),
         premise: |_| true,
-        pseudocode: None,
     },
     // A has stepped down, and Cheolsu finds no leader.
     incident(LessonId::Cloudflare2020, 18_200, is_cut),
@@ -273,7 +201,7 @@ on commit(entry): #
 ];
 
 const fn incident(id: LessonId, still_ms: i64, premise: fn(&Frame) -> bool) -> Row {
-    Row { id, illustration: Illustration::Still(Time::from_ms(still_ms)), premise, pseudocode: None }
+    Row { id, illustration: Illustration::Still(Time::from_ms(still_ms)), premise }
 }
 
 fn count(frame: &Frame, role: Role) -> usize {

@@ -117,9 +117,9 @@ impl Run {
         done.frame
     }
 
-    /// Advances the simulation until the condition holds. Fails after 60 simulated seconds.
+    /// Advances the simulation until the condition holds. Fails after two simulated minutes.
     fn advance_until(&mut self, frame: &mut Frame, condition: impl Fn(&Frame) -> bool) -> Result<()> {
-        let last = self.now + Span::from_ms(60_000);
+        let last = self.now + Span::from_ms(120_000);
         while !condition(frame) {
             if self.now > last {
                 bail!("a moment of the comic never comes: {:?}", frame.game);

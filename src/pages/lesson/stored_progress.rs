@@ -55,7 +55,7 @@ fn key(lesson: LessonId) -> String {
 
 /// Loads the names of the endings that the user has found in a lesson.
 pub fn stored_endings(lesson: LessonId) -> BTreeSet<String> {
-    read(&key(lesson)).unwrap_or_default()
+    read(&key(lesson)).iter().flatten().map(|name| lesson.renamed_ending(name).to_string()).collect()
 }
 
 /// The names of the finished lessons. Before this list existed, any ending gave a lesson its tick.

@@ -3,7 +3,7 @@
 
 use lessons::claims::Names;
 use lessons::{Game, Lesson, Move, Offer, Program, Resolved, Situation, resolve};
-use model::command::Refusal;
+use model::command::{Command, Refusal};
 use model::frame::{self, Code, EpisodeLine, MainButton, Slider, Stride};
 use model::time::{Span, Time};
 use model::wire::{Part, Start};
@@ -99,7 +99,7 @@ impl Driver {
         let chapter = self.chapter().map(|(_, chapter)| chapter);
         let moves: Vec<&Move> =
             self.offered_moves().filter(|one| !self.is_story && (one.has_its_servers)(&now)).collect();
-        let names = self.names_of_ending().unwrap_or_default();
+        let names = self.names_of_ending().unwrap_or_else(|| (game.claims.names)(&now));
         let slider = moves.iter().find(|chosen| !chosen.slider_values.is_empty());
         let slider = slider
             .map(|chosen| Slider { name: chosen.name.to_string(), values: chosen.slider_values.to_vec() });
@@ -127,6 +127,7 @@ impl Driver {
             switch: game.switch,
             commands: self.run.commands_done,
             last_command: now.done.last().map_or(Time::ZERO, |timed| timed.at),
+            ordered_at: now.done.iter().rfind(|it| matches!(it.command, Command::Buy { .. })).map(|it| it.at),
             waits: self.waits(),
             moves: moves.iter().flat_map(|chosen| chosen.choices()).map(|(name, _)| name).collect(),
             touch: moves

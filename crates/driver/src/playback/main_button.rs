@@ -46,8 +46,9 @@ impl Driver {
 
     /// The start of the game's extra, once a last chapter is over.
     pub(super) fn extra(&self, main_button: Option<&MainButton>) -> Option<Box<Start>> {
-        let game = self.game().filter(|_| main_button == Some(&MainButton::Summary))?;
-        Some(self.start_of_chapter(game, game.chapters.iter().position(Chapter::is_extra)?))
+        let game = &Lesson::of(self.start.lesson.filter(|_| main_button == Some(&MainButton::Summary))?).game;
+        let start = self.start_of_chapter(game, game.chapters.iter().position(Chapter::is_extra)?);
+        Some(Box::new(Start { part: Part::Game, ..*start }))
     }
 
     /// The start of the run in which the game's rule is set the other way.
@@ -69,14 +70,14 @@ impl Driver {
     pub(super) fn progress(&self, lesson: &Lesson) -> (Vec<LessonPart>, LessonPart) {
         let current = match self.chapter() {
             _ if self.is_in_extra() => LessonPart::Extra,
-            _ if self.start.part == Part::SecondGame => LessonPart::SecondGame,
+            _ if self.start.part == Part::SecondGame && lesson.has_two_parts() => LessonPart::SecondGame,
             Some((_, chapter)) if (chapter.is_fixed)(&self.situation()) => LessonPart::Fix,
             Some((_, chapter)) => chapter.part,
             None => LessonPart::Problem,
         };
         let mut parts = vec![LessonPart::Problem];
         parts.extend(lesson.summary.fix.map(|_| LessonPart::Fix));
-        parts.extend(lesson.second_game.as_ref().map(|_| LessonPart::SecondGame));
+        parts.extend(lesson.has_two_parts().then_some(LessonPart::SecondGame));
         parts.push(LessonPart::Pattern);
         parts.extend((current == LessonPart::Extra).then_some(current));
         (parts, current)
@@ -174,21 +175,23 @@ impl Driver {
             }
             return MainButton::Switch(start);
         }
-        let has_second_game =
-            self.start.lesson.is_some_and(|lesson| Lesson::of(lesson).second_game.is_some());
-        if self.start.part == Part::Game && has_second_game {
+        let has_two_parts = self.start.lesson.is_some_and(|lesson| Lesson::of(lesson).has_two_parts());
+        if self.start.part == Part::Game && has_two_parts {
             let first = self.start_of_chapter(game, 0);
             return MainButton::SecondGame(Box::new(Start { part: Part::SecondGame, ..*first }));
         }
         MainButton::Summary
     }
 
-    /// It has the same seed, and keeps the rules of the URL that are about something else.
+    /// It has the same seed, and keeps the rules and options of the URL that are about something else.
     fn start_of_chapter(&self, game: &Game, index: usize) -> Box<Start> {
         let mut start = Box::new(Start { chapter: game.number_of(index), ..self.start.clone() });
         let own_rules = game.chapters.iter().filter_map(|one| one.rule);
         start.rules.retain(|rule| own_rules.clone().all(|own| own.pattern() != rule.pattern()));
         start.rules.extend(game.chapters[index].rule);
+        let own_options = game.chapters.iter().filter_map(|one| one.option);
+        start.options.retain(|(name, _)| own_options.clone().all(|(own, _)| own != name));
+        start.options.extend(game.chapters[index].option.map(|(name, value)| (name.to_string(), value)));
         start
     }
 }

@@ -11,6 +11,8 @@ use model::wire::{FromWorker, Start, ToWorker};
 
 use super::Driver;
 
+const LEAD_IN_HEARTBEATS: u64 = 3;
+
 pub(super) struct PlayedStory {
     story: Story,
     /// The run at each screen, apart from a lesson's last one.
@@ -116,7 +118,7 @@ impl PlayedStory {
     /// The run from which this screen is reached by playing. `None` if nothing is left to play.
     fn way_to(&self, nth: u16) -> Option<Driver> {
         let target = self.stops.get(usize::from(nth))?;
-        let before = self.stop(nth.checked_sub(1)?);
+        let Some(before) = nth.checked_sub(1).map(|nth| self.stop(nth)) else { return self.lead_in() };
         let is_same_run = before.start == target.start;
         let mut way =
             if is_same_run { before.copy() } else { Driver::at_first_screen(target.start.clone()).copy() };
@@ -125,6 +127,17 @@ impl PlayedStory {
             way.skip_idle_time();
         }
         (way.run.sim.now() < target.run.sim.now()).then_some(way)
+    }
+
+    /// A lesson whose page keeps playing at its first screen has a few rounds of heartbeats before that.
+    fn lead_in(&self) -> Option<Driver> {
+        let first = self.stop(0);
+        first.cue().filter(|cue| cue.is_live && self.story.path == Path::Main)?;
+        let length = Span::from_us(LEAD_IN_HEARTBEATS * first.run.sim.options().heartbeat.us());
+        let mut way = Driver::at_first_screen(first.start.clone());
+        way.opens_at = first.run.sim.now() - length;
+        way.seek(way.opens_at);
+        Some(way.copy())
     }
 }
 

@@ -8,28 +8,24 @@ use model::wire::{Part, Start, ToWorker};
 
 use super::Driver;
 
-/// How much simulated time to wait for a move to become possible or for an ending to be reached.
+/// How long after the last command a move must become possible, or an ending be reached.
 const TIMEOUT: Span = Span::from_ms(60_000);
 
 impl Driver {
     /// Plays a lesson to its ending by following a walkthrough. See [`lessons::Ending::walkthrough`]
     /// for the format.
     pub fn play(lesson: LessonId, walkthrough: &str, seed: u32) -> Driver {
-        let (part, walkthrough) = match walkthrough.strip_prefix("second") {
-            Some(rest) => (Part::SecondGame, rest.trim_start()),
-            None => (Part::Game, walkthrough),
+        let set_up = Start { lesson: Some(lesson), ..Start::default() };
+        let (mut start, walkthrough) = match walkthrough.split_once(' ').unwrap_or((walkthrough, "")) {
+            ("page", rest) => (Start::of_lesson(lesson), rest),
+            ("second", rest) => (Start { part: Part::SecondGame, ..set_up }, rest),
+            _ => (set_up, walkthrough),
         };
         let switched = walkthrough.strip_prefix("switch");
-        let rules =
-            Lesson::of(lesson).game_of(part).and_then(|game| game.switch).filter(|_| switched.is_some());
+        let switch = Lesson::of(lesson).game_of(start.part).and_then(|game| game.switch);
+        start.rules.extend(switch.filter(|_| switched.is_some()));
         let mut driver = Driver::new();
-        driver.receive(ToWorker::Load(Start {
-            lesson: Some(lesson),
-            part,
-            seed,
-            rules: rules.into_iter().collect(),
-            ..Start::default()
-        }));
+        driver.receive(ToWorker::Load(Start { seed, ..start }));
         driver.follow_walkthrough(switched.unwrap_or(walkthrough));
         driver.play_to_ending();
         driver
@@ -46,7 +42,7 @@ impl Driver {
                 }
                 // If the move never becomes possible, it is skipped, which shows up as the wrong ending.
                 Err(_) => {
-                    self.play_until(self.run.sim.now() + TIMEOUT, |driver| driver.is_move_possible(word));
+                    self.play_until(self.deadline(), |driver| driver.is_move_possible(word));
                     let _ = self.make_move(word);
                 }
             }
@@ -54,7 +50,11 @@ impl Driver {
     }
 
     pub fn play_to_ending(&mut self) {
-        self.play_until(self.run.sim.now() + TIMEOUT, |driver| driver.ending().is_some());
+        self.play_until(self.deadline(), |driver| driver.ending().is_some());
+    }
+
+    fn deadline(&self) -> Time {
+        self.commands.last().map_or(Time::ZERO, |timed| timed.at).max(self.run.sim.now()) + TIMEOUT
     }
 
     /// Advances until `to` or until `is_over` holds, without pausing at decision points.

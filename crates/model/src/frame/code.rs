@@ -9,6 +9,7 @@ use strum::IntoStaticStr;
 
 use super::Answer;
 use crate::ids::{ClientId, ServerId};
+use crate::words::{Arg, Args};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Code {
@@ -35,6 +36,8 @@ pub enum LineKind {
     Added,
     /// A line of the pattern that the rules in force leave out.
     Missing,
+    /// A line of the pattern that is always in force, but that no server has come to yet.
+    Unreached,
     /// It stands in for a line of the pattern.
     Wrong,
 }
@@ -60,8 +63,20 @@ pub enum CodeValue {
     Term(u64),
     Order(ClientId, u64),
     Answer(Answer),
+    /// The text `code.<name>` with these arguments.
+    Phrase(Cow<'static, str>, Args),
+    /// A value for each time that the line has run, ordered by server and then by time.
+    Series(Vec<(ServerId, CodeValue)>),
     /// The part is an operator, which stands between two values.
     Operator,
+}
+
+impl CodeValue {
+    pub fn phrase(name: &'static str, args: &[(&str, Arg)]) -> CodeValue {
+        let mut all = Args::new();
+        all.extend(args.iter().map(|(name, value)| (name.to_string(), value.clone())));
+        CodeValue::Phrase(Cow::Borrowed(name), all)
+    }
 }
 
 impl Code {
@@ -93,7 +108,36 @@ impl Ran {
         self.with(part, CodeValue::Text(value.to_string()))
     }
 
+    /// The value joins those with which the same line has just run.
+    pub fn with_one_more(self, part: &'static str, server: ServerId, value: CodeValue) -> Ran {
+        self.with(part, CodeValue::Series(vec![(server, value)]))
+    }
+
     pub fn with_operator(self, operator: &'static str) -> Ran {
         self.with(operator, CodeValue::Operator)
+    }
+
+    /// Whether the pane needs a row below the line.
+    pub fn has_values(&self) -> bool {
+        self.holds.is_some() || !self.values.is_empty()
+    }
+
+    /// Whether both are the same decision, apart from the values of a series.
+    pub fn is_like(&self, other: &Ran) -> bool {
+        let are_alike = |pair: (&CodeValue, &CodeValue)| {
+            matches!(pair, (CodeValue::Series(_), CodeValue::Series(_))) || pair.0 == pair.1
+        };
+        (&self.lines, self.holds) == (&other.lines, other.holds)
+            && self.values.iter().zip(&other.values).all(|((_, own), (_, new))| are_alike((own, new)))
+    }
+
+    /// Takes over the series of a decision that [`is_like`](Ran::is_like) this one.
+    pub fn join(&mut self, other: Ran) {
+        for ((_, own), (_, new)) in self.values.iter_mut().zip(other.values) {
+            let (CodeValue::Series(all), CodeValue::Series(new)) = (own, new) else { continue };
+            for (server, value) in new {
+                all.insert(all.partition_point(|(earlier, _)| *earlier <= server), (server, value));
+            }
+        }
     }
 }

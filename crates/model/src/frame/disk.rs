@@ -29,8 +29,20 @@ pub struct Disk {
     pub earlier: u64,
     /// The accounts that are overwritten in place (`log=in-place`); empty until the first purchase.
     pub accounts: Vec<InPlace>,
+    pub tables: Tables,
     /// The server has restarted from this disk, and has not begun another request since.
     pub was_recovered: bool,
+}
+
+/// The first customer's account as a crash would leave it, before any entry is replayed.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Tables {
+    /// In won.
+    pub money: i64,
+    /// How many of each item, zeros included.
+    pub items: BTreeMap<Item, i64>,
+    /// The newest trade that is still in the durable log, although a snapshot on its way has taken it from the records.
+    pub outgoing: Option<Record>,
 }
 
 /// How long a sync of a server's disk takes.

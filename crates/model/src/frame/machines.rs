@@ -105,6 +105,11 @@ pub struct Load {
     pub point: Option<Point>,
 }
 
+impl Load {
+    /// The numbers of users at which lesson 1 measures the wait.
+    pub const MEASURED_USERS: [u32; 6] = [10_000, 30_000, 50_000, 70_000, 90_000, 95_000];
+}
+
 /// A measurement, for the chart.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Point {

@@ -47,7 +47,7 @@ use std::collections::BTreeMap;
 
 pub use books::{BookedOrder, Booking, Books};
 pub use code::{Code, CodeLine, CodeValue, LineKind, Ran};
-pub use disk::{Disk, DiskSpeed, InPlace, Record, RecordState};
+pub use disk::{Disk, DiskSpeed, InPlace, Record, RecordState, Tables};
 pub use episode::{
     Chip, Episode, EpisodeLine, Extension, Orders, Origin, Question, Rank, Reading, Suggestion, Takeaway,
 };
@@ -127,6 +127,9 @@ pub struct Frame {
     /// The names of the functions in the rules' user code, so that the page need not read it. Empty without such code.
     pub function_names: String,
     pub prices: Prices,
+    /// The usual time of a message between two servers, and of a sync of a disk.
+    pub latency: Span,
+    pub sync: Span,
     /// The Story view's current step, or between steps the state, with the time of its latest step.
     pub headline: Option<(Fact, Time)>,
     /// Absent without a cluster, and in recordings.
@@ -319,13 +322,15 @@ pub struct Game {
     pub commands: usize,
     /// The time of the last command.
     pub last_command: Time,
+    /// The time of the newest order.
+    pub ordered_at: Option<Time>,
     /// The simulation is stopped until the user makes a move.
     pub waits: bool,
     /// The name of the ending that was reached.
     pub ending: Option<String>,
     /// Selects other texts, where they exist: `ending-<name>-<variant>` and `ask-<move>-<variant>`.
     pub variant: Option<String>,
-    /// The servers that the ending's texts name, by placeholder.
+    /// The servers that the texts name, by placeholder.
     pub named_servers: Vec<(String, Vec<ServerId>)>,
     /// The user's own actions have made the ending's texts false, or the next move pointless.
     pub is_off_course: bool,
@@ -369,7 +374,6 @@ pub struct Ending {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Hint {
-    Chance,
     /// Under the other rule.
     Switch,
     /// In the game's extra.

@@ -45,7 +45,9 @@ pub fn caption_on_the_way(story: &Story, place: &Place, frame: &Frame, words: &W
         newest
     };
     let question = lesson_prompt::question(frame, words).or(episode.question);
-    let (headline, sentence) = match lesson_prompt::incident_opening(frame, words) {
+    // The way to a first screen has the words of that screen.
+    let lead_in = lesson_prompt::prompt(frame, words).filter(|_| place.nth == 0);
+    let (headline, sentence) = match lesson_prompt::incident_opening(frame, words).or(lead_in) {
         Some(opening) => (opening.sentence, opening.explanation),
         None => (question.unwrap_or_else(|| words.text("story.opening").to_string()), sentence),
     };

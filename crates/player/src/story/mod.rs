@@ -99,7 +99,7 @@ impl Player {
     pub(crate) fn jump_to_story_press(&mut self, press: u16) {
         self.mode = Mode::Slide { press };
         let is_opening = press == 0 && self.story_place().is_none() && !self.visit.settings.reduced_motion;
-        self.load_screen(if is_opening { 0 } else { self.wanted_screen() });
+        if is_opening { self.play_to_screen(0) } else { self.load_screen(self.wanted_screen()) }
     }
 
     /// Whether the next press must first show the screen of this one. A deck that counts cannot spare a press for that.

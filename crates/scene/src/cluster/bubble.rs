@@ -7,7 +7,7 @@ use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{FONT, Label, bold_width};
 use crate::graphics::shape::{Shape, path_shape, rectangle, units};
 use crate::text::labels::{args, grouped, money};
-use crate::text::machines::duration;
+use crate::text::machines::whole_ms;
 
 impl Speech {
     pub fn text(&self, words: &Words) -> String {
@@ -22,7 +22,7 @@ impl Speech {
                 let key = if *has_sword { "client.sees-sword" } else { "client.sees-no-sword" };
                 words.fill(key, &args([("server", plain(server))]))
             }
-            Speech::Wait(us) => words.fill("say.it-takes", &args([("time", plain(duration(*us, words)))])),
+            Speech::Wait(us) => words.fill("say.it-takes", &args([("ms", plain(whole_ms(*us)))])),
             Speech::GivesUp(seconds) => words.fill("say.gives-up", &args([("count", plain(seconds))])),
             Speech::Left(swords) => {
                 words.fill("say.answer-stock", &args([("count", plain(grouped(*swords)))]))

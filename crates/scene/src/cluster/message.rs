@@ -84,6 +84,11 @@ pub(crate) fn heart() -> Shape {
     path_shape("heart", HEART)
 }
 
+/// A request for a vote.
+pub(crate) fn question() -> Shape {
+    group("", vec![circle("token", RADIUS - 1.0), path_shape("mark", QUESTION_MARK)])
+}
+
 /// A heart with a tail, on its way in this direction.
 pub(crate) fn flying_heart(heading: f64) -> Vec<Shape> {
     vec![tail(HEARTS_TAIL, heading), heart()]

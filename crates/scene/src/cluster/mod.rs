@@ -20,6 +20,7 @@ mod scissors;
 mod server;
 pub mod server_paint;
 mod speech;
+pub mod stopwatch;
 pub mod symbol_key;
 pub(crate) mod term_tag;
 pub(crate) mod twins;

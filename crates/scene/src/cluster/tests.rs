@@ -18,7 +18,7 @@ use model::ids::{ClientId, Endpoint, ServerId};
 use model::promise::PromiseId;
 use model::rules::WebState;
 use model::shop::Item;
-use model::time::Time;
+use model::time::{Span, Time};
 use model::words::Words;
 
 fn id(index: u8) -> ServerId {
@@ -136,6 +136,8 @@ pub(crate) fn frame() -> Frame {
         code: None,
         summary: None,
         lesson: None,
+        latency: Span::ZERO,
+        sync: Span::ZERO,
         prices: Default::default(),
         at: Time::from_ms(2_150),
         end: Time::from_ms(2_150),
@@ -233,6 +235,7 @@ fn in_lesson() -> Frame {
         slider: None,
         commands: 0,
         last_command: Time::ZERO,
+        ordered_at: None,
         waits: false,
         ending: None,
         speed_percent: None,

@@ -10,7 +10,12 @@ use model::words::{Words, plain};
 
 pub use paint::PaneForm;
 
+use crate::cluster::ServerShape;
+use crate::graphics::geometry::Point;
 use crate::text::labels::{args, server_list};
+
+/// In characters.
+const SERIES_LENGTH_MAX: usize = 22;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Pane {
@@ -24,7 +29,12 @@ impl Pane {
     pub fn of(frame: &Frame) -> Option<Pane> {
         let code = frame.code.clone()?;
         let servers = code.servers.iter().filter_map(|id| frame.server(*id));
-        let chips = servers.map(|it| Chip { server: it.id, role: it.role, term: it.term }).collect();
+        let chip = |server| {
+            let ServerShape { id, role, term, is_lone, .. } =
+                ServerShape::plain(frame, server, Point::default(), 1.0);
+            Chip { server: id, role, term: if is_lone { 1 } else { term } }
+        };
+        let chips = servers.map(chip).collect();
         Some(Pane { lesson: frame.lesson?, code, chips })
     }
 
@@ -47,7 +57,7 @@ impl Pane {
                 LineKind::Missing => format!("({})", missing(lines.len(), words)),
                 LineKind::Added => format!("+ {}", line.text),
                 LineKind::Wrong => format!("✕ {}", line.text),
-                LineKind::Plain => format!("  {}", line.text),
+                LineKind::Plain | LineKind::Unreached => format!("  {}", line.text),
             });
         }
         all.extend(self.describe_decision(words));
@@ -84,6 +94,22 @@ fn text_of(part: &str, value: &CodeValue, words: &Words) -> String {
         CodeValue::Term(term) => words.fill("shop.term", &args([("term", plain(term))])),
         CodeValue::Order(client, number) => format!("{} #{number}", words.customer(*client)),
         CodeValue::Answer(answer) => words.text(&format!("say.answer-{}", answer.name())).to_string(),
+        CodeValue::Phrase(name, args) => words.fill(&format!("code.{name}"), args),
+        CodeValue::Series(all) => series(&Vec::from_iter(all.iter().map(|(_, it)| text_of(part, it, words)))),
         CodeValue::Operator => part.to_string(),
     }
+}
+
+/// Counts values that repeat, and leaves out the first ones of a long series.
+fn series(texts: &[String]) -> String {
+    let mut parts = Vec::new();
+    for same in texts.chunk_by(|one, next| one == next) {
+        match same.len() {
+            ..=2 => parts.extend_from_slice(same),
+            count => parts.push(format!("{count} × {}", same[0])),
+        }
+    }
+    let joined = |first: usize| format!("{}{}", if first > 0 { "… " } else { "" }, parts[first..].join(", "));
+    let mut fitting = (0..parts.len()).map(joined).filter(|text| text.chars().count() <= SERIES_LENGTH_MAX);
+    fitting.next().unwrap_or_else(|| parts.last().cloned().unwrap_or_default())
 }

@@ -141,7 +141,7 @@ impl Pane {
                 lines[row.start] = line_group(line.kind, self.line(&plan, row.start, y));
                 if let Some(ran) = code.ran.as_ref().filter(|ran| ran.lines.start == row.start) {
                     band = self.band(&plan, ran, y, words);
-                    y += if ran.values.is_empty() { 0.0 } else { plan.values };
+                    y += if ran.has_values() { plan.values } else { 0.0 };
                 }
             }
             y += height;
@@ -180,6 +180,7 @@ impl Pane {
         let class = match ran {
             _ if is_lit => "code-text lit",
             Some(ran) if ran.unreached.contains(&nth) => "code-text unreached",
+            _ if line.kind == LineKind::Unreached => "code-text unreached",
             _ => "code-text",
         };
         let y = top + plan.row / 2.0;
@@ -191,7 +192,7 @@ impl Pane {
         let sign = match line.kind {
             LineKind::Added => "+",
             LineKind::Wrong => "✕",
-            LineKind::Plain | LineKind::Missing => return shapes,
+            LineKind::Plain | LineKind::Missing | LineKind::Unreached => return shapes,
         };
         let class = if is_lit { "on-ink" } else { "code-sign" };
         shapes.push(Label::new(sign, plan.sign_x, y).size(plan.font).bold().class(class).shape());
@@ -203,8 +204,7 @@ impl Pane {
 
     /// The ink behind the lit lines, and what stands on it besides them.
     fn band(&self, plan: &Plan, ran: &Ran, top: f64, words: &Words) -> Vec<Shape> {
-        let height =
-            plan.row * ran.lines.len() as f64 + if ran.values.is_empty() { 0.0 } else { plan.values };
+        let height = plan.row * ran.lines.len() as f64 + if ran.has_values() { plan.values } else { 0.0 };
         let mut area = plan.across(top, height);
         area.width += plan.overhang;
         let mut shapes = vec![rectangle("code-ink", area, plan.overhang)];

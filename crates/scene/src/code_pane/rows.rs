@@ -25,7 +25,7 @@ pub(super) fn excerpt(code: &Code) -> Vec<Range<usize>> {
     let (mut shown, room) = match &code.ran {
         Some(ran) => {
             let lit = row_of(ran.lines.start)..row_of(ran.lines.end - 1) + 1;
-            (lit, EXCERPT_ROWS - usize::from(!ran.values.is_empty()))
+            (lit, EXCERPT_ROWS - usize::from(ran.has_values()))
         }
         None => {
             let first = row_of(code.lines.iter().position(|line| line.kind != LineKind::Plain).unwrap_or(0));

@@ -1,7 +1,7 @@
 //! A lesson's last screen: the pattern's name, one sentence, its program, two outcomes, and where it is used.
 //!
-//! An outcome is a text, so the screen needs no run. `tests/it/lesson_summaries.rs` compares its numbers with the main
-//! path.
+//! An outcome is a text, and `tests/it/lesson_summaries.rs` compares its numbers with the main path. Where they vary, it
+//! takes them from the last ending.
 
 mod paint;
 mod systems;
@@ -13,13 +13,14 @@ use model::words::Words;
 pub use paint::SummaryForm;
 
 use crate::code_pane::Pane;
+use crate::lesson_prompt;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Summary {
     pub name: String,
     pub sentence: String,
     pub pane: Option<Pane>,
-    /// The failure, and the fix if the lesson has one.
+    /// The failure, and the fix or a second failure.
     pub outcomes: Vec<Outcome>,
     /// Each system with its own word for the pattern.
     used_in: Vec<(String, &'static str)>,
@@ -33,6 +34,15 @@ pub struct Outcome {
     pub headline: String,
     /// It may be empty.
     pub detail: String,
+    figure: Figure,
+}
+
+/// The drawing beside an outcome.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Figure {
+    Cheolsu,
+    Server { is_up: bool },
+    WebServers(u8),
 }
 
 impl Summary {
@@ -40,12 +50,14 @@ impl Summary {
     pub fn of(frame: &Frame, words: &Words) -> Option<Summary> {
         let (lesson, stops) = (frame.lesson?, frame.summary.as_ref()?);
         let pane = Pane::of_summary(frame);
-        let failure = Outcome::new(lesson, &stops.failure, true, pane.is_some(), words);
-        let fix = stops.fix.as_ref().map(|stop| Outcome::new(lesson, stop, false, pane.is_some(), words));
+        let outcome = |part, stop: &str| Outcome::new(frame, lesson, part, stop, words);
+        let second =
+            words.get(&format!("{lesson}.game.outcome-second")).map(|_| outcome("second", &stops.failure));
+        let fix = stops.fix.as_ref().map(|stop| outcome("fix", stop));
         Some(Summary {
             name: name(lesson, words).to_string(),
             sentence: words.text(&format!("{lesson}.game.summary")).to_string(),
-            outcomes: [failure].into_iter().chain(fix).collect(),
+            outcomes: [outcome("failure", &stops.failure)].into_iter().chain(fix.or(second)).collect(),
             used_in: systems::used_in(lesson, words),
             pane,
         })
@@ -68,19 +80,33 @@ impl Summary {
 
 impl Outcome {
     /// Without words of its own, it has the note on its chapter's rules and the headline of its `ending`.
-    fn new(lesson: LessonId, ending: &str, is_failure: bool, has_pane: bool, words: &Words) -> Outcome {
-        let (part, prefix) = if is_failure { ("failure", "without") } else { ("fix", "with") };
-        let key = |name: String| format!("{lesson}.game.{name}");
-        let own_or = |own, other| words.get(&key(own)).unwrap_or_else(|| words.text(&key(other))).to_string();
-        let condition = match has_pane {
-            true => words.text(&format!("summary.{prefix}-lines")).to_string(),
-            false => own_or(format!("summary-{part}"), format!("{prefix}-{part}")),
+    fn new(frame: &Frame, lesson: LessonId, part: &str, ending: &str, words: &Words) -> Outcome {
+        let is_failure = part != "fix";
+        let prefix = if is_failure { "without" } else { "with" };
+        let own = |name: String| {
+            let key = format!("{lesson}.game.{name}");
+            words.get(&key).map(|_| words.fill(&key, &lesson_prompt::values(frame, words)))
+        };
+        let has_code = frame.summary.as_ref().is_some_and(|summary| summary.code.is_some());
+        let of_code = has_code.then(|| words.text(&format!("summary.{prefix}-lines")).to_string());
+        let variant = frame.game.as_ref().and_then(|game| game.variant.as_ref());
+        let outcome = |end| {
+            let of_variant = variant.and_then(|variant| own(format!("outcome-{part}-{variant}{end}")));
+            of_variant.or_else(|| own(format!("outcome-{part}{end}")))
         };
         Outcome {
             is_failure,
-            condition,
-            headline: own_or(format!("outcome-{part}"), format!("ending-{ending}")),
-            detail: words.get(&key(format!("outcome-{part}-more"))).unwrap_or_default().to_string(),
+            condition: own(format!("summary-{part}"))
+                .or(of_code)
+                .unwrap_or_else(|| words.text(&format!("{lesson}.game.{prefix}-{part}")).to_string()),
+            headline: outcome("")
+                .unwrap_or_else(|| words.text(&format!("{lesson}.game.ending-{ending}")).to_string()),
+            detail: outcome("-more").unwrap_or_default(),
+            figure: match lesson {
+                LessonId::SingleServer => Figure::Server { is_up: part == "failure" },
+                LessonId::StatelessWebServers => Figure::WebServers(if is_failure { 1 } else { 4 }),
+                _ => Figure::Cheolsu,
+            },
         }
     }
 }

@@ -1,14 +1,17 @@
 //! Turns the outcomes of a last screen, and the systems below them, into shapes.
 
-use model::ids::ClientId;
+use model::frame::HostKind;
+use model::ids::{ClientId, ServerId};
 use model::words::Words;
 
-use super::{Outcome, Summary};
+use super::{Figure, Outcome, Summary};
 use crate::cluster::customer::{FIGURE_HEIGHT, FIGURE_WIDTH, face};
+use crate::cluster::server_paint::SERVER_HALF_SIZE;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{Anchor, Label, bold_width, regular_width, wrap};
 use crate::graphics::shape::{Shape, group, rectangle};
 use crate::queries::Mood;
+use crate::story_view::lesson_pictures::machines::Look;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SummaryForm {
@@ -74,6 +77,7 @@ impl Summary {
                 plan,
                 outcome,
                 Rect { left: 0.0, top: (height + plan.gap) * nth as f64, width: size.x, height },
+                words,
             )
         };
         let mut shapes = Vec::from_iter(self.outcomes.iter().enumerate().map(card));
@@ -118,16 +122,47 @@ impl Summary {
     }
 }
 
-/// Cheolsu, and beside him the condition, the headline and the detail.
-fn card(plan: &Plan, outcome: &Outcome, area: Rect) -> Shape {
-    let (mood, sign, class) = if outcome.is_failure {
-        (Mood::Shocked, "✕", "summed-up failure")
-    } else {
-        (Mood::Happy, "✓", "summed-up")
+/// It fits into the place of Cheolsu's head and shoulders.
+fn figure(outcome: &Outcome, place: Rect, words: &Words) -> Shape {
+    let machine = |id, kind, is_up, (size, at): (f64, Point)| {
+        let look = Look {
+            id,
+            kind,
+            is_up,
+            level: if kind == HostKind::Web { 0 } else { 100 },
+            scale: size / (2.0 * SERVER_HALF_SIZE),
+        };
+        group(&look.class(), vec![look.shape(words)]).at(at)
     };
+    match outcome.figure {
+        Figure::Cheolsu => {
+            let mood = if outcome.is_failure { Mood::Shocked } else { Mood::Happy };
+            let cheolsu = face(ClientId::of_customer(1), mood, place.height / FIGURE_HEIGHT);
+            group("client", vec![cheolsu]).at(place.at(0.0, 0.0))
+        }
+        Figure::Server { is_up } => {
+            machine(ServerId::SINGLE, HostKind::Server, is_up, (0.96 * place.width, place.center()))
+        }
+        Figure::WebServers(count) => {
+            let at = |nth: u8| match count {
+                1 => place.center(),
+                _ => place.at(0.23 + 0.54 * f64::from(nth % 2), 0.25 + 0.5 * f64::from(nth / 2)),
+            };
+            let web =
+                |nth| machine(ServerId::web(nth + 1), HostKind::Web, true, (0.48 * place.width, at(nth)));
+            group("", (0..count).map(web).collect())
+        }
+    }
+}
+
+/// The figure, and beside it the condition, the headline and the detail.
+fn card(plan: &Plan, outcome: &Outcome, area: Rect, words: &Words) -> Shape {
+    let (sign, class) = if outcome.is_failure { ("✕", "summed-up failure") } else { ("✓", "summed-up") };
     let scale = plan.face_height / FIGURE_HEIGHT;
-    let corner = Point::new(plan.font, area.bottom() - plan.face_height - 2.0);
-    let cheolsu = group("client", vec![face(ClientId::of_customer(1), mood, scale)]).at(corner);
+    // Cheolsu stands on the lower edge.
+    let margin = if outcome.figure == Figure::Cheolsu { 2.0 } else { (area.height - plan.face_height) / 2.0 };
+    let top = area.bottom() - plan.face_height - margin;
+    let place = Rect { left: plan.font, top, width: FIGURE_WIDTH * scale, height: plan.face_height };
 
     let x = FIGURE_WIDTH * scale + 2.0 * plan.font;
     let small_lines = if outcome.detail.is_empty() { 1.0 } else { 2.0 };
@@ -139,7 +174,7 @@ fn card(plan: &Plan, outcome: &Outcome, area: Rect) -> Shape {
     lines.extend(headline.into_iter().map(|line| (line, font, "upshot bold")));
     lines.extend((!outcome.detail.is_empty()).then(|| (outcome.detail.clone(), plan.font, "")));
     let mut y = area.center().y - lines.iter().map(|(_, size, _)| LEADING * size).sum::<f64>() / 2.0;
-    let mut shapes = vec![rectangle("summary-ground", area, 0.8 * plan.font), cheolsu];
+    let mut shapes = vec![rectangle("summary-ground", area, 0.8 * plan.font), figure(outcome, place, words)];
     for (text, size, class) in lines {
         shapes.push(
             Label::new(text, x, y + LEADING * size / 2.0)

@@ -1,5 +1,5 @@
-//! The parts of a scene that move between frames: messages and election timers. Each shape is computed once, and then
-//! only its pose, on every animation frame.
+//! The parts of a scene that move between frames: messages, election timers and stopwatches. Each shape is computed
+//! once, and then only its pose, on every animation frame.
 
 use model::time::Time;
 use model::words::{Args, Words};
@@ -8,8 +8,10 @@ use crate::Scene;
 use crate::cluster::PacketShape;
 use crate::cluster::motion::{Moment, WALL, fraction, position, time_left};
 use crate::cluster::server_paint::timer_ring;
+use crate::cluster::stopwatch::{Stopwatch, digits};
 use crate::graphics::geometry::Point;
-use crate::graphics::shape::{Shape, group, term_class, translate};
+use crate::graphics::label::Label;
+use crate::graphics::shape::{Shape, group, rectangle, term_class, translate, units};
 use crate::text::labels;
 
 /// The part of a shape that changes with time.
@@ -25,6 +27,16 @@ pub enum Place {
     At { x: i32, y: i32 },
     /// How much of a timer has run, in percent.
     Elapsed(i32),
+    /// The length of a stopwatch's bar, in whole units.
+    Width(i32),
+    /// A stopwatch's reading, in tenths of a second.
+    Reading(i32),
+}
+
+/// How a [`Place`] is written into its element.
+pub enum Setting {
+    Attribute(&'static str, String),
+    Text(String),
 }
 
 impl Place {
@@ -32,17 +44,41 @@ impl Place {
         Place::At { x: (10.0 * point.x).round() as i32, y: (10.0 * point.y).round() as i32 }
     }
 
-    pub fn attribute(self) -> (&'static str, String) {
+    pub fn setting(self) -> Setting {
         match self {
-            Place::At { x, y } => {
-                ("transform", translate(Point::new(f64::from(x) / 10.0, f64::from(y) / 10.0)))
-            }
-            Place::Elapsed(percent) => ("stroke-dashoffset", percent.to_string()),
+            Place::At { x, y } => Setting::Attribute(
+                "transform",
+                translate(Point::new(f64::from(x) / 10.0, f64::from(y) / 10.0)),
+            ),
+            Place::Elapsed(percent) => Setting::Attribute("stroke-dashoffset", percent.to_string()),
+            Place::Width(width) => Setting::Attribute("width", units(width.into())),
+            Place::Reading(tenths) => Setting::Text(digits(tenths)),
         }
     }
 }
 
-/// The timers, the messages and the names of messages, each without its [`Pose`].
+/// The digits and the bar.
+fn stopwatch_shapes(watch: &Stopwatch) -> impl Iterator<Item = Shape> {
+    let bar = watch.bar.map(|bar| rectangle("", bar.place, bar.corner_radius()));
+    [Label::at("", watch.at).size(watch.font).shape()].into_iter().chain(bar).map(|mut shape| {
+        shape.attributes.retain(|(name, _)| !["class", "width"].contains(name));
+        shape
+    })
+}
+
+fn stopwatch_poses(watch: &Stopwatch, now: Time) -> impl Iterator<Item = Pose> {
+    let digits = Pose {
+        class: format!("ends bold {}", watch.tone()),
+        place: Place::Reading(watch.counts.tenths(now)),
+    };
+    let bar = watch.bar.map(|bar| Pose {
+        class: format!("countdown {}", term_class(bar.term)),
+        place: Place::Width(bar.width(watch.counts.reading(now)).round() as i32),
+    });
+    [digits].into_iter().chain(bar)
+}
+
+/// The stopwatches, the timers, the messages and the names of messages, each without its [`Pose`].
 pub fn shapes(scene: &Scene, words: &Words) -> Vec<Shape> {
     let timers = scene.servers.iter().filter(|server| server.timer.is_some()).map(|server| {
         let transform = format!("{} scale({})", translate(server.at), server.scale);
@@ -54,7 +90,7 @@ pub fn shapes(scene: &Scene, words: &Words) -> Vec<Shape> {
         Shape::new("g").with_children([std::slice::from_ref(&title), symbol].concat())
     });
     let names = scene.names.iter().map(|name| Shape::new("g").with_children(vec![name.clone()]));
-    timers.chain(packets).chain(names).collect()
+    scene.stopwatches.iter().flat_map(stopwatch_shapes).chain(timers).chain(packets).chain(names).collect()
 }
 
 /// The pose of each of the [`shapes`].
@@ -80,15 +116,16 @@ pub fn poses(scene: &Scene, moment: Moment) -> impl Iterator<Item = Pose> {
     // A name stands clear of the messages only until they move on.
     let class = if moment.now <= scene.at { "message-name" } else { "message-name gone" };
     let name = Pose { class: class.to_string(), place: Place::at(Point::default()) };
-    timers.chain(packets).chain(std::iter::repeat_n(name, scene.names.len()))
+    let stopwatches = scene.stopwatches.iter().flat_map(move |watch| stopwatch_poses(watch, moment.now));
+    stopwatches.chain(timers).chain(packets).chain(std::iter::repeat_n(name, scene.names.len()))
 }
 
 /// The [`shapes`] in their poses at the time of the scene.
 pub fn still(scene: &Scene, words: &Words) -> Shape {
     let poses = poses(scene, Moment { now: scene.at, reduced_motion: false });
-    let posed = shapes(scene, words).into_iter().zip(poses).map(|(mut shape, pose)| {
-        shape.attributes.extend([("class", pose.class), pose.place.attribute()]);
-        shape
+    let posed = shapes(scene, words).into_iter().zip(poses).map(|(shape, pose)| match pose.place.setting() {
+        Setting::Attribute(name, value) => shape.with("class", pose.class).with(name, value),
+        Setting::Text(text) => shape.with("class", pose.class).with_text(text),
     });
     group("moving", posed.collect())
 }

@@ -186,6 +186,7 @@ mod tests {
             records,
             earlier: 0,
             accounts: Vec::new(),
+            tables: Default::default(),
         }
     }
 

@@ -25,6 +25,7 @@ use crate::graphics::shape::{Shape, circle, group, translate};
 use crate::lesson_summary::{Summary, SummaryForm};
 use crate::rulebook::note::{RuleNote, Tone};
 use crate::story_view::describe_story;
+use crate::story_view::lesson_pictures::is_broad;
 use crate::{Scene, paint};
 
 const MARGIN: f64 = 56.0;
@@ -41,6 +42,7 @@ pub const HEADING_BOTTOM: f64 = 128.0;
 const CONTENT_TOP: f64 = 146.0;
 
 const PICTURE: Rect = Rect { left: 400.0, top: 134.0, width: 840.0, height: 576.0 };
+const BROAD_PICTURE: Rect = Rect { left: MARGIN, top: 134.0, width: WIDTH, height: 526.0 };
 const PICTURE_BESIDE_PANE: Rect = Rect { left: 504.0, top: CONTENT_TOP, width: 752.0, height: 540.0 };
 
 /// The width of the words left of the picture, with and without the pane.
@@ -88,15 +90,16 @@ pub fn still(picture: &Still, caption: &Caption, words: &Words) -> String {
         None => shapes.extend(caption.note.iter().flat_map(note)),
     }
     shapes.push(match picture {
-        Still::Run(_, scene) => {
-            picture_in(if pane.is_some() { PICTURE_BESIDE_PANE } else { PICTURE }, scene, words)
+        Still::Run(_, scene) if pane.is_some() => picture_in(PICTURE_BESIDE_PANE, scene, words),
+        Still::Run(frame, scene) => {
+            picture_in(if is_broad(frame) { BROAD_PICTURE } else { PICTURE }, scene, words)
         }
         Still::Summary(summary) => {
             let left = MARGIN + WIDTH - summary.size(SummaryForm::Large).x;
             summary.paint(SummaryForm::Large, words).at(Point::new(left, CONTENT_TOP))
         }
     });
-    let has_room = pane.is_some() || matches!(picture, Still::Summary(_));
+    let has_room = pane.is_some() || !matches!(picture, Still::Run(frame, _) if !is_broad(frame));
     shapes.extend(footer(caption, if has_room { PANE_COLUMN } else { COLUMN }));
 
     let element = svg::still("cluster still story-still")

@@ -5,7 +5,9 @@ use model::ids::Endpoint;
 use model::lesson::LessonId;
 
 use crate::cluster::layout::Layout;
-use crate::cluster::layout::LessonPictureKind::{HighWater, Overlap, Retry, TwoLeaders};
+use crate::cluster::layout::LessonPictureKind::{
+    Balances, Election, HighWater, Overlap, Retry, Rounds, TwoLeaders,
+};
 use crate::cluster::message::{self, Look};
 use crate::cluster::{PacketShape, packet_shape};
 
@@ -41,14 +43,17 @@ fn answers_purchase(frame: &Frame, reply: &Packet) -> bool {
     frame.server(leader).and_then(|leader| leader.entry(index)).is_some_and(|entry| entry.item.is_some())
 }
 
+pub(super) fn is_at_stop(frame: &Frame) -> bool {
+    frame.game.as_ref().is_some_and(|game| game.main_button.is_some() || game.ending.is_some())
+}
+
 /// Whether a message would only clutter the picture at which a lesson waits.
 pub(super) fn is_routine(frame: &Frame, layout: &Layout, packet: &Packet) -> bool {
     let Some(game) = &frame.game else { return false };
-    let is_at_stop = game.main_button.is_some() || game.ending.is_some();
     if packet.held || !packet.delays.is_empty() {
         return false;
     }
-    if !is_at_stop {
+    if !is_at_stop(frame) {
         // An incident opens at such a moment. The hearts would lie beneath the entries.
         return packet.kind.is_heartbeat() && frame.packets.iter().any(|it| it.kind == MessageKind::Append);
     }
@@ -56,7 +61,13 @@ pub(super) fn is_routine(frame: &Frame, layout: &Layout, packet: &Packet) -> boo
     let is_on_ring = layout.lesson_picture.is_none();
     match packet.kind {
         // These pictures have words and arrows for what is on its way.
-        _ if matches!(layout.lesson_picture, Some(Overlap | HighWater)) => true,
+        _ if matches!(
+            layout.lesson_picture,
+            Some(Balances | Election | Overlap | HighWater | Rounds { .. })
+        ) =>
+        {
+            true
+        }
         MessageKind::Append | MessageKind::AppendAnswer if layout.lesson_picture == Some(Retry) => true,
         // Only a refusal of the old leader belongs to the picture.
         _ if layout.lesson_picture == Some(TwoLeaders) => {

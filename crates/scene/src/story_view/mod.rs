@@ -33,6 +33,9 @@ pub use strip::{Cell, Strip};
 pub fn draw_at_rest(frame: &Frame, layout: &Layout) -> Scene {
     let mut scene = draw(frame, layout);
     scene.packets.retain(|shape| !messages::is_routine(frame, layout, &shape.packet));
+    if let Some(picture) = scene.lesson_picture.as_mut().filter(|_| messages::is_at_stop(frame)) {
+        picture.come_to_rest();
+    }
     for note in &mut scene.notes {
         if let Note::Heartbeats(name) = note {
             name.come_to_rest(frame, layout);

@@ -29,6 +29,11 @@ pub fn latency(p50_us: Option<u64>, p99_us: Option<u64>, words: &Words) -> Strin
     )
 }
 
+/// At least 1.
+pub(crate) fn whole_ms(us: u64) -> u64 {
+    ((us + 500) / 1_000).max(1)
+}
+
 /// Formats a duration given in microseconds: "1.5 ms", "230 ms", "1.2 s", "12 s".
 pub(crate) fn duration(us: u64, words: &Words) -> String {
     let (key, number) = match us {

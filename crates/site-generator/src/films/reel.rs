@@ -105,7 +105,7 @@ pub(crate) fn key_picture(scene: &Scene, words: &Words) -> String {
 fn numbers_in(pose: &moving::Pose) -> Vec<i32> {
     match pose.place {
         Place::At { x, y } => [x, y].map(|tenths| (f64::from(tenths) / 10.0).round() as i32).into(),
-        Place::Elapsed(percent) => vec![percent],
+        Place::Elapsed(number) | Place::Width(number) | Place::Reading(number) => vec![number],
     }
 }
 

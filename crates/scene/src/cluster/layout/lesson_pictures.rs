@@ -13,6 +13,10 @@ pub enum LessonPictureKind {
     WebServers,
     /// The memory and the disk of a cluster's only server.
     SingleDisk,
+    /// Five rows, each with a server's newest purchases and its copy of Cheolsu's balance.
+    Balances,
+    /// Five rows, each with a server's election timer, its ballot or its tally.
+    Election,
     /// Every server with its term, and the two leaders with their balances.
     TwoLeaders,
     /// The servers that have a purchase, and those that elect the next leader.
@@ -58,13 +62,8 @@ impl Layout {
         Layout { form, lesson_picture: Some(kind), servers, door, ..customers }.with_detours()
     }
 
-    /// Some pictures show one large server from inside. Its messages follow the wires that are drawn, without detours.
+    /// One picture shows a large server from inside. Its messages follow the wires that are drawn, without detours.
     pub(super) fn has_straight_wires(&self, endpoint: Endpoint) -> bool {
-        match self.lesson_picture {
-            Some(LessonPictureKind::Workers { server } | LessonPictureKind::Rounds { server }) => {
-                endpoint == Endpoint::Server(server)
-            }
-            _ => false,
-        }
+        matches!(self.lesson_picture, Some(LessonPictureKind::Workers { server }) if endpoint == Endpoint::Server(server))
     }
 }

@@ -20,7 +20,7 @@ pub const QUEUE_POSITIONS: u32 = 24;
 const NUMBERED: u32 = 5;
 
 fn lane(layout: &Layout) -> Lane {
-    plan(!layout.form.is_small()).lane.lane()
+    plan(layout).lane.lane()
 }
 
 /// The area that the lane's places occupy, in which the user can place a bet.
@@ -68,7 +68,8 @@ pub fn bet_shapes(frame: &Frame, layout: &Layout, bet: Option<u32>, words: &Word
         let number = has_number.then(|| label(position, *at).bold_or_faint(is_chosen).shape());
         Some(group("", [rounded_square(class, *at, half, 0.48 * half)].into_iter().chain(number).collect()))
     };
-    let name = |key| label(words.text(key), plan(!layout.form.is_small()).key).anchor(Anchor::Start).bold();
+    let name =
+        |key| label(words.text(key), plan(layout).bet).size(plan(layout).font).anchor(Anchor::Start).bold();
     let name = match bet {
         Some(bet) => Some(name("bet.mine").remark(bet)),
         None => takes_bets(frame).then(|| name("bet.tap")),
@@ -125,6 +126,7 @@ mod tests {
             slider: None,
             commands: 1,
             last_command: Time::ZERO,
+            ordered_at: None,
             waits: true,
             ending: Some(ending.to_string()),
             speed_percent: None,

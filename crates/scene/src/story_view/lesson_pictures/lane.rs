@@ -6,12 +6,9 @@
 use std::f64::consts::PI;
 
 use model::shop::Item;
-use model::words::Words;
 
-use super::parts::{counted, label};
 use crate::cluster::message::CROSS;
 use crate::graphics::geometry::Point;
-use crate::graphics::label::Anchor;
 use crate::graphics::shape::{Shape, group, line, path_shape, rounded_square, units};
 use crate::graphics::tile::Tile;
 
@@ -105,13 +102,6 @@ pub(crate) fn tile(look: Look, side: f64) -> Shape {
             )
         }
     }
-}
-
-/// Says what one tile stands for. `at` is the middle of its left edge.
-pub(crate) fn key(look: Look, orders: u32, at: Point, words: &Words) -> Shape {
-    let text = label(counted("pile", orders, words), Point::new(at.x + 27.0, at.y));
-    let sample = group("", vec![tile(look, 22.0)]).at(Point::new(at.x + 11.0, at.y));
-    group("key", vec![sample, text.anchor(Anchor::Start).faint().shape()])
 }
 
 /// Dots that run along a path. The more users send them, the denser they are.

@@ -2,6 +2,7 @@
 //! body fills from the bottom with its load.
 
 use model::frame::{Host, HostKind};
+use model::ids::ServerId;
 use model::shop::Item;
 use model::words::Words;
 
@@ -14,9 +15,10 @@ use crate::graphics::items::draw_item;
 use crate::graphics::label::{FONT, Label};
 use crate::graphics::shape::{Shape, group, path_shape, rectangle, rounded_square};
 
-/// The outline of the database, and the front edge of its lid.
-const CYLINDER: &str = "M-32 -33 v66 a32 9 0 0 0 64 0 v-66 a32 9 0 0 0 -64 0 Z";
-const LID: &str = "M-32 -33 a32 9 0 0 0 64 0";
+/// The database's disk, and the front edge of its lid. Its server stands above it, at this scale.
+const CYLINDER: &str = "M-32 11 v27 a32 6 0 0 0 64 0 v-27 a32 6 0 0 0 -64 0 Z";
+const LID: &str = "M-32 11 a32 6 0 0 0 64 0 a32 6 0 0 0 -64 0 Z";
+const ABOVE_DISK: &str = "translate(0 -22) scale(0.72)";
 
 /// Below this scale, a web server has room for its number only.
 const EYES_SCALE_MIN: f64 = 0.7;
@@ -43,58 +45,86 @@ pub fn paint(scene: &Scene, words: &Words) -> Vec<Shape> {
 }
 
 impl MachineShape {
+    fn look(&self) -> Look {
+        Look {
+            id: self.host.id,
+            kind: self.host.kind,
+            is_up: self.host.up,
+            level: self.level,
+            scale: self.scale,
+        }
+    }
+
     /// The CSS class of the machine's group.
     pub fn class(&self) -> String {
-        let kind = match self.host.kind {
-            _ if !self.host.up => "down",
-            HostKind::Web => "web",
-            HostKind::Server | HostKind::Database => "up",
-        };
-        let named = if self.is_named { " named" } else { "" };
-        let large = if self.scale >= LARGE_SCALE { " large" } else { "" };
-        format!("machine {kind}{named}{large}")
+        self.look().class() + if self.is_named { " named" } else { "" }
     }
 
     /// The contents of the machine's group, with its centre at the origin.
     pub fn shapes(&self, words: &Words) -> Vec<Shape> {
-        let is_database = self.host.kind == HostKind::Database;
-        let outline = |class| match is_database {
-            true => path_shape(class, CYLINDER),
-            false => rounded_square(class, Point::default(), SERVER_HALF_SIZE, 22.0),
+        vec![self.look().shape(words)]
+    }
+}
+
+/// All that the drawing of a machine depends on.
+#[derive(Clone, Copy)]
+pub(crate) struct Look {
+    pub id: ServerId,
+    pub kind: HostKind,
+    pub is_up: bool,
+    pub level: u8,
+    pub scale: f64,
+}
+
+impl Look {
+    pub(crate) fn class(self) -> String {
+        let kind = match self.kind {
+            _ if !self.is_up => "down",
+            HostKind::Web => "web",
+            HostKind::Server | HostKind::Database => "up",
         };
-        let empty = 100 - if self.host.up { self.level } else { 0 };
-        let level = outline("level").with("clip-path", format!("inset({empty}% 0 0 0)"));
-        let mut head = vec![outline("body"), level, outline("body rim")];
-        head.extend(is_database.then(|| path_shape("body rim", LID)));
-        head.extend(self.face(words));
-        let reach = if is_database { Point::new(76.0, 96.0) } else { Point::new(80.0, 80.0) };
-        let target = rectangle(
-            "target",
-            Rect::around(Point::default(), reach.x, reach.y),
-            if is_database { 18.0 } else { 28.0 },
-        );
-        vec![
-            group("sized", vec![target, group("head", head)])
-                .with("transform", format!("scale({})", self.scale)),
-        ]
+        format!("machine {kind}{}", if self.scale >= LARGE_SCALE { " large" } else { "" })
     }
 
-    fn face(&self, words: &Words) -> Vec<Shape> {
-        let text = |text: String, x, y, size: f64| {
-            Label::new(text, x, y).size(size.max(FONT / self.scale + 0.05)).bold()
+    pub(crate) fn shape(self, words: &Words) -> Shape {
+        let outline = |class| rounded_square(class, Point::default(), SERVER_HALF_SIZE, 22.0);
+        let empty = 100 - if self.is_up { self.level } else { 0 };
+        let level = outline("level").with("clip-path", format!("inset({empty}% 0 0 0)"));
+        let head =
+            group("head", [vec![outline("body"), level, outline("body rim")], self.face(words)].concat());
+        let target = |width, height, radius| {
+            rectangle("target", Rect::around(Point::default(), width, height), radius)
         };
-        let mut shapes = eyes(if self.host.up { Gaze::Towards(Point::new(-1.0, 0.0)) } else { Gaze::Dead });
-        match self.host.id.web_number() {
+        let shapes = match self.kind {
+            HostKind::Database => vec![
+                target(76.0, 102.0, 18.0),
+                path_shape("drum", CYLINDER),
+                path_shape("drum lid", LID),
+                self.text("₩", Point::new(-11.0, 30.0), 17.0).shape(),
+                draw_item(Item::LegendarySword, Point::new(11.0, 30.0), 19.0),
+                group("", vec![head]).with("transform", ABOVE_DISK),
+            ],
+            HostKind::Server | HostKind::Web => vec![target(80.0, 80.0, 28.0), head],
+        };
+        group("sized", shapes).with("transform", format!("scale({})", self.scale))
+    }
+
+    fn text(self, text: impl ToString, at: Point, size: f64) -> Label {
+        Label::at(text, at).size(size.max(FONT / self.scale + 0.05)).bold()
+    }
+
+    fn face(self, words: &Words) -> Vec<Shape> {
+        let letter = |text: String| self.text(text, Point::new(0.0, 17.0), 22.0).class("letter").shape();
+        let mut shapes = eyes(if self.is_up { Gaze::Towards(Point::new(-1.0, 0.0)) } else { Gaze::Dead });
+        match self.id.web_number() {
             Some(number) if self.scale < EYES_SCALE_MIN => {
-                return vec![text(number.to_string(), 0.0, 0.0, 0.0).shape()];
+                return vec![self.text(number, Point::default(), 0.0).shape()];
             }
-            Some(number) => shapes.push(text(number.to_string(), 0.0, 17.0, 22.0).class("letter").shape()),
-            None if self.host.kind == HostKind::Database => {
-                let sword = draw_item(Item::LegendarySword, Point::new(11.0, 22.0), 21.0);
-                shapes.extend([text("₩".to_string(), -12.0, 22.0, 19.0).shape(), sword]);
-            }
-            None if self.host.up => {
-                shapes.push(text(counted("cpu", self.level, words), 0.0, 16.0, 11.0).shape())
+            Some(number) => shapes.push(letter(number.to_string())),
+            // From lesson 3 on, this server is A.
+            None if self.kind == HostKind::Database => shapes.push(letter(ServerId::new(0).to_string())),
+            None if self.is_up && self.scale >= LARGE_SCALE => {
+                shapes.push(self.text(counted("cpu", self.level, words), Point::new(0.0, 16.0), 11.0).shape())
             }
             None => {}
         }

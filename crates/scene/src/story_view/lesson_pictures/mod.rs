@@ -1,12 +1,13 @@
-//! The pictures of lessons 1 to 3 and 6 to 10, and of the boss, which replace the ordinary ring of servers. Each has fixed
+//! The pictures of the ten patterns and of the boss, which replace the ordinary ring of servers. Each has fixed
 //! places, once for wide screens and once for phones. Orders travel and wait in a [`lane`].
 
 pub mod bet;
+mod five_rows;
 pub mod high_water;
 pub(crate) mod lane;
 pub mod machines;
 mod overlap;
-mod parts;
+pub(crate) mod parts;
 mod retry;
 mod rounds;
 mod row_description;
@@ -18,11 +19,11 @@ mod single_disk;
 pub(crate) mod single_server;
 pub mod throughput;
 mod two_leaders;
-mod web_servers;
+pub(crate) mod web_servers;
 mod workers;
 
 use model::frame::{DETAILED_CLIENTS_MAX, Frame, LessonPart};
-use model::ids::{Endpoint, ServerId};
+use model::ids::Endpoint;
 use model::lesson::LessonId;
 use model::words::Words;
 
@@ -32,6 +33,8 @@ use crate::graphics::geometry::Point;
 use crate::graphics::shape::{Shape, group, line, path_shape};
 use crate::queries::is_isolated;
 use crate::text::description::{Detail, describe_servers};
+pub(crate) use five_rows::election;
+use five_rows::{Balances, Election};
 use high_water::HighWater;
 use overlap::Overlap;
 use retry::Retry;
@@ -59,6 +62,8 @@ impl LessonPictureKind {
             let is_one_order =
                 is_simple && game.current_part != LessonPart::Extra && frame.clients[0].requests.len() <= 1;
             match game.lesson {
+                LessonId::LeaderAndFollowers if is_simple => return Some(LessonPictureKind::Balances),
+                LessonId::Heartbeat if is_simple => return Some(LessonPictureKind::Election),
                 LessonId::GenerationClock if is_simple => return Some(LessonPictureKind::TwoLeaders),
                 LessonId::MajorityQuorum if is_one_order => return Some(LessonPictureKind::Overlap),
                 LessonId::HighWaterMark => return Some(LessonPictureKind::HighWater),
@@ -75,7 +80,9 @@ impl LessonPictureKind {
             (_, 1) if is_queue_lesson => {
                 Some(LessonPictureKind::Workers { server: rounds::queue_holder(frame) })
             }
-            (_, customers) if is_queue_lesson && customers > DETAILED_CLIENTS_MAX => {
+            (_, customers)
+                if is_queue_lesson && customers > DETAILED_CLIENTS_MAX && rounds::can_show(frame) =>
+            {
                 Some(LessonPictureKind::Rounds { server: rounds::queue_holder(frame) })
             }
             _ => None,
@@ -95,9 +102,12 @@ impl LessonPictureKind {
 
     pub(crate) fn arrangement(self, frame: &Frame, is_wide: bool) -> Arrangement {
         match self {
-            LessonPictureKind::SingleServer => single_server::arrangement(is_wide),
+            LessonPictureKind::SingleServer => single_server::arrangement(frame, is_wide),
             LessonPictureKind::WebServers => web_servers::arrangement(frame, is_wide),
             LessonPictureKind::SingleDisk => single_disk::arrangement(frame, is_wide),
+            LessonPictureKind::Balances | LessonPictureKind::Election => {
+                five_rows::plan(is_wide).arrangement(frame)
+            }
             LessonPictureKind::TwoLeaders => two_leaders::arrangement(frame, is_wide),
             LessonPictureKind::Overlap => overlap::arrangement(frame, is_wide),
             LessonPictureKind::Retry => retry::arrangement(frame, is_wide),
@@ -105,12 +115,8 @@ impl LessonPictureKind {
             LessonPictureKind::Rows | LessonPictureKind::Logs { .. } => {
                 rows::plan(is_wide).arrangement(frame)
             }
-            LessonPictureKind::Workers { server } => {
-                with_followers(frame, server, workers::leader_place(is_wide), is_wide)
-            }
-            LessonPictureKind::Rounds { server } => {
-                with_followers(frame, server, rounds::leader_place(is_wide), is_wide)
-            }
+            LessonPictureKind::Workers { server } => workers::arrangement(frame, server, is_wide),
+            LessonPictureKind::Rounds { server } => rounds::arrangement(frame, server, is_wide),
         }
     }
 }
@@ -126,19 +132,9 @@ fn has_simple_faults(frame: &Frame) -> bool {
     })
 }
 
-/// Lesson 9 has one large server. The other four stand at the right edge, or at the top of a phone.
-fn with_followers(frame: &Frame, large: ServerId, (at, scale): (Point, f64), is_wide: bool) -> Arrangement {
-    let (size, places, small) = match is_wide {
-        true => {
-            (Point::new(690.0, 385.0), [(634.0, 38.0), (658.0, 142.0), (658.0, 246.0), (634.0, 350.0)], 0.85)
-        }
-        false => {
-            (Point::new(400.0, 355.0), [(172.0, 26.0), (238.0, 26.0), (304.0, 26.0), (370.0, 26.0)], 0.65)
-        }
-    };
-    let others = frame.server_ids().filter(|id| *id != large);
-    let others = others.zip(places).map(|(id, (x, y))| (id, Point::new(x, y), small));
-    Arrangement { size, servers: std::iter::once((large, at, scale)).chain(others).collect() }
+/// Whether the picture of a game takes the whole width. A note on other rules needs the column beside it.
+pub fn is_broad(frame: &Frame) -> bool {
+    frame.load.is_some() && frame.game.as_ref().is_some_and(|game| !game.has_foreign_rules)
 }
 
 /// The view model of one of these pictures, without its servers, machines and messages.
@@ -154,6 +150,8 @@ enum Picture {
     SingleServer(SingleServer),
     WebServers(WebServers),
     SingleDisk(SingleDisk),
+    Balances(Balances),
+    Election(Election),
     TwoLeaders(TwoLeaders),
     Overlap(Overlap),
     HighWater(HighWater),
@@ -168,10 +166,18 @@ impl LessonPicture {
     pub fn without_legends(self) -> LessonPicture {
         let picture = match self.picture {
             Picture::SingleServer(picture) => Picture::SingleServer(picture.without_legends()),
-            Picture::WebServers(picture) => Picture::WebServers(picture.without_legends()),
             other => other,
         };
         LessonPicture { picture, wires: Vec::new() }
+    }
+
+    /// In the five rows, the trails of the deciding messages take the place of those in flight.
+    pub(super) fn come_to_rest(&mut self) {
+        match &mut self.picture {
+            Picture::Balances(picture) => picture.trails.are_shown = true,
+            Picture::Election(picture) => picture.trails.are_shown = true,
+            _ => {}
+        }
     }
 
     /// Whether the routes of the messages fan out from one large server.
@@ -185,6 +191,8 @@ impl LessonPicture {
             Picture::SingleServer(picture) => (Detail::Roles, picture.describe(words)),
             Picture::WebServers(picture) => (Detail::Roles, picture.describe(words)),
             Picture::SingleDisk(picture) => return picture.describe(words),
+            Picture::Balances(picture) => (Detail::Roles, picture.describe(words)),
+            Picture::Election(picture) => (Detail::Roles, picture.describe(frame.at, words)),
             Picture::TwoLeaders(picture) => (Detail::Roles, picture.describe(words)),
             Picture::Overlap(picture) => (Detail::Roles, picture.describe(words)),
             Picture::Retry(picture) => (Detail::Roles, picture.describe(words)),
@@ -202,6 +210,8 @@ impl LessonPicture {
             Picture::SingleServer(picture) => picture.paint(words),
             Picture::WebServers(picture) => picture.paint(words),
             Picture::SingleDisk(picture) => picture.paint(words),
+            Picture::Balances(picture) => picture.paint(words),
+            Picture::Election(picture) => picture.paint(words),
             Picture::TwoLeaders(picture) => picture.paint(words),
             Picture::Overlap(picture) => picture.paint(words),
             Picture::HighWater(picture) => picture.paint(words),
@@ -221,6 +231,8 @@ pub(super) fn draw(frame: &Frame, layout: &Layout) -> Option<Scene> {
         LessonPictureKind::SingleServer => SingleServer::draw(shared),
         LessonPictureKind::WebServers => WebServers::draw(shared),
         LessonPictureKind::SingleDisk => SingleDisk::draw(shared),
+        LessonPictureKind::Balances => Balances::draw(shared),
+        LessonPictureKind::Election => Election::draw(shared),
         LessonPictureKind::TwoLeaders => TwoLeaders::draw(shared),
         LessonPictureKind::Overlap => Overlap::draw(shared),
         LessonPictureKind::HighWater => HighWater::draw(shared),

@@ -3,7 +3,7 @@
 use model::words::{Words, plain};
 
 use crate::graphics::geometry::{Point, Rect};
-use crate::graphics::label::{Anchor, LINE, Label};
+use crate::graphics::label::{Anchor, LINE, Label, bold_width};
 use crate::graphics::shape::{Shape, group, line, path_shape, rectangle};
 use crate::text::labels::{args, grouped};
 
@@ -69,4 +69,23 @@ pub(super) fn saying(text: &str, mouth: Point, font: f64, is_alarmed: bool) -> S
     let tail = path_shape("bubble", &line(&[upper, mouth, lower]));
     let shapes = vec![tail, rectangle("bubble", body, 0.6 * font), said.class("on-ink").shape()];
     group(if is_alarmed { "alarmed" } else { "" }, shapes)
+}
+
+/// A speech bubble above its speaker's `head` or, if `side` is 1 and not -1, below it. It stays inside the left edge.
+pub(super) fn saying_at(text: &str, head: Point, side: f64, font: f64, is_alarmed: bool) -> Shape {
+    let width = bold_width(text, font) + 0.9 * font;
+    let middle = Point::new(head.x.max(width / 2.0), head.y + side * 1.2 * font);
+    let [left, right] =
+        [-0.4, 0.4].map(|aside| Point::new(head.x + aside * font, head.y + side * 0.5 * font));
+    let shapes = vec![
+        path_shape("bubble", &line(&[left, head, right])),
+        rectangle("bubble", Rect::around(middle, width, 1.6 * font), 0.5 * font),
+        label(text, middle).size(font).bold().class("on-ink").shape(),
+    ];
+    group(if is_alarmed { "alarmed" } else { "" }, shapes)
+}
+
+/// Rounds a count or a rate of a thousand or more to thousands, because the rest is chance.
+pub(crate) fn thousands(count: u32) -> u32 {
+    if count < 1_000 { count } else { count.saturating_add(500) / 1_000 * 1_000 }
 }

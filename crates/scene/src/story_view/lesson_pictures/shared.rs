@@ -78,13 +78,8 @@ impl Shared<'_> {
         if self.frame.load.is_some() && self.frame.game.is_some() {
             return Vec::new();
         }
-        let look = if matches!(self.layout.lesson_picture, Some(LessonPictureKind::Rounds { .. })) {
-            Look::Batches
-        } else {
-            Look::Items
-        };
         let message = |packet: &Packet| {
-            let shape = packet_shape(packet, self.layout, look)?;
+            let shape = packet_shape(packet, self.layout, Look::Items)?;
             Some(
                 match servers.iter().rposition(|id| [packet.from, packet.to].contains(&Endpoint::Server(*id)))
                 {
@@ -127,11 +122,7 @@ impl Shared<'_> {
     }
 
     fn wires(self) -> Option<Vec<[Point; 2]>> {
-        let (LessonPictureKind::Workers { server } | LessonPictureKind::Rounds { server }) =
-            self.layout.lesson_picture?
-        else {
-            return None;
-        };
+        let LessonPictureKind::Workers { server } = self.layout.lesson_picture? else { return None };
         let at = |id| self.layout.at(Endpoint::Server(id));
         let others = self.frame.servers.iter().filter(|other| other.id != server);
         others.map(|other| Some([at(server)?, at(other.id)?])).collect()

@@ -4,6 +4,7 @@ use model::frame::Frame;
 use model::time::{Span, Time};
 use model::words::{Args, Words, plain};
 
+use super::rounds;
 use crate::text::labels::{self, args};
 
 /// The committed purchases, and the time from the first arrival to the last commit.
@@ -35,5 +36,8 @@ pub(crate) fn text_args(frame: &Frame, words: &Words) -> Args {
         ("committed", plain(throughput.committed)),
         ("elapsed", plain(labels::time_short(Time::ZERO + throughput.elapsed, words))),
         ("rate", plain(throughput.per_second())),
+        ("round", plain((frame.latency + frame.sync + frame.latency).ms())),
+        ("batch", plain(rounds::newest_round(frame))),
+        ("thousand", plain(1_000 / throughput.per_second().max(1))),
     ])
 }

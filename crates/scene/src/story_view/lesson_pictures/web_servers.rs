@@ -4,22 +4,23 @@
 use model::frame::{Frame, Host, HostKind};
 use model::ids::{Endpoint, ServerId};
 use model::rules::WebState;
-use model::words::Words;
+use model::words::{Args, Words, plain};
 
 use super::lane::{self, Lane, Look};
 use super::machines::MachineShape;
-use super::parts::{SMALL_FONT, alarm, below, counted, label, text};
-use super::{Picture, Shared};
+use super::parts::{SMALL_FONT, alarm, counted, label, text, thousands};
+use super::{Picture, Shared, is_broad};
 use crate::Scene;
 use crate::cluster::Speech;
+use crate::cluster::customer::ClientShape;
 use crate::cluster::layout::Arrangement;
 use crate::cluster::server_paint::SERVER_HALF_SIZE;
 use crate::graphics::geometry::Point;
 use crate::graphics::label::{Anchor, FONT, Label};
-use crate::graphics::shape::{Shape, group, line, path_shape, rounded_square};
+use crate::graphics::shape::{Shape, group, line, path_shape};
 use crate::queries::is_closed;
 use crate::text::description::labelled;
-use crate::text::labels::{grouped, title};
+use crate::text::labels::{args, grouped, title};
 
 /// The orders in a pile. A queue shows from half a pile on.
 const PILE: u32 = 2_000;
@@ -37,6 +38,7 @@ const FUNNEL_COLUMNS: u8 = 4;
 #[derive(Debug, PartialEq)]
 struct Plan {
     size: Point,
+    cheolsu: Point,
     /// The left end of the lanes, and the middle of the web servers.
     entrance: f64,
     column: f64,
@@ -54,12 +56,36 @@ struct Plan {
     database_title: Point,
     database_count: Point,
     database_anchor: Anchor,
-    key: Point,
+    /// The middle of the large rates of orders and of sales, and their type size. A phone has a line for them instead.
+    rates: Option<([Point; 2], f64)>,
     font: f64,
 }
 
+/// The game has the whole width, with a rate at each end.
+const BROAD: Plan = Plan {
+    size: Point::new(930.0, 416.0),
+    cheolsu: Point::new(32.0, 96.0),
+    entrance: 180.0,
+    column: 408.0,
+    top: 56.0,
+    bottom: 412.0,
+    web_scale: 0.95,
+    lane_width: 44.0,
+    tile: 33.0,
+    database: Point::new(696.0, 234.0),
+    database_scale: 1.8,
+    head: Point::new(608.0, 234.0),
+    web_title: Point::new(408.0, 12.0),
+    database_title: Point::new(696.0, 100.0),
+    database_count: Point::new(696.0, 346.0),
+    database_anchor: Anchor::Middle,
+    rates: Some(([Point::new(74.0, 228.0), Point::new(852.0, 228.0)], 52.0)),
+    font: 20.0,
+};
+
 const WIDE: Plan = Plan {
     size: Point::new(690.0, 400.0),
+    cheolsu: Point::new(6.0, 4.0),
     entrance: 160.0,
     column: 358.0,
     top: 64.0,
@@ -74,12 +100,13 @@ const WIDE: Plan = Plan {
     database_title: Point::new(622.0, 106.0),
     database_count: Point::new(622.0, 328.0),
     database_anchor: Anchor::Middle,
-    key: Point::new(500.0, 385.0),
+    rates: Some(([Point::new(70.0, 205.0), Point::new(622.0, 28.0)], 34.0)),
     font: FONT,
 };
 
 const PHONE: Plan = Plan {
     size: Point::new(400.0, 378.0),
+    cheolsu: Point::new(4.0, 4.0),
     entrance: 17.0,
     column: 166.0,
     top: 92.0,
@@ -94,12 +121,16 @@ const PHONE: Plan = Plan {
     database_title: Point::new(398.0, 112.0),
     database_count: Point::new(398.0, 290.0),
     database_anchor: Anchor::End,
-    key: Point::new(256.0, 334.0),
+    rates: None,
     font: SMALL_FONT,
 };
 
-fn plan(is_wide: bool) -> &'static Plan {
-    if is_wide { &WIDE } else { &PHONE }
+fn plan(frame: &Frame, is_wide: bool) -> &'static Plan {
+    match is_wide {
+        true if is_broad(frame) => &BROAD,
+        true => &WIDE,
+        false => &PHONE,
+    }
 }
 
 impl Plan {
@@ -150,10 +181,15 @@ impl Plan {
         (0..=24).map(|step| point(f64::from(step) / 24.0)).collect()
     }
 
-    fn funnel(&self) -> Shape {
-        let inset = 12.0 * self.web_scale;
+    /// The point that is this many lines of labels lower.
+    fn below(&self, at: Point, lines: f64) -> Point {
+        Point::new(at.x, at.y + 1.2 * self.font * lines)
+    }
+
+    fn funnel(&self, servers: usize) -> Shape {
+        let half = 0.65 * SERVER_HALF_SIZE * self.scale(servers);
         let mouth = 14.0 * self.database_scale;
-        let (top, bottom) = (self.top + inset, self.bottom - inset);
+        let (top, bottom) = (self.row(0, servers).y - half, self.row(servers - 1, servers).y + half);
         let mut outline = vec![Point::new(self.column, top)];
         outline.extend(self.curve(top, self.database.y - mouth));
         outline.extend(self.curve(bottom, self.database.y + mouth).into_iter().rev());
@@ -163,7 +199,7 @@ impl Plan {
 }
 
 pub(super) fn arrangement(frame: &Frame, is_wide: bool) -> Arrangement {
-    let plan = plan(is_wide);
+    let plan = plan(frame, is_wide);
     let webs = frame.hosts.len().saturating_sub(1);
     let place = |(nth, host): (usize, &Host)| match host.kind {
         HostKind::Web => (host.id, plan.row(nth, webs), plan.scale(webs)),
@@ -181,10 +217,21 @@ fn has_queue(host: &Host) -> bool {
     lane::piles(host.queue, PILE) > 0
 }
 
-/// Rounds to two digits, because the rest of a measured rate is chance.
-fn rounded(rate: u32) -> u32 {
-    let unit = 10_u32.pow(rate.checked_ilog10().unwrap_or(0).saturating_sub(1));
-    (rate + unit / 2) / unit * unit
+/// The orders and the sales per second. The game has round ones, and otherwise two digits are more than chance.
+fn rates(frame: &Frame) -> Option<[u32; 2]> {
+    let rounded = |rate: u32| {
+        let unit = 10_u32.pow(rate.checked_ilog10().unwrap_or(0).saturating_sub(1));
+        if frame.game.is_some() { thousands(rate) } else { (rate + unit / 2) / unit * unit }
+    };
+    let load = frame.load.as_ref()?;
+    // The measured rate takes two seconds to fall.
+    Some([rounded(load.arrived), if is_closed(frame) { 0 } else { rounded(load.answered) }])
+}
+
+/// The figures that the lesson's texts quote.
+pub(crate) fn text_args(frame: &Frame) -> Args {
+    let [orders, sales] = rates(frame).unwrap_or_default().map(|rate| plain(grouped(rate.into())));
+    args([("orders", orders), ("sales", sales)])
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -196,16 +243,15 @@ pub(super) struct WebServers {
     sales_per_second: u32,
     /// False under the wrong rule that keeps the accounts in the web servers.
     is_stateless: bool,
-    /// The game shows where further web servers will stand.
-    shows_free_rows: bool,
-    has_legends: bool,
+    /// A web server has crashed, and the others have taken over. The database's queue is no longer the subject.
+    has_survived: bool,
 }
 
 impl WebServers {
     pub(super) fn draw(shared: Shared) -> Option<Scene> {
         let frame = shared.frame;
-        let plan = plan(shared.is_wide());
-        let load = frame.load.as_ref()?;
+        let plan = plan(frame, shared.is_wide());
+        let [orders_per_second, sales_per_second] = rates(frame)?;
         let (database, webs) = frame.hosts.split_last()?;
         let named = named_machine(frame);
         let machine = |host: &Host| {
@@ -213,13 +259,23 @@ impl WebServers {
                 host: host.clone(),
                 at: shared.layout.at(Endpoint::Server(host.id))?,
                 scale: shared.layout.scale_of(host.id),
-                level: host.cpu.max(host.disk),
+                // In the game, the queues say who is busy.
+                level: if frame.game.is_some() && host.kind == HostKind::Web {
+                    0
+                } else {
+                    host.cpu.max(host.disk)
+                },
                 is_named: named == Some(host.id),
             })
         };
         let machines = frame.hosts.iter().filter_map(machine).collect();
-        let mut cheolsu = shared.cheolsu()?;
-        cheolsu.speech = is_closed(frame).then_some(Speech::Slogan("say.closed"));
+        // The game is about the crowd, and the challenge also takes Cheolsu's own orders.
+        let cheolsu = match frame.game {
+            Some(_) => ClientShape { shows_items: false, ..shared.cheolsu_at(plan.cheolsu)? },
+            None => shared.cheolsu()?,
+        };
+        let cheolsu =
+            ClientShape { speech: is_closed(frame).then_some(Speech::Slogan("say.closed")), ..cheolsu };
         let hand = Point::new(plan.entrance, cheolsu.seat.anchor.y);
         let ids: Vec<_> = webs.iter().map(|web| web.id).collect();
         let packets = shared.messages(&ids, |packet, nth| {
@@ -233,18 +289,15 @@ impl WebServers {
             plan,
             webs: webs.to_vec(),
             database: database.clone(),
-            orders_per_second: rounded(load.arrived),
-            // The measured rate takes two seconds to fall.
-            sales_per_second: if is_closed(frame) { 0 } else { rounded(load.answered) },
+            orders_per_second,
+            sales_per_second,
             is_stateless: frame.rules.web_state == WebState::None,
-            shows_free_rows: frame.game.is_some(),
-            has_legends: true,
+            has_survived: frame
+                .game
+                .as_ref()
+                .is_some_and(|game| game.ending.as_deref() == Some("web-server")),
         };
         Some(Scene { machines, ..shared.scene(Picture::WebServers(picture), cheolsu, packets) })
-    }
-
-    pub(super) fn without_legends(self) -> WebServers {
-        WebServers { has_legends: false, ..self }
     }
 
     pub(super) fn describe(&self, words: &Words) -> Vec<String> {
@@ -260,7 +313,11 @@ impl WebServers {
             let mut labels =
                 vec![words.text(if host.up { "machine-state.up" } else { "machine-state.down" }).into()];
             if lane::piles(orders(host), PILE) > 0 {
-                labels.push(counted(if host.up { "waiting" } else { "lost" }, orders(host), words));
+                labels.push(counted(
+                    if host.up { "waiting" } else { "lost" },
+                    thousands(orders(host)),
+                    words,
+                ));
             }
             if self.is_bottleneck(host) {
                 labels.push(text("bottleneck", words).into());
@@ -281,18 +338,10 @@ impl WebServers {
 
     pub(super) fn paint(&self, words: &Words) -> Vec<Shape> {
         let lanes = self.webs.iter().enumerate().map(|(nth, web)| self.lane(nth, web, words));
-        let rows = if self.shows_free_rows { ROWS } else { self.webs.len() };
-        let free = (self.webs.len()..rows).map(|nth| self.free_row(nth));
-        let hosts = || self.webs.iter().chain([&self.database]);
-        let look = if hosts().any(has_queue) { Look::Pile } else { Look::Lost };
-        let has_piles = hosts().any(|host| lane::piles(orders(host), PILE) > 0);
-        let key = (self.has_legends && has_piles).then(|| lane::key(look, PILE, self.plan.key, words));
         vec![
             self.funnel(words),
             group("lanes", lanes.collect()),
-            group("free-rows", free.collect()),
             group("", self.titles(words).into_iter().chain(self.rates(words)).map(Label::shape).collect()),
-            group("jammed", key.into_iter().collect()),
         ]
     }
 
@@ -310,23 +359,28 @@ impl WebServers {
         let look = if database.up { Look::Pile } else { Look::Lost };
         let tiles = places.iter().map(|at| lane::tile(look, plan.tile).at(*at));
         let line = |text: &str, nth| {
-            label(text, below(plan.database_count, nth))
+            label(text, plan.below(plan.database_count, nth))
                 .size(plan.font)
                 .anchor(plan.database_anchor)
                 .class("alarm")
         };
         let (class, labels) = match orders(database) {
             0 if !database.up => ("unlit", Vec::new()),
-            lost if !database.up => ("unlit", vec![line(&counted("lost", lost, words), 0.0).bold()]),
+            lost if !database.up => {
+                ("unlit", vec![line(&counted("lost", thousands(lost), words), 0.0).bold()])
+            }
             waiting if has_queue(database) => {
-                let count = line(&counted("waiting", waiting, words), 0.0).bold();
-                ("jammed", vec![count, line(text("bottleneck", words), 1.0)])
+                let count = counted("waiting", thousands(waiting), words);
+                match self.has_survived {
+                    true => ("jammed recedes", vec![line(&count, 0.0).faint()]),
+                    false => ("jammed", vec![line(text("bottleneck", words), 0.0).bold(), line(&count, 1.0)]),
+                }
             }
             _ => ("", Vec::new()),
         };
         let flows = group("", self.webs.iter().enumerate().map(flow).collect());
         let labels = group("", labels.into_iter().map(Label::shape).collect());
-        group(class, vec![plan.funnel(), flows, group("tiles", tiles.collect()), labels])
+        group(class, vec![plan.funnel(self.webs.len()), flows, group("tiles", tiles.collect()), labels])
     }
 
     fn lane(&self, nth: usize, web: &Host, words: &Words) -> Shape {
@@ -343,8 +397,9 @@ impl WebServers {
                     Label::new(grouped(orders(web).into()), plan.entrance - 6.0, head.y).anchor(Anchor::Start)
                 }
                 false => {
-                    let count = counted(if web.up { "waiting" } else { "lost" }, orders(web), words);
-                    Label::new(count, head.x + lane.tile / 2.0, head.y + lane.width / 2.0 + 12.0)
+                    let count =
+                        counted(if web.up { "waiting" } else { "lost" }, thousands(orders(web)), words);
+                    Label::new(count, head.x + lane.tile / 2.0, head.y + lane.width / 2.0 + 0.75 * plan.font)
                         .anchor(Anchor::End)
                 }
             };
@@ -352,8 +407,10 @@ impl WebServers {
         }
         // A second line has room only above a free row.
         if is_bottleneck && nth + 1 == self.webs.len() && nth + 1 < ROWS {
-            let at = Point::new(head.x + lane.tile / 2.0, head.y + lane.width / 2.0 + 12.0);
-            labels.push(label(text("bottleneck", words), below(at, 1.0)).anchor(Anchor::End).class("alarm"));
+            let at = Point::new(head.x + lane.tile / 2.0, head.y + lane.width / 2.0 + 0.75 * plan.font);
+            labels.push(
+                label(text("bottleneck", words), plan.below(at, 1.0)).anchor(Anchor::End).class("alarm"),
+            );
         }
         let shapes = vec![
             lane.floor(),
@@ -372,52 +429,47 @@ impl WebServers {
         group(class, shapes)
     }
 
-    fn free_row(&self, nth: usize) -> Shape {
-        let half = SERVER_HALF_SIZE * self.plan.web_scale;
-        let shapes = vec![
-            rounded_square("place", Point::default(), half, 0.64 * half),
-            path_shape("hint-mark", "M-9 0 H9 M0 -9 V9"),
-        ];
-        group("", shapes).at(self.plan.row(nth, ROWS))
-    }
-
     fn titles(&self, words: &Words) -> [Label; 4] {
         let plan = self.plan;
         let count = self.webs.len() as u32;
         let [webs, database] = self.storage();
         let of_database = |name, nth| {
-            label(text(name, words), below(plan.database_title, nth)).anchor(plan.database_anchor)
+            label(text(name, words), plan.below(plan.database_title, nth)).anchor(plan.database_anchor)
         };
         [
-            label(counted("web-servers", count, words), plan.web_title).bold(),
-            label(counted(webs, count, words), below(plan.web_title, 1.0)).size(plan.font).faint(),
-            of_database("database", 0.0).bold(),
+            label(counted("web-servers", count, words), plan.web_title).size(plan.font).bold(),
+            label(counted(webs, count, words), plan.below(plan.web_title, 1.0)).size(plan.font).faint(),
+            of_database("database", 0.0).size(plan.font).bold(),
             of_database(database, 1.0).size(plan.font).faint(),
         ]
     }
 
-    /// The orders and sales per second: large on a wide screen, and in a line at the bottom of a phone.
     fn rates(&self, words: &Words) -> Vec<Label> {
-        let number = |rate: u32, x, y| Label::new(grouped(rate.into()), x, y).bold();
-        let sales = |x, y| match self.sales_per_second {
-            0 => alarm(number(0, x, y)),
-            rate => number(rate, x, y),
-        };
-        let [orders_unit, sales_unit] = ["orders-unit", "sales-unit"].map(|name| text(name, words));
-        if self.plan == &PHONE {
+        let plan = self.plan;
+        let toned = |sales: Label| if self.sales_per_second == 0 { alarm(sales) } else { sales };
+        let Some(([orders, sales], font)) = plan.rates else {
             let rate = |name, rate: u32, x| Label::new(counted(name, rate, words), x, 364.0).bold();
-            let sales = rate("sales-a-second", self.sales_per_second, 398.0).anchor(Anchor::End);
             return vec![
                 rate("orders-a-second", self.orders_per_second, 4.0).anchor(Anchor::Start),
-                if self.sales_per_second == 0 { alarm(sales) } else { sales },
+                toned(rate("sales-a-second", self.sales_per_second, 398.0).anchor(Anchor::End)),
             ];
-        }
-        vec![
-            number(self.orders_per_second, 12.0, 205.0).size(34.0).anchor(Anchor::Start),
-            Label::new(orders_unit, 12.0, 233.0).anchor(Anchor::Start).faint(),
-            sales(622.0, 28.0).size(34.0),
-            Label::new(sales_unit, 622.0, 56.0).faint(),
-        ]
+        };
+        let number = |rate: u32, at| label(grouped(rate.into()), at).size(font).bold();
+        let unit = |name, at: Point, line| {
+            label(text(name, words), plan.below(Point::new(at.x, at.y + 0.8 * font), line))
+                .size(plan.font)
+                .faint()
+        };
+        let mut labels = vec![
+            number(self.orders_per_second, orders),
+            unit("orders-unit", orders, 0.0),
+            toned(number(self.sales_per_second, sales)),
+            unit("sales-unit", sales, 0.0),
+        ];
+        // With a queue before it, the database sells all that it can.
+        let is_as_before = self.has_survived && has_queue(&self.database);
+        labels.extend(is_as_before.then(|| unit("as-before", sales, 1.1).bold().class("good-news")));
+        labels
     }
 }
 

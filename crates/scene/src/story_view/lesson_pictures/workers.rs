@@ -1,7 +1,7 @@
 //! The first picture of lesson 9: two orders of one customer, and the balance that each was checked against. They
 //! wait in one lane, or each has a lane of its own if two workers handle them at once.
 
-use model::frame::{Answer, Request};
+use model::frame::{Answer, Frame, Request};
 use model::ids::{Endpoint, ServerId};
 use model::rules::Queue;
 use model::words::{Words, plain};
@@ -10,6 +10,7 @@ use super::lane::{self, Look};
 use super::parts::{below, label, text};
 use super::{Picture, Shared};
 use crate::Scene;
+use crate::cluster::layout::Arrangement;
 use crate::graphics::arrow::{Arrow, ArrowKind};
 use crate::graphics::geometry::Point;
 use crate::graphics::label::{Anchor, Label};
@@ -71,8 +72,20 @@ fn plan(is_wide: bool) -> &'static Plan {
     if is_wide { &WIDE } else { &PHONE }
 }
 
-pub(super) fn leader_place(is_wide: bool) -> (Point, f64) {
-    (plan(is_wide).leader, plan(is_wide).scale)
+/// One server is large. The other four stand at the right edge, or at the top of a phone.
+pub(super) fn arrangement(frame: &Frame, large: ServerId, is_wide: bool) -> Arrangement {
+    let (at, scale) = (plan(is_wide).leader, plan(is_wide).scale);
+    let (size, places, small) = match is_wide {
+        true => {
+            (Point::new(690.0, 385.0), [(634.0, 38.0), (658.0, 142.0), (658.0, 246.0), (634.0, 350.0)], 0.85)
+        }
+        false => {
+            (Point::new(400.0, 355.0), [(172.0, 26.0), (238.0, 26.0), (304.0, 26.0), (370.0, 26.0)], 0.65)
+        }
+    };
+    let others = frame.server_ids().filter(|id| *id != large);
+    let others = others.zip(places).map(|(id, (x, y))| (id, Point::new(x, y), small));
+    Arrangement { size, servers: std::iter::once((large, at, scale)).chain(others).collect() }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -182,7 +182,9 @@ impl Overlap {
         let voters_term = winner.map_or(0, |winner| winner.term);
         let picture = Overlap { plan, columns, copies_term, voters_term, speech, is_sword_lost };
 
-        let in_flight = frame.packets.iter().filter(|packet| !packet.kind.is_heartbeat() && !packet.cut);
+        // After the election, the name of the voters stands in the way of the messages.
+        let is_shown = |packet: &&Packet| winner.is_none() && !packet.kind.is_heartbeat() && !packet.cut;
+        let in_flight = frame.packets.iter().filter(is_shown);
         let shape = |packet: &Packet| {
             PacketShape::new(
                 packet,

@@ -147,8 +147,19 @@ impl Plan {
     /// The way of a message between two servers. While the card names A's message, its copies set out from there.
     pub(super) fn way(&self, from: ServerId, to: ServerId, has_card: bool) -> Vec<Point> {
         match (from, to) {
-            (A, other) if has_card => self.way_from_card(other).to_vec(),
-            (A, other) => [self.port(A)].into_iter().chain(self.way_from_card(other)).collect(),
+            (A, other) => {
+                let [card, end] = self.way_from_card(other);
+                // A message is wider than an arrow, and must pass below the tag of B.
+                let below_tag = Point::new(self.port(B).x, self.lower_port(B).y);
+                let detour = (end.x > below_tag.x).then_some(below_tag);
+                (!has_card)
+                    .then(|| self.port(A))
+                    .into_iter()
+                    .chain([card])
+                    .chain(detour)
+                    .chain([end])
+                    .collect()
+            }
             (other, A) => self.way(A, other, has_card).into_iter().rev().collect(),
             _ => {
                 let [start, end] = [from, to].map(|server| self.lower_port(server));
