@@ -243,13 +243,10 @@ impl Balances {
         let is_roomy =
             !whose.rect().overlaps(&heading("refused", columns[1]).rect().grown(0.2 * plan.note_font));
         let mut labels = vec![if is_roomy { whose } else { heading("balance", balance.center().x) }];
-        match self.refused {
-            Some(column) => labels.extend([
-                heading("refused", columns[column]).class("alarm"),
-                heading("log", columns[1 - column]),
-            ]),
-            None => labels.push(heading("log", columns[0].midpoint(columns[1]))),
-        }
+        labels.push(match self.refused {
+            Some(column) => heading("refused", columns[column]).class("alarm"),
+            None => heading("log", columns[0].midpoint(columns[1])),
+        });
         let read = self.read_at.filter(|_| self.trails.are_shown).map(|server| {
             let way = plan.way(Endpoint::Server(server), Endpoint::Client(ClientId::of_customer(1)));
             let at = along(&way, 0.45);
