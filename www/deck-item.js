@@ -18,16 +18,17 @@ const deckItem = (() => {
   const PANELS = /^(roles|state|(ring|logs|caches)(-(ring|logs|caches))*)$/;
 
   /** @type {Map<string, DeckItem['kind']>} */
-  const DRAWN = new Map([['opening', 'outline'], ['summary', 'outline'], ['problems', 'images'], ['principles', 'images']]);
+  const DRAWN = new Map([['opening', 'images'], ['problems', 'images'], ['principles', 'images'], ['end', 'images'], ['summary', 'outline']]);
 
   /**
    * @param {string} item
    * @returns {DeckItem | undefined} Nothing if it is cut off, or has a form of a later release.
    */
   function parse(item) {
-    const drawn = DRAWN.get(item);
+    const drawn = isBridge(item) ? 'images' : DRAWN.get(item);
     if (drawn) return { kind: drawn, query: toQuery({}) };
     if (item === 'two-buttons') return { kind: 'story', page: '', query: toQuery({ story: 'main', first: '1' }) };
+    if (/^finale(-\d+)*$/.test(item)) return { kind: 'story', page: '', query: toQuery({ story: item }) };
     if (NAME.test(item)) return { kind: 'question', page: `${item}/`, query: toQuery({ ask: '1' }) };
     const parts = item.split('.').map(part => part.replace(/~([012])/g, (_, nth) => '~.,'[nth]));
     return parts[0] === 'story' ? parseStory(parts.slice(1)) : parseSteps(parts);
@@ -73,11 +74,14 @@ const deckItem = (() => {
    */
   const isOwn = item => typeof item === 'string' && parse(item)?.presses !== undefined;
 
+  /** @param {string} item */
+  const isBridge = item => /^bridge\.[a-z-]+$/.test(item);
+
   /**
-   * Whether it is a lecture's opening or its summary.
+   * Whether a lecture gets it by a tick, and not by a card.
    * @param {string} item
    */
-  const isEnd = item => DRAWN.get(item) === 'outline';
+  const isAddition = item => item === 'opening' || item === 'summary' || isBridge(item);
 
   /**
    * Gives an own story this title, unless it has one. Any other item stays as it is.
@@ -91,5 +95,5 @@ const deckItem = (() => {
     return [story, page, stops, share, chapter, title.replace(/[~.,]/g, sign => `~${'~.,'.indexOf(sign)}`)].join('.');
   }
 
-  return Object.freeze({ parse, isOwn, isEnd, withTitle });
+  return Object.freeze({ parse, isOwn, isBridge, isAddition, withTitle });
 })();

@@ -33,7 +33,8 @@ const lectureBar = (() => {
     addEventListener('pointerdown', ({ target }) => target instanceof Element && !target.closest('.lecture-bar') && closeList());
     // A click in a frame reaches the shell only in this way.
     addEventListener('blur', closeList);
-    find('.lecture-bar').hidden = false;
+    // One slide in a deck's frame has nothing to choose from.
+    find('.lecture-bar').hidden = titles.length === 1 && window.parent !== window;
   }
 
   function openList() {

@@ -1,6 +1,6 @@
 // Saves the lecture, or one card of it, for PowerPoint, on paper or as one file. The app draws the pictures of a
-// slide (`src/share/slide_pictures.rs`), and any other card has its own. It also reads such a file again.
-/* global lectureCards, lectureOffer, lectureOutline, loader, shareDialog, site */
+// slide (`src/share/slide_pictures.rs`), and the page has all others. It also reads such a file again.
+/* global lectureCards, lectureOffer, lectureOutline, lectureTalk, loader, shareDialog, site */
 /* exported lectureExport */
 
 /**
@@ -11,7 +11,7 @@
 const lectureExport = (() => {
   'use strict';
 
-  /** @typedef {{ card: HTMLElement, pictures: SlidePicture[] }[]} Drawn */
+  /** @typedef {{ slide: Part, pictures: SlidePicture[] }[]} Drawn Only the slides that the app draws have pictures. */
 
   /** The share of the time that drawing takes. For PowerPoint, `src/share/slide_files.rs` has the same. */
   const DRAWN = { pptx: 0.25, other: 0.9 };
@@ -42,7 +42,7 @@ const lectureExport = (() => {
    */
   async function save(slides, what, theme, onProgress) {
     const share = what === 'pptx' ? DRAWN.pptx : DRAWN.other;
-    const drawn = await drawAll(slides.cards, theme, part(onProgress, 0, share));
+    const drawn = await drawAll(lectureOffer.partsOf(slides), theme, part(onProgress, 0, share));
     const onRest = part(onProgress, share, 1);
     if (what === 'pptx') await savePowerPoint(slides, drawn, theme, onRest);
     else if (what === 'html') await saveFile(slides, drawn, theme, onRest);
@@ -50,61 +50,78 @@ const lectureExport = (() => {
   }
 
   /**
-   * @param {HTMLElement[]} cards
+   * @param {Part[]} parts
    * @param {string} theme
    * @param {OnProgress} onProgress
    * @returns {Promise<Drawn>}
    */
-  async function drawAll(cards, theme, onProgress) {
+  async function drawAll(parts, theme, onProgress) {
     const drawn = [];
-    for (const [nth, card] of cards.entries()) {
-      const onCard = part(onProgress, nth / cards.length, (nth + 1) / cards.length);
-      drawn.push({ card, pictures: await pictures(card, theme, onCard) });
-      await reach(onCard, 1);
+    for (const [nth, slide] of parts.entries()) {
+      const onSlide = part(onProgress, nth / parts.length, (nth + 1) / parts.length);
+      if (slide.item === 'end') await lectureTalk.loadCode();
+      drawn.push({ slide, pictures: isRun(slide) ? await pictures(slide, theme, onSlide) : [] });
+      await reach(onSlide, 1);
     }
     return drawn;
   }
 
-  /** @param {HTMLElement} card */
-  const isSlide = card => !card.querySelector('.slide-image');
+  /** @param {Part} slide */
+  const isRun = ({ kind }) => kind === 'story' || kind === 'steps';
 
   /**
-   * @param {HTMLElement} card
+   * The pictures of any slide but the summary.
+   * @param {Part} slide
    * @param {string} theme
    * @param {OnProgress} onProgress
    * @returns {Promise<SlidePicture[]>}
    */
-  async function pictures(card, theme, onProgress) {
-    if (!isSlide(card)) return ownPictures(card, card.querySelector('.handout') ? 'light' : theme);
-    const isPrepared = !card.matches('.own');
-    return (await loader.slideTools()).drawSlide(lectureCards.itemOf(card), isPrepared, theme, onProgress);
+  async function pictures(slide, theme, onProgress) {
+    const { item, kind, card, place } = slide;
+    if (kind === 'images') return lectureTalk.screens(item, place).map(screen => standalone(screen, theme));
+    if (kind === 'question') return picturesOfQuestion(slide);
+    return (await loader.slideTools()).drawSlide(item, !card?.matches('.own'), theme, onProgress);
+  }
+
+  /** @param {Part} question */
+  function picturesOfQuestion({ card }) {
+    const images = [...card?.querySelectorAll('.slide-image > svg') ?? []];
+    return images.map(image => standalone(/** @type {SVGElement} */ (image.cloneNode(true)), 'light'));
   }
 
   /**
-   * A question and its answer, or an end of "The ten patterns". An image cannot use the page's style sheet, so each gets a copy.
-   * @param {HTMLElement} card
+   * An image cannot use the page's style sheet, so this adds a copy to it.
+   * @param {SVGElement} image
    * @param {string} theme
-   * @returns {SlidePicture[]}
+   * @param {object} [words] Members of its heading.
+   * @returns {SlidePicture}
    */
-  function ownPictures(card, theme) {
+  function standalone(image, theme, words) {
     const rules = [...document.styleSheets].flatMap(sheet => [...sheet.cssRules]).map(rule => rule.cssText);
-    return [...card.querySelectorAll('.slide-image > svg')].map(image => {
-      const copy = /** @type {SVGElement} */ (image.cloneNode(true));
-      copy.dataset.theme = theme;
-      copy.appendChild(document.createElementNS(image.namespaceURI, 'style')).textContent = rules.join('\n');
-      const heading = { ...JSON.parse(image.getAttribute('data-heading') ?? ''), is_dark: theme === 'dark' };
-      return { svg: new XMLSerializer().serializeToString(copy), text: image.getAttribute('aria-label') ?? '', heading };
-    });
+    image.dataset.theme = theme;
+    image.appendChild(document.createElementNS(image.namespaceURI, 'style')).textContent = rules.join('\n');
+    const heading = { ...JSON.parse(image.dataset.heading ?? ''), ...words, is_dark: theme === 'dark' };
+    return { svg: new XMLSerializer().serializeToString(image), text: image.ariaLabel ?? '', heading };
   }
 
   /**
-   * The URL of a card's live slide, if the site has a public address.
-   * @param {HTMLElement} card
+   * A screen of the talk for PowerPoint, which gets its title and its caption as text.
+   * @param {SVGElement} screen
+   * @param {string} theme
+   * @returns {SlidePicture}
    */
-  function publicLink(card) {
-    const { page, query } = lectureCards.offerOf(card);
-    return site.hasPublicAddress() ? shareDialog.withQuery(site.link(page), query) : undefined;
+  function withWordsAsText(screen, theme) {
+    const [[title], caption, notes, description] = ['title', 'caption', 'note', 'description'].map(role => lectureTalk.said(screen, role));
+    screen.querySelectorAll('[data-says=title], [data-says=caption]').forEach(words => words.remove());
+    const words = { title, caption: caption.map(text => ({ parts: [[text, false]], is_skipped: false })), description: description.join(' ') };
+    return { ...standalone(screen, theme, words), text: [title, ...caption, ...notes].join('\n') };
   }
+
+  /**
+   * The URL of a live slide, if the site has a public address.
+   * @param {Offer} offer
+   */
+  const publicLink = ({ page, query }) => site.hasPublicAddress() ? shareDialog.withQuery(site.link(page), query) : undefined;
 
   /**
    * @param {Slides} slides
@@ -113,11 +130,15 @@ const lectureExport = (() => {
    * @param {OnProgress} onProgress
    */
   async function savePowerPoint(slides, drawn, theme, onProgress) {
-    const linked = drawn.flatMap(({ card, pictures }) =>
-      pictures.map(picture => ({ ...picture, heading: { ...picture.heading, link: publicLink(card) } })));
-    const [opening, summary] = lectureOffer.endsOf(slides).map(screens => screens.map(screen => lectureOutline.forPowerPoint(screen, theme)));
-    const name = drawn.length === 1 && !slides.hasEnds ? lectureCards.offerOf(drawn[0].card).title : 'lecture';
-    await (await loader.slideTools()).savePowerPoint([...opening, ...linked, ...summary], name, onProgress);
+    const all = drawn.flatMap(({ slide, pictures }) => {
+      const { item, kind, place, offer } = slide;
+      if (kind === 'outline') return lectureOffer.summaryOf(slides).map(screen => lectureOutline.forPowerPoint(screen, theme));
+      if (kind === 'images') return lectureTalk.screens(item, place).map(screen => withWordsAsText(screen, theme));
+      const link = publicLink(offer);
+      return (kind === 'question' ? picturesOfQuestion(slide) : pictures).map(picture => ({ ...picture, heading: { ...picture.heading, link } }));
+    });
+    const name = slides.talk || (drawn.length === 1 ? drawn[0].slide.offer.title : 'lecture');
+    await (await loader.slideTools()).savePowerPoint(all, name, onProgress);
   }
 
   /**
@@ -127,16 +148,14 @@ const lectureExport = (() => {
    * @param {boolean} isOnePerSlide
    */
   function paper(slides, drawn, isOnePerSlide) {
-    const page = (/** @type {string | undefined} */ content) => `<li class="press-page">${content}</li>`;
-    const pages = drawn.flatMap(({ card, pictures }) => {
+    const page = (/** @type {string} */ content) => `<li class="press-page">${content}</li>`;
+    return drawn.flatMap(({ slide: { item, kind, card, place, offer }, pictures }) => {
+      if (kind === 'outline') return lectureOffer.summaryOf(slides).map(screen => page(lectureOutline.draw(screen).outerHTML));
+      if (kind === 'images') return lectureTalk.screens(item, place).map(screen => page(screen.outerHTML));
+      if (kind === 'question') return `<li>${withoutImages(/** @type {Element} */ (card?.querySelector('.handout')))}</li>`;
       // The app has escaped the words in its pictures.
-      if (isSlide(card)) return isOnePerSlide ? wholeSlide(card, pictures) : pictures.map(({ svg }) => page(svg));
-      const handout = card.querySelector('.handout');
-      if (handout) return `<li>${withoutImages(handout)}</li>`;
-      return [...card.querySelectorAll('.slide-image > svg')].slice(isOnePerSlide ? -1 : 0).map(image => page(image.outerHTML));
+      return isOnePerSlide ? wholeSlide(offer.title, pictures) : pictures.map(({ svg }) => page(svg));
     });
-    const [opening, summary] = lectureOffer.endsOf(slides).map(screens => screens.map(screen => page(lectureOutline.draw(screen).outerHTML)));
-    return [...opening, ...pages, ...summary];
   }
 
   /**
@@ -151,15 +170,15 @@ const lectureExport = (() => {
 
   /**
    * A slide's title and opening, the headline and the notes of each press, and its closing picture.
-   * @param {HTMLElement} card
+   * @param {string} title
    * @param {SlidePicture[]} pictures
    */
-  function wholeSlide(card, pictures) {
+  function wholeSlide(title, pictures) {
     const element = (/** @type {string} */ name, /** @type {string} */ textContent) =>
       Object.assign(document.createElement(name), { textContent }).outerHTML;
     const [[, ...opening], ...steps] = pictures.map(({ text }) => text.split('\n'));
     const headlines = steps.map(([headline, ...notes]) => `<li>${element('b', headline)} ${element('small', notes.join(' '))}</li>`).join('');
-    const words = `${element('h2', lectureCards.offerOf(card).title)}${element('p', opening.join(' '))}<ol>${headlines}</ol>`;
+    const words = `${element('h2', title)}${element('p', opening.join(' '))}<ol>${headlines}</ol>`;
     return `<li class="press-page whole-slide">${words}${pictures.at(-1)?.svg}</li>`;
   }
 
@@ -187,17 +206,18 @@ const lectureExport = (() => {
    * @param {OnProgress} onProgress
    */
   async function saveFile(slides, drawn, theme, onProgress) {
-    const offer = lectureOffer.of(slides);
-    const wanted = [offer, ...slides.cards.map(lectureCards.offerOf)].map(({ page }) => `${site.language()}/${page}`);
-    const start = `?page=${wanted[0]}&embed=1&deck=${lectureOffer.deckOf(slides)}&theme=${theme}`;
+    const wanted = ['lecture/', ...drawn.map(({ slide }) => slide.offer.page)].map(page => `${site.language()}/${page}`);
+    const start = `?page=${wanted[0]}&embed=1&deck=${lectureOffer.deckOf(slides)}${lectureTalk.bylineQuery(slides)}&theme=${theme}`;
     const posters = slides.cards.filter(card => card.matches('.own')).map(card => ({ item: lectureCards.itemOf(card), poster: lectureCards.offerOf(card).poster }));
     const escaped = (/** @type {string} */ value) => value.replaceAll('&', '&amp;').replaceAll('"', '&quot;');
+    const address = lectureTalk.address();
     const pages = `<ul class="shelf handouts">${paper(slides, drawn, false).join('')}</ul>`;
     const whole = await site.readFile();
     await reach(onProgress, 0.5);
     const file = whole
       .replace(/<template data-path="([\w/-]+)"[^]*?<\/template>\n/g, (page, path) => wanted.includes(path) ? page : '')
       .replace('<html ', () => `<html data-start="${escaped(start)}" data-own-slides="${escaped(JSON.stringify(posters))}" `)
+      .replace('<html ', tag => address ? `${tag}data-address="${escaped(address)}" ` : tag)
       .replace(/<\/body>\s*<\/html>\s*$/, end => pages + end);
     const missing = wanted.find(path => !file.includes(`<template data-path="${path}"`));
     if (missing) throw new Error(`playground.html: ${missing}`);
@@ -205,22 +225,24 @@ const lectureExport = (() => {
     const blob = new Blob([file], { type: 'text/html' });
     await reach(onProgress, 1);
     const href = URL.createObjectURL(blob);
-    Object.assign(document.createElement('a'), { href, download: 'lecture.html' }).click();
+    Object.assign(document.createElement('a'), { href, download: `${slides.talk || 'lecture'}.html` }).click();
     setTimeout(() => URL.revokeObjectURL(href), 10_000);
   }
 
   /**
-   * The parameter `deck` with which a saved lecture starts. Nothing else of the file is read, and none of it runs.
+   * A saved lecture's slides and byline, as a draft has them in the URL. Nothing else of the file is read, and none of it runs.
    * @param {File} file
    * @returns {Promise<string | null>}
    */
-  async function deckOfFile(file) {
+  async function draftOfFile(file) {
     const reader = new FileReader();
     await new Promise(resolve => Object.assign(reader, { onloadend: resolve }).readAsText(file));
     const root = /<html\b[^>]*>/i.exec(String(reader.result))?.[0] ?? '';
     const start = /\sdata-start="([^"]*)"/.exec(root)?.[1] ?? '';
-    return new URLSearchParams(start.replaceAll('&amp;', '&')).get('deck');
+    const parameters = new URLSearchParams(start.replaceAll('&amp;', '&'));
+    const deck = parameters.get('deck');
+    return deck && `draft=${encodeURIComponent(deck)}${lectureTalk.bylineQuery(lectureTalk.readByline(name => parameters.get(name)))}`;
   }
 
-  return Object.freeze({ pictures, save, deckOfFile });
+  return Object.freeze({ pictures, save, draftOfFile });
 })();

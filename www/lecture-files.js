@@ -110,14 +110,16 @@ const lectureFiles = (() => {
   /**
    * Downloads all that the lecture can need, and repeats what fails.
    * @param {string[]} pages
+   * @param {(() => Promise<unknown>)[]} others
    */
-  async function downloadAll(pages) {
+  async function downloadAll(pages, others) {
     if (!isSingleFile && pages.length) {
       const names = document.getElementById('slides')?.dataset.files?.split(' ') ?? [];
       const read = (/** @type {string} */ name) => name.endsWith('.wasm') && window.origin !== 'null' ? module(name) : bytes(name);
       const loads = [head, ...pages.map(page => () => readPage(page)), ...names.map(name => () => read(name))];
       await Promise.all(loads.map(load => loader.insist(load)));
     }
+    await Promise.all(others.map(load => loader.insist(load)));
     isComplete = true;
     html.dataset.downloaded = '';
   }

@@ -11,7 +11,7 @@ const lectureHost = (() => {
   /** @type {object[]} The host's commands, until there is such a slide. */
   const kept = [];
 
-  /** @param {object} message */
+  /** @param {object | string} message */
   function tell(message) {
     if (window.parent !== window) window.parent.postMessage(message, '*');
   }
@@ -40,5 +40,10 @@ const lectureHost = (() => {
     for (const message of kept.splice(0)) view.send(message);
   }
 
-  return { listen, connect, tell };
+  /** A slide without a simulation sends no state, for which a deck's export would wait (`slide-element.js`). */
+  function tellDrawn() {
+    if (window.name === 'consensus-slide') tell('consensus-slide:drawn');
+  }
+
+  return { listen, connect, tell, tellDrawn };
 })();

@@ -1,5 +1,5 @@
 // The slide that each kind of item in the parameter `deck` stands for.
-/* global deckItem, lectureOutline, slideUrl */
+/* global deckItem, lectureOutline, lectureTalk, slideUrl */
 /* exported lectureItems */
 
 /**
@@ -7,14 +7,14 @@
  * @typedef {object} LectureSlide
  * @property {string} title
  * @property {number} last Its last press. The first picture is press 0.
- * @property {(press: number, open: (position: number) => void) => HTMLElement} [draw]
+ * @property {(press: number, open: (position: number) => void) => Element} [draw]
  * @property {string} [page] A path in the language's folder, such as `sandbox/`.
  * @property {string} [query]
  * @property {string} [poster] The picture that it shows while it loads.
  * @property {(press: number) => boolean} [plays] Whether a forward press first shows the end of this one.
  * @property {string[]} [steps] The value of `data-step` for each press, which the styles for paper read.
  *
- * @typedef {(item: string, named: DeckItem, items: string[]) => LectureSlide} SlideOfItem
+ * @typedef {(item: string, named: DeckItem, place: TalkPlace, items: string[]) => LectureSlide} SlideOfItem
  */
 
 const lectureItems = (() => {
@@ -31,28 +31,26 @@ const lectureItems = (() => {
   }
 
   /** @type {SlideOfItem} */
-  function outline(item, _named, items) {
-    const screens = lectureOutline.screens(item, items);
-    const title = JSON.parse(document.getElementById('words')?.textContent ?? '')[`lecture.${item}`];
-    return { title, last: screens.length - 1, draw: (press, open) => lectureOutline.draw(screens[press], open) };
+  function outline(item, _named, _place, items) {
+    const screens = lectureOutline.screens(items);
+    return { title: ownWord(item), last: screens.length - 1, draw: (press, open) => lectureOutline.draw(screens[press], open) };
+  }
+
+  const ownWord = (/** @type {string} */ item) => JSON.parse(document.getElementById('words')?.textContent ?? '')[`lecture.${item}`];
+
+  /** @type {SlideOfItem} */
+  function images(item, _named, place) {
+    const screens = lectureTalk.screens(item, place);
+    const title = offerOf(item)?.title ?? ownWord(item) ?? lectureTalk.said(screens[0], 'title')[0];
+    return { title, last: screens.length - 1, draw: press => lectureTalk.screens(item, place)[press] };
   }
 
   /** @type {SlideOfItem} */
-  function images(item) {
-    const all = document.querySelectorAll(`#${item} .slide-image > svg`);
-    const draw = (/** @type {number} */ press) => {
-      const slide = Object.assign(document.createElement('div'), { className: 'whole-image' });
-      slide.append(all[press].cloneNode(true));
-      return slide;
-    };
-    return { title: lectureOutline.titleOf(item), last: all.length - 1, draw };
-  }
-
-  /** @type {SlideOfItem} */
-  function story(item, named) {
+  function story(item, named, place) {
     const titled = deckItem.parse(deckItem.withTitle(item, String(lectureOutline.storedSlide(item)?.title ?? '')));
     const { page, query, presses = 0 } = offerOf(item) ?? titled ?? named;
-    return { title: lectureOutline.titleOf(item), last: presses, page, query: String(query), plays: press => press > 0 };
+    const own = item === 'finale' ? String(query).replace(item, lectureTalk.finaleOf(place)) : String(query);
+    return { title: lectureOutline.titleOf(item), last: presses, page, query: own, plays: press => press > 0 || item === 'finale' };
   }
 
   /** @type {SlideOfItem} */
@@ -73,15 +71,17 @@ const lectureItems = (() => {
    * @param {DeckItem} named
    */
   function isKnown(item, { kind }) {
+    if (deckItem.isBridge(item)) return lectureTalk.patternOf(item.replace('bridge.', 'story.')) !== undefined;
     return kind === 'outline' || kind === 'images' || offerOf(item)?.kind === kind || lectureOutline.canShowOwn(item);
   }
 
   /**
    * Unknown items are skipped. They are cut off, or come from a later release.
    * @param {string[]} deck
+   * @param {URLSearchParams} parameters
    * @returns {(LectureSlide & { item: string, inDeck: number })[]} `inDeck` also counts the skipped items.
    */
-  function read(deck) {
+  function read(deck, parameters) {
     const known = deck.flatMap((item, inDeck) => {
       const named = deckItem.parse(item);
       if (named && isKnown(item, named)) return { item, inDeck, named };
@@ -89,7 +89,11 @@ const lectureItems = (() => {
       return [];
     });
     const items = known.map(({ item }) => item);
-    return known.map(({ item, inDeck, named }) => ({ ...SLIDES[named.kind](item, named, items), item, inDeck }));
+    const byline = lectureTalk.readByline(name => parameters.get(name));
+    return known.map(({ item, inDeck, named }, position) => {
+      const place = lectureTalk.placeOf(items, position, byline, parameters.get('after') ?? '');
+      return { ...SLIDES[named.kind](item, named, place, items), item, inDeck };
+    });
   }
 
   return { read };

@@ -1,12 +1,12 @@
-// A lecture's opening and summary, which list its other slides. They are drawn from cards, which both the
+// A lecture's summary, which lists its other slides, and the titles of those. They come from cards, which both the
 // lecturers' page and the lecture's shell have.
 /* global deckItem, loader */
 /* exported lectureOutline */
 
 /**
- * One screen of an opening or a summary. `position` is that of the row's slide in the lecture.
- * @typedef {{ text: string, position: number, card?: Element, poster?: string }} OutlineRow
- * @typedef {{ title: string, lead: string[], footer: string, rows: OutlineRow[] }} OutlineScreen
+ * One screen of a summary. `position` is that of the row's slide in the lecture, and `nth` counts the rows from 1.
+ * @typedef {{ text: string, position: number, nth: number, card?: Element, poster?: string }} OutlineRow
+ * @typedef {{ title: string, footer: string, rows: OutlineRow[] }} OutlineScreen
  */
 
 var lectureOutline = (() => {
@@ -18,30 +18,26 @@ var lectureOutline = (() => {
   const words = () => JSON.parse(template().dataset.words ?? '');
 
   /**
-   * @param {string} kind `opening` or `summary`
    * @param {string[]} items The lecture, as in the parameter `deck`.
    * @returns {OutlineScreen[]}
    */
-  function screens(kind, items) {
-    const rows = items.flatMap((item, position) => deckItem.isEnd(item) ? [] : { ...rowOf(kind, item), position });
+  function screens(items) {
+    const listed = [...items.entries()].filter(([, item]) => !deckItem.isAddition(item) && item !== 'end');
+    const rows = listed.map(([position, item], nth) => ({ ...rowOf(item), position, nth: nth + 1 }));
     const count = Math.max(Math.ceil(rows.length / ROWS_MAX), 1);
-    const { title, lead, footer } = words()[kind];
     return Array.from({ length: count }, (_, nth) => ({
-      title,
-      lead,
-      // Only the summary's last screen is the end.
-      footer: [count > 1 && `${nth + 1}/${count}`, (kind === 'opening' || nth === count - 1) && footer].filter(Boolean).join(' · '),
+      title: words().summary,
+      footer: `${count > 1 ? `${nth + 1}/${count} · ` : ''}${words().footer}`,
       // They are spread evenly.
       rows: rows.splice(0, Math.ceil(rows.length / (count - nth))),
     }));
   }
 
   /**
-   * The opening has a slide's title, and the summary its closing sentence.
-   * @param {string} kind
+   * A slide's title and picture, and its closing sentence as `text`.
    * @param {string} item
    */
-  function rowOf(kind, item) {
+  function rowOf(item) {
     const parsed = deckItem.parse(item);
     if (parsed?.kind === 'story' && deckItem.isOwn(item)) return rowOfOwnStory(item, parsed);
     const own = parsed?.query ?? new URLSearchParams();
@@ -49,7 +45,7 @@ var lectureOutline = (() => {
     const named = document.getElementById(own.get('topic') ?? item);
     const card = /** @type {HTMLElement | undefined} */ (named?.closest('li[data-point]') ?? undefined);
     const title = own.get('title') ?? named?.dataset.title ?? (card ? JSON.parse(card.dataset.offer ?? '').title : storedSlide(item)?.title || words().untitled);
-    return { card: ownCard(item) ?? card, poster: posterOf(item), text: kind === 'summary' ? own.get('point') ?? named?.dataset.point ?? card?.dataset.point ?? title : title };
+    return { card: ownCard(item) ?? card, poster: posterOf(item), title, text: own.get('point') ?? named?.dataset.point ?? card?.dataset.point ?? title };
   }
 
   /**
@@ -60,7 +56,7 @@ var lectureOutline = (() => {
   function rowOfOwnStory(item, { page, query }) {
     const lesson = page === '' ? undefined : mainStoryOf(page);
     const text = query.get('title') || storedSlide(item)?.title || lesson?.title || words().story;
-    return { card: ownCard(item), text: String(text), poster: posterOf(item) };
+    return { card: ownCard(item), title: String(text), text: String(text), poster: posterOf(item) };
   }
 
   /**
@@ -89,7 +85,7 @@ var lectureOutline = (() => {
     return deckItem.isOwn(item) && (page === 'sandbox/' || mainStoryOf(page) !== undefined);
   }
 
-  const titleOf = (/** @type {string} */ item) => rowOf('opening', item).text;
+  const titleOf = (/** @type {string} */ item) => rowOf(item).title;
 
   /**
    * An own slide with its first picture and the title of its card. A saved lecture has it inside, and otherwise the
@@ -122,7 +118,7 @@ var lectureOutline = (() => {
    * @param {OutlineScreen} screen
    * @param {(position: number) => void} [open] Makes the rows buttons.
    */
-  function draw({ title, lead, footer, rows }, open) {
+  function draw({ title, footer, rows }, open) {
     const row = (/** @type {OutlineRow} */ { text, position, card, poster }) => {
       const thumb = /** @type {Element} */ ((card?.querySelector('.thumb') ?? template().content.children[0]).cloneNode(true));
       // A damaged poster leaves the row its sign.
@@ -131,9 +127,7 @@ var lectureOutline = (() => {
       shown.onclick = () => open?.(position);
       return element('li', shown);
     };
-    const header = element('header', element('h1', title));
-    if (lead.length) header.append(element('p', ...lead.map(sentence => element('span', sentence, ' '))));
-    const outline = element('section', header, element('ol', ...rows.map(row)), element('footer', open ? footer : ''));
+    const outline = element('section', element('h1', title), element('ol', ...rows.map(row)), element('footer', open ? footer : ''));
     outline.className = 'lecture-outline';
     outline.dataset.rows = String(rows.length > ROWS_IN_ONE_COLUMN ? Math.ceil(rows.length / 2) : rows.length);
     return outline;
@@ -145,9 +139,8 @@ var lectureOutline = (() => {
    * @param {string} theme
    * @returns {SlidePicture}
    */
-  function forPowerPoint({ title, lead, rows }, theme) {
-    const line = (/** @type {string} */ text, isBold = false) => ({ parts: [[text, isBold]], is_skipped: false });
-    const caption = [...lead.map(text => line(text, true)), line(''), ...rows.map(({ position, text }) => line(`${position}. ${text}`))];
+  function forPowerPoint({ title, rows }, theme) {
+    const caption = ['', ...rows.map(({ nth, text }) => `${nth}. ${text}`)].map(text => ({ parts: [[text, false]], is_skipped: false }));
     return { svg: '', text: title, heading: { ...words().heading, title, caption, is_dark: theme === 'dark' } };
   }
 

@@ -2,7 +2,7 @@
 //
 // A press changes the position at once, so none is lost. The screen follows when that slide has its picture. Its two
 // neighbors wait beside the screen, where their time stands still.
-/* global DrawnView, FrameView, lectureBar, lectureFiles, lectureHost, lectureItems, lectureRoom, loader, pageTheme, playground, site */
+/* global DrawnView, FrameView, lectureBar, lectureFiles, lectureHost, lectureItems, lectureRoom, lectureTalk, loader, pageTheme, playground, site */
 (() => {
   const html = document.documentElement;
   // The single file has this script on every page.
@@ -17,7 +17,7 @@
   const NOTICE_DELAY_MS = 1_000;
 
   /** The parameters of the shell's URL that do not apply to its slides. Only its item says which kind a slide is. */
-  const OF_SHELL = /^(deck|page|position|press|slide-\d+|host|id|ctl|autosize|autoplay|story|ask|presses|steps)$/;
+  const OF_SHELL = /^(deck|talk|speaker|after|page|position|press|slide-\d+|host|id|ctl|autosize|autoplay|story|ask|presses|steps)$/;
 
   const readFragment = () => new URLSearchParams(location.hash.slice(1));
   const readParameters = () => new URLSearchParams([...readFragment(), ...new URLSearchParams(playground.search)]);
@@ -57,12 +57,13 @@
   async function start() {
     words = await loader.ownWords();
     const items = (parameters.get('deck') ?? '').split(',');
-    slides = lectureItems.read(items);
+    slides = lectureItems.read(items, parameters);
     isIncomplete = slides.length < items.length;
     saysIncomplete = isIncomplete;
     if (!slides.length) return document.getElementById('no-deck')?.removeAttribute('hidden');
 
-    const draft = `${site.ownUrl('lecturers/')}#draft=${items.map(encodeURIComponent).join(',')}`;
+    const byline = lectureTalk.bylineQuery(lectureTalk.readByline(name => parameters.get(name)));
+    const draft = `${site.ownUrl('lecturers/')}#draft=${items.map(encodeURIComponent).join(',')}${byline}`;
     lectureBar.start(slides.map(({ title }) => title), run, jump, draft);
     addEventListener('hashchange', () => readParameters().get('deck') === parameters.get('deck') ? followUrl() : location.reload());
     followUrl();
@@ -261,7 +262,9 @@
     loadNeighborsSoon();
     if (before) return;
     html.dataset.ready = '';
-    lectureFiles.downloadAll([...new Set(slides.flatMap(({ page }) => page ?? []))]);
+    lectureHost.tellDrawn();
+    const code = slides.some(({ item }) => item === 'end') ? [lectureTalk.loadCode] : [];
+    lectureFiles.downloadAll([...new Set(slides.flatMap(({ page }) => page ?? []))], code);
   }
 
   function focusSlide() {

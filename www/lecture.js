@@ -1,6 +1,6 @@
 // The two lectures on the lecturers' page, each an ordered list of cards. The browser stores "My lecture". A draft lives in
 // the URL, and nothing that is done to it touches the storage until it is kept.
-/* global deckItem, lectureCards, lectureOffer, lectureOutline, lectureStorage */
+/* global deckItem, lectureCards, lectureOffer, lectureOutline, lectureStorage, lectureTalk */
 /* exported lecture */
 
 /**
@@ -14,8 +14,11 @@
 const lecture = (() => {
   'use strict';
 
+  /** @type {Order} */
+  const EMPTY = { ids: [], hasEnds: false, hasBridges: false, talk: '', speaker: '' };
+
   /** @type {Order} Without the slides that this release has no card for. */
-  let mine = { ids: [], hasEnds: false };
+  let mine = EMPTY;
   /** @type {Order | undefined} */
   let draft;
   /** Whether the page shows and changes the draft. */
@@ -49,22 +52,28 @@ const lecture = (() => {
    * @param {Order} order
    * @returns {Slides}
    */
-  const slidesOf = ({ ids, hasEnds }) => ({ cards: ids.flatMap(id => document.getElementById(id) ?? []), hasEnds });
+  const slidesOf = ({ ids, ...around }) => ({ cards: ids.flatMap(id => document.getElementById(id) ?? []), ...around });
+
+  /** @param {HTMLElement} card */
+  const ofOneCard = card => slidesOf({ ...EMPTY, ids: [card.id] });
 
   /** The lecture that the page shows, as it is presented and saved. */
   const whole = () => slidesOf(current());
 
   /**
-   * The value of `draft` in the URL. A card of the site has a short name, which stays right in later releases.
+   * The draft's parameters in the URL. A card of the site has a short name, which stays right in later releases.
    * @param {Order} order
    */
-  const encode = order => lectureOffer.deckOf(slidesOf(order), card => card.matches('.own') ? lectureCards.itemOf(card) : card.id);
+  function encode(order) {
+    const deck = lectureOffer.deckOf(slidesOf(order), card => card.matches('.own') ? lectureCards.itemOf(card) : card.id);
+    return `draft=${deck}${lectureTalk.bylineQuery(order)}`;
+  }
 
   /** The URL may bring a draft, and a slide from "Add to my lecture" or from "Edit". */
   function followUrl() {
     const [query, fragment] = [location.search, location.hash.slice(1)].map(part => new URLSearchParams(part));
     const [item, edited] = [query.get('slide'), fragment.get('edit')];
-    if (fragment.has('draft')) readDraft(fragment.get('draft') ?? '');
+    if (fragment.has('draft')) readDraft(String(fragment));
     if (edited) isInDraft &&= fragment.get('of') === 'draft';
     if (item && !lectureOutline.canShowOwn(item) && !lectureCards.has(item)) {
       find('#not-added').hidden = false;
@@ -89,7 +98,7 @@ const lecture = (() => {
 
   function writeUrl() {
     const url = new URL(location.href);
-    if (draft) url.hash = `draft=${encode(draft)}`;
+    if (draft) url.hash = encode(draft);
     else if (url.hash.startsWith('#draft=')) url.hash = '';
     const language = document.querySelector('a.language');
     language?.setAttribute('href', `${language.getAttribute('href')?.split('#')[0]}${draft ? url.hash : ''}`);
@@ -105,7 +114,7 @@ const lecture = (() => {
     const { ownSlides, order } = lectureStorage.read();
     const isNew = deckItem.isOwn(slide.item) && !isStored(slide.item);
     isInDraft = false;
-    lectureStorage.write({ ownSlides: isNew ? [...ownSlides, slide] : ownSlides, order: { ...order, ids: [...new Set([...order.ids, slide.item])] } });
+    lectureStorage.write({ ownSlides: isNew ? [...ownSlides, slide] : ownSlides, order: { ...order, ids: withCard(order.ids, slide.item) } });
   }
 
   /**
@@ -145,31 +154,34 @@ const lecture = (() => {
   function editFragment(card) {
     const isOfDraft = !isStored(card.id) || (isInDraft && Boolean(draft?.ids.includes(card.id)));
     // A slide that was taken out of the draft has no other place to which it could return.
-    const ids = isOfDraft ? [...new Set([...draft?.ids ?? [], card.id])] : draft?.ids;
-    const parts = [`edit=${encodeURIComponent(card.id)}`, isOfDraft && 'of=draft', ids && `draft=${encode({ ids, hasEnds: draft?.hasEnds ?? false })}`];
+    const ids = isOfDraft ? withCard(draft?.ids ?? [], card.id) : draft?.ids;
+    const parts = [`edit=${encodeURIComponent(card.id)}`, isOfDraft && 'of=draft', ids && encode({ ...draft ?? EMPTY, ids })];
     return parts.filter(Boolean).join('&');
   }
 
-  /** @param {string} deck Ids of cards or items, as in the parameter `deck`. */
-  function readDraft(deck) {
-    const names = deck.split(',').filter(name => name && !deckItem.isEnd(name));
+  /** @param {string} encoded As from `encode`. It may name cards by their ids or by their items. */
+  function readDraft(encoded) {
+    const parameters = new URLSearchParams(encoded);
+    const deck = (parameters.get('draft') ?? '').split(',');
+    const names = deck.filter(name => name && !deckItem.isAddition(name));
     for (const item of names.filter(name => !lectureCards.idOf(name) && lectureOutline.canShowOwn(name))) {
       guests.set(item, { item, title: lectureOutline.titleOf(item) });
     }
     restore();
-    draft = { ids: [...new Set(names.flatMap(name => lectureCards.idOf(name) ?? []))], hasEnds: deck.split(',').includes('opening') };
+    const ids = [...new Set(names.flatMap(name => lectureCards.idOf(name) ?? []))];
+    draft = { ids, ...lectureStorage.additionsOf(deck), ...lectureTalk.readByline(name => parameters.get(name)) };
     lacksSlides = draft.ids.length < names.length;
     isInDraft = true;
   }
 
   /**
    * Opens a ready lecture, a link or a file. An earlier draft that somebody has put together can be brought back.
-   * @param {string} deck
+   * @param {string} encoded
    */
-  function openDraft(deck) {
+  function openDraft(encoded) {
     const before = draft?.ids.length ? encode(draft) : undefined;
-    readDraft(deck);
-    const ready = [...document.querySelectorAll('[data-lecture]')].map(button => button.getAttribute('data-lecture'));
+    readDraft(encoded);
+    const ready = [...document.querySelectorAll('[data-lecture]')].map(button => `draft=${button.getAttribute('data-lecture')}`);
     if (before && draft && ![...ready, encode(draft)].includes(before)) changes.push({ kind: 'drafted', before });
     update();
   }
@@ -179,9 +191,9 @@ const lecture = (() => {
    * @returns {boolean} Whether it has opened another draft.
    */
   function followFragment() {
-    const deck = new URLSearchParams(location.hash.slice(1)).get('draft');
-    const isNew = deck !== null && (!draft || deck !== decodeURIComponent(encode(draft)));
-    if (isNew) openDraft(deck);
+    const fragment = new URLSearchParams(location.hash.slice(1));
+    const isNew = fragment.has('draft') && (!draft || String(fragment) !== String(new URLSearchParams(encode(draft))));
+    if (isNew) openDraft(String(fragment));
     else writeUrl();
     return isNew;
   }
@@ -250,13 +262,24 @@ const lecture = (() => {
    */
   const without = (ids, id) => ids.filter(other => other !== id);
 
+  /**
+   * @param {string[]} ids
+   * @param {string} id
+   */
+  const withCard = (ids, id) => ids.includes(id) ? ids : lectureOffer.withLast(ids, id);
+
   /** @param {string} id */
   function toggle(id) {
     const { ids } = current();
-    change({ ids: ids.includes(id) ? without(ids, id) : [...ids, id] });
+    change({ ids: ids.includes(id) ? without(ids, id) : withCard(ids, id) });
   }
 
-  const toggleEnds = () => change({ hasEnds: !current().hasEnds });
+  /** The last screen comes and goes with them, unless the lecture has another opening. */
+  function toggleEnds() {
+    const { ids, hasEnds } = current();
+    const withEnd = hasEnds ? without(ids, 'end') : withCard(ids, 'end');
+    change({ hasEnds: !hasEnds, ids: ids.includes('problems') ? ids : withEnd });
+  }
 
   /**
    * @param {string} id
@@ -351,7 +374,7 @@ const lecture = (() => {
   }
 
   return Object.freeze({
-    restored, whole, toggle, toggleEnds, move, removeOwnSlide, isStored, editFragment, undo,
+    restored, whole, ofOneCard, change, toggle, toggleEnds, move, removeOwnSlide, isStored, editFragment, undo,
     openDraft, followFragment, choose, keepDraft, isInDraft: () => isInDraft,
   });
 })();

@@ -1,6 +1,6 @@
 // The presses on the lecturers' page, and the left side of its share dialog: the pictures of a card, or the order of the
 // lecture.
-/* global lecture, lectureCards, lectureExport, lectureOffer, shareDialog, site */
+/* global lecture, lectureCards, lectureExport, lectureOffer, lectureTalk, shareDialog, site */
 (() => {
   'use strict';
   const { part } = shareDialog;
@@ -27,7 +27,8 @@
     '#draft': () => chooseLecture(true),
     '.keeping .of-draft button': keepDraft,
     '#open-lecture': () => byId('lecture-file').click(),
-    '.ends input': toggleEnds,
+    '.ends input': () => changeLecture(lecture.toggleEnds),
+    '.bridges input': () => changeLecture(() => lecture.change({ hasBridges: !lecture.whole().hasBridges })),
     '[data-turn]': button => showPress(press + Number(button.dataset.turn)),
     '.adds input': () => lecture.toggle(card.id),
     '.remove': removeCard,
@@ -54,6 +55,7 @@
     if (!document.getElementById('lecturers')) return;
     if (lecture.isInDraft()) openLecture(0);
     addEventListener('hashchange', () => lecture.followFragment() && openLecture(0));
+    part('.talk-fields').oninput = () => changeLecture(() => lecture.change(lectureTalk.readByline(name => field(name).value)));
     const chooser = /** @type {HTMLInputElement} */ (byId('lecture-file'));
     chooser.onchange = () => {
       openFile(chooser.files?.[0]);
@@ -79,6 +81,9 @@
 
   /** @param {string} id */
   const byId = id => /** @type {HTMLElement} */ (document.getElementById(id));
+
+  /** @param {string} name */
+  const field = name => /** @type {HTMLInputElement} */ (part(`.talk-fields [name=${name}]`));
 
   /** @param {HTMLElement} inner */
   const cardOf = inner => /** @type {HTMLElement} */ (inner.closest('li'));
@@ -106,13 +111,13 @@
       const drawing = newestDrawing = {};
       const isWanted = () => drawing === newestDrawing && own === card && isCardOpen && shareDialog.isOpen();
       // Without the simulation, the card's picture stays, and an export says what is wrong.
-      const drawn = await lectureExport.pictures(own, theme, isWanted).catch(() => []);
+      const drawn = await lectureExport.pictures(lectureOffer.partsOf(lecture.ofOneCard(own))[0], theme, isWanted).catch(() => []);
       if (!isWanted() || !drawn.length) return;
       pictures = drawn;
       showPress(press);
     };
     if (offer.kind === 'page' || offer.kind === 'question') onTheme('light');
-    shareDialog.open({ offer, about: own.dataset.about, starts, onTheme, save: lectureExport.save.bind(null, { cards: [own], hasEnds: false }) });
+    shareDialog.open({ offer, about: own.dataset.about, starts, onTheme, save: lectureExport.save.bind(null, lecture.ofOneCard(own)) });
   }
 
   /** @param {number} nth */
@@ -155,18 +160,18 @@
 
   /** @param {HTMLElement} button */
   function openReadyLecture(button) {
-    lecture.openDraft(button.dataset.lecture ?? '');
+    lecture.openDraft(`draft=${button.dataset.lecture}`);
     openLecture(0, { destination: button.dataset.destination ?? 'present' });
   }
 
   /** @param {File | undefined} file */
   async function openFile(file) {
     if (!file) return;
-    const deck = await lectureExport.deckOfFile(file);
-    byId('not-opened').hidden = Boolean(deck);
+    const draft = await lectureExport.draftOfFile(file);
+    byId('not-opened').hidden = Boolean(draft);
     Object.assign(byId('not-opened').querySelector('q') ?? {}, { textContent: file.name });
-    if (!deck) return shareDialog.close();
-    lecture.openDraft(deck);
+    if (!draft) return shareDialog.close();
+    lecture.openDraft(draft);
     openLecture(0);
   }
 
@@ -182,9 +187,7 @@
   }
 
   function keepDraft() {
-    const nth = lecture.whole().cards.indexOf(card);
-    lecture.keepDraft();
-    openLecture(nth);
+    changeLecture(lecture.keepDraft);
     part('.last-change button').focus();
   }
 
@@ -197,8 +200,8 @@
     const { cards } = whole;
     if (!cards.length) return shareDialog.close();
     isCardOpen = false;
-    part('.order').replaceChildren(...cards.map(orderItem));
-    Object.assign(part('.ends input'), { checked: whole.hasEnds });
+    part('.order').replaceChildren(...lectureOffer.partsOf(whole).filter(it => it.card).map(orderItem));
+    showAdditions(whole);
     const offer = { ...lectureOffer.of(whole), title: document.querySelector('.lecture > .main b')?.textContent ?? '' };
     // The dialog covers the page's own notices.
     const warning = lecture.isInDraft() ? '#incomplete' : '#not-stored';
@@ -208,15 +211,37 @@
   }
 
   /**
-   * @param {HTMLElement} of
+   * Shows only the fields and the ticks that would change this lecture.
+   * @param {Slides} whole
+   */
+  function showAdditions(whole) {
+    const { cards, hasEnds, hasBridges } = whole;
+    const has = (/** @type {string} */ id) => cards.includes(byId(id));
+    Object.assign(part('.ends input'), { checked: hasEnds });
+    Object.assign(part('.bridges input'), { checked: hasBridges });
+    part('.ends').hidden = has('problems') && !hasEnds;
+    part('.bridges').hidden = cards.filter(it => lectureTalk.patternOf(it.id)).length < 2;
+    part('#no-address small').hidden = !has('end') || lectureTalk.address() !== undefined;
+    for (const name of /** @type {const} */ (['talk', 'speaker'])) {
+      field(name).parentElement?.toggleAttribute('hidden', !hasEnds && !has('problems') && !has('end'));
+      // A field that is being typed in may end with a space, or with half a syllable.
+      if (document.activeElement !== field(name)) field(name).value = whole[name];
+    }
+  }
+
+  /**
+   * @param {Part} slide
    * @param {number} nth
    */
-  function orderItem(of, nth) {
+  function orderItem({ item: name, kind, card: own, place }, nth) {
+    const of = /** @type {HTMLElement} */ (own);
+    const thumb = /** @type {Element} */ (copyOfThumb(of));
+    if (kind === 'images') thumb.replaceChildren(lectureTalk.screens(name, place)[0]);
     const [item, button, title, minutes] = ['li', 'button', 'b', 'small'].map(tag => document.createElement(tag));
     title.textContent = `${nth + 1}. ${lectureCards.offerOf(of).title}`;
     minutes.textContent = lectureOffer.duration(of);
     button.dataset.nth = String(nth);
-    item.appendChild(button).append(copyOfThumb(of), title, ' ', minutes);
+    item.appendChild(button).append(thumb, title, ' ', minutes);
     return item;
   }
 
@@ -230,15 +255,15 @@
     for (const by of [-1, 1]) part(`[data-move="${by}"]`).ariaDisabled = String(!buttons[chosen + by]);
   }
 
-  function toggleEnds() {
-    lecture.toggleEnds();
-    openLecture(lecture.whole().cards.indexOf(card));
+  /** @param {() => void} change */
+  function changeLecture(change) {
+    const nth = lecture.whole().cards.indexOf(card);
+    change();
+    openLecture(nth);
   }
 
   function takeOut() {
-    const nth = lecture.whole().cards.indexOf(card);
-    lecture.toggle(card.id);
-    openLecture(nth);
+    changeLecture(() => lecture.toggle(card.id));
     if (!lecture.whole().cards.length) /** @type {HTMLElement} */ (document.querySelector('[data-lecture]')).focus();
   }
 })();

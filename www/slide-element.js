@@ -83,6 +83,8 @@
     return drawn.finally(() => frame.remove());
   }
 
+  const isLecture = (/** @type {URL} */ url) => (url.searchParams.get('page') ?? url.pathname).endsWith('/lecture/');
+
   /** @param {Element} slide */
   function isCurrent(slide) {
     if (slide.matches('.slidev-page')) return slide.getClientRects().length > 0;
@@ -139,6 +141,7 @@
       if (!source || source !== this.#frame.contentWindow) return;
       foundPages.add(pageOf(this.#frame.src));
       if (data?.ev === 'state') this.#frame.dataset.shown = data.ref;
+      if (data === 'consensus-slide:drawn') this.#frame.dataset.shown = '';
       if (data === 'consensus-slide:open') this.#hasOpenPanel = true;
       if (data === 'consensus-slide:closed') this.#hasOpenPanel = false;
       const reached = /^consensus-slide:press:(\d+)$/.exec(typeof data === 'string' ? data : '');
@@ -191,7 +194,8 @@
       url.searchParams.set('host', 'deck');
       if (isPrinted) url.searchParams.set('motion', 'reduce');
       const { kind } = slideUrl.read(url.searchParams, ANY_PAGE, true);
-      if (isPrinted && kind !== 'question') this.#showPicture(url.href);
+      // A question and a screen of a lecture's own are printed as they are.
+      if (isPrinted && kind !== 'question' && !isLecture(url)) this.#showPicture(url.href);
       else if (isPrinted || this.#isNear) this.#showFrame(url.href);
       else this.#frame.remove();
       this.#showFallback(!foundPages.has(pageOf(url.href)) && performance.now() > this.#loadingSince + SILENCE_MS);

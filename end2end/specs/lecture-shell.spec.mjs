@@ -140,7 +140,7 @@ test('after its download, a lecture needs no server', async ({ page, allowed }) 
   await downloaded(page).finally(server.close);
   await page.context().setOffline(true);
   await jumpTo(page, 'Five servers');
-  await expect(slideOf(page).getByText('Next: Crash leader')).toBeVisible();
+  await expect(slideOf(page).locator('.dots-of-story .reached')).toHaveCount(2);
   await jumpTo(page, 'Log replication');
   await slideOf(page).locator('#server-B').click();
   await expect(slideOf(page).getByRole('menuitem', { name: 'Crash', exact: true })).toBeVisible();

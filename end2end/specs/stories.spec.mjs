@@ -111,9 +111,9 @@ test('an incident goes into the lecture, and its steps lead back to its story', 
   await expect(slideOf(teach).getByRole('heading', { name: 'Does A stay the leader?' })).toBeVisible();
 
   await press(teach, 'PageDown', 2);
-  await expect(next(teach)).toHaveText('Next: Turn on pre-vote');
+  await expect(slideOf(teach).locator('.dots-of-story .reached')).toHaveCount(2);
   await jumpTo(teach, 'Cloudflare');
-  await expect(next(teach), 'the list restarts the current slide').toHaveText('Next: Break the switch');
+  await expect(slideOf(teach).locator('.dots-of-story .reached'), 'the list restarts the current slide').toHaveCount(1);
 });
 
 test('a link that is cut inside an item says that a slide is missing', async ({ page }) => {

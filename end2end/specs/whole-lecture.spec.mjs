@@ -14,11 +14,11 @@ async function choose45(page) {
   return page.locator('#play-lecture').evaluate(link => link.href);
 }
 
-test('a ready lecture opens with its outline, and the clicker presses the two buttons', { tag: '@core' }, async ({ page }) => {
+test('a ready lecture opens with its title, and the clicker presses the two buttons', { tag: '@core' }, async ({ page }) => {
   await choose45(page);
   await expect(page.locator('#play-lecture')).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(page.locator('.lecture-outline li')).toHaveCount(11);
+  await expect(page.getByRole('img', { name: 'How servers agree' })).toBeVisible();
   await downloaded(page);
   await page.keyboard.press('PageDown');
   await expect(slideOf(page).locator('.dots-of-story .reached')).toHaveCount(2);
@@ -28,7 +28,7 @@ test('a ready lecture opens with its outline, and the clicker presses the two bu
     await expect(slideOf(page).getByRole('heading', { name: question })).toBeVisible();
   }
   await page.keyboard.press('ArrowRight');
-  await expect(position(page)).toHaveText('3 / 13');
+  await expect(position(page)).toHaveText('3 / 14');
   await expect(slideOf(page).getByRole('note')).toHaveCount(0);
   await page.keyboard.press('PageUp');
   await expect(slideOf(page).getByRole('heading', { name: 'Will Cheolsu pay twice?' })).toBeVisible();
@@ -63,7 +63,7 @@ test('only a ticked box adds the opening and the summary to a chosen lecture', a
   await page.getByRole('button', { name: 'My lecture' }).click();
   await expect(page.locator('#play-lecture')).toHaveAttribute('href', /deck=heartbeat&/);
   await page.getByLabel('Title and summary').check();
-  await expect(page.locator('#play-lecture')).toHaveAttribute('href', /deck=opening,heartbeat,summary&/);
+  await expect(page.locator('#play-lecture')).toHaveAttribute('href', /deck=opening,heartbeat,summary,end&/);
 });
 
 test('the picture keeps its size while an answer plays', async ({ page }) => {
@@ -91,7 +91,7 @@ test('a lecture goes into a deck as code, onto one page per slide, and into Powe
   await pressInDialog(page, 'Code');
   const deck = await context.newPage();
   await deck.goto(deckWith(await page.getByLabel('Code to copy').inputValue()));
-  await expect(deck.locator('.slides consensus-slide')).toHaveCount(3);
+  await expect(deck.locator('.slides consensus-slide')).toHaveCount(5);
   await expect(deck.locator('.slides ul').last()).toContainText('The same log gives the same state.');
   await deck.close();
 
@@ -100,13 +100,13 @@ test('a lecture goes into a deck as code, onto one page per slide, and into Powe
   await page.getByLabel('One page per slide').check();
   await page.locator('.go .main').click();
   await expect(page.locator('.handouts .whole-slide li')).toHaveCount(2 + 5);
-  expect(String(await page.pdf()).match(/\/Type \/Page\b/g)).toHaveLength(5);
+  expect(String(await page.pdf()).match(/\/Type \/Page\b/g)).toHaveLength(6);
 
   await pressInDialog(page, 'Close');
   const archive = await readFile(await downloadLecture(page, 'PowerPoint', 'lecture.pptx'), 'latin1');
   const slides = archive.split('<p:sld ').slice(1).map(slide => slide.split('</p:sld>')[0]);
-  expect(slides.map(slide => slide.includes('<p:pic>'))).toEqual([false, ...Array(3 + 6 + 2).fill(true), false]);
-  expect(slides.at(-1)).toContain('The same log gives the same state.');
+  expect(slides.map(slide => slide.includes('<p:pic>'))).toEqual([...Array(1 + 3 + 6 + 2).fill(true), false, true]);
+  expect(slides.at(-2)).toContain('The same log gives the same state.');
 });
 
 test('each explanation fits the page of its question, and a card\'s dialog prints only that card', async ({ page }) => {

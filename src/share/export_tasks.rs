@@ -2,6 +2,7 @@
 
 use js_sys::Function;
 use model::words::Words;
+use scene::graphics::qr;
 use wasm_bindgen::prelude::*;
 use web_sys::HtmlElement;
 
@@ -44,7 +45,14 @@ pub async fn show_destinations(
     lazy::export(Task::Destinations { words, parent, subject }).await
 }
 
+/// The entry point for `lecture-talk.js`. It returns the size and the path data of a QR code.
+#[wasm_bindgen(js_name = encodeLink)]
+pub async fn encode_link(link: String) -> Result<JsValue, JsValue> {
+    lazy::export(Task::Code(link)).await
+}
+
 pub enum Task {
+    Code(String),
     Draw {
         words: JsValue,
         item: String,
@@ -85,6 +93,10 @@ pub async fn run(task: Task) -> Result<JsValue, JsValue> {
         }
         Task::Destinations { words, parent, subject } => {
             static_page::show(Words::new(serde_wasm_bindgen::from_value(words)?), parent, subject)?;
+        }
+        Task::Code(link) => {
+            let code = qr::code(&link).ok_or("the address is too long for a QR code")?;
+            return Ok(serde_wasm_bindgen::to_value(&(code.size, code.path))?);
         }
         Task::Zip(store) => save_pictures(store).await,
     }

@@ -111,7 +111,7 @@ fn NewStory(
     whole_lesson: Option<Callback<()>>,
     other_kind: ViewFn,
 ) -> impl IntoView {
-    let (count, is_own) = (made.screens.len(), made.story.path != Path::Main);
+    let (count, is_own) = (made.screens.len(), made.story.path.is_own());
     let whole_lesson = whole_lesson.filter(|_| is_own).map(|make| {
         view! { <button type="button" class="btn" on:click=move |_| make.run(())>{store.text("story.whole-lesson")}</button> }
     });
@@ -189,7 +189,7 @@ fn titled(made: &Made, typed: &str, words: &Words) -> Story {
 
 /// The picture on the card of an own story. A main path has its card already.
 fn poster(made: &Made, story: &Story, form: Form) -> Option<String> {
-    if story.path == Path::Main {
+    if !story.path.is_own() {
         return None;
     }
     let words = form.words.read_value();

@@ -231,7 +231,7 @@ fn an_election_shows_its_timers_then_its_ballots_and_its_tally() {
     assert_eq!(count("socket full"), [0, 0, 0, 1, 3, 0]);
     assert_eq!(count("heart"), [4, 0, 0, 0, 0, 3]);
     screens[2].assert_says(&["time is up", "waiting"]);
-    assert_eq!(screens[3].texts().iter().filter(|text| *text == "votes for C").count(), 3);
+    assert_eq!(screens[3].texts().iter().filter(|text| *text == "sends its vote to C").count(), 3);
     screens[4].assert_says(&["elected", "on its way"]);
     screens[5].assert_says(&["late", "Bought!"]);
 }
@@ -241,7 +241,7 @@ fn each_candidate_of_a_split_vote_has_its_own_tally() {
     let picture = Picture::of(&play(LessonId::Heartbeat, "crash 2000 together").frame());
     assert_eq!((picture.parts("ballot-box").len(), picture.parts("socket full").len()), (3, 4));
     Picture::of(&play(LessonId::Heartbeat, "switch crash 2000 together").frame())
-        .assert_says(&["votes for B and C"]);
+        .assert_says(&["sends its vote to B and C"]);
 }
 
 #[test]

@@ -67,6 +67,7 @@ mod story_moments;
 mod styles;
 mod supplied_code;
 mod support;
+mod talk;
 mod text_keys;
 mod texts;
 mod time_travel;

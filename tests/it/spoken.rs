@@ -101,7 +101,11 @@ fn a_lessons_own_picture_is_described_by_what_it_shows() {
         (LessonId::StatelessWebServers, "add add add", &["Web server 4: running.", "waiting, bottleneck."]),
         (LessonId::WriteAheadLog, "1600 pull", &["disk, tables: balance ₩90,000, items no sword."]),
         (LessonId::LeaderAndFollowers, "at-once", &["D: Magic Shield (sold), Cheolsu’s balance ₩5,000."]),
-        (LessonId::Heartbeat, "crash 2000 together", &["B: votes of B and E, needs 3.", "E: votes for B."]),
+        (
+            LessonId::Heartbeat,
+            "crash 2000 together",
+            &["B: votes of B and E, needs 3.", "E: sends its vote to B."],
+        ),
         (
             LessonId::UpdateQueue,
             "second crowd",

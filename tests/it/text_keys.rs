@@ -21,11 +21,12 @@ use crate::support::sources::{source_files, without_tests_and_comments};
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/..");
 
 /// The code that takes no text from the page's own texts.
-const EXCEPTIONS: [&str; 7] = [
+const EXCEPTIONS: [&str; 8] = [
     // These never run in a browser.
     "crates/notices",
     "crates/replay",
     "crates/site-generator",
+    "crates/scene/src/talk",
     // The workers of the grader and the solver get texts of their own.
     "crates/grading",
     "crates/solver",

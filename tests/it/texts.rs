@@ -134,7 +134,6 @@ fn lesson_texts_are_complete_and_short() {
         "term-1",
         "term-1-more",
         "used",
-        "next",
         "hint-1",
         "hint-2",
         "hint-3",
@@ -144,6 +143,7 @@ fn lesson_texts_are_complete_and_short() {
         let games = [("game", Some(&lesson.game)), ("game.second", lesson.second_game.as_ref())];
         let games = || games.into_iter().filter_map(|(table, game)| Some((table, game?)));
         let mut needed: BTreeSet<String> = common.map(str::to_string).into();
+        needed.extend(lesson.id.next().is_none_or(|next| !next.is_pattern()).then(|| "next".to_string()));
         needed.extend(lesson.question.iter().flat_map(|_| of_question.map(str::to_string)));
         if lesson.challenge.is_some() {
             let start = Start { lesson: Some(lesson.id), part: Part::Challenge, ..Start::default() };

@@ -4,7 +4,7 @@
 
 use lessons::{Goal, Lesson, ProgramTracker, Setup, resolve};
 use model::command::Timed;
-use model::frame::{Evaluation, Frame, Line, Mark, PastAction, Stride};
+use model::frame::{Evaluation, Finale, Frame, Line, Mark, PastAction, Stride};
 use model::time::Time;
 use model::wire::{Part, Start};
 use narration::episode::Episodes;
@@ -39,6 +39,8 @@ pub(crate) struct Run {
     pub(crate) goal: Option<Goal>,
     /// Present in the game of a pattern that has a program.
     pub(crate) program: Option<ProgramTracker>,
+    /// Present in the talk's finale.
+    pub(crate) finale: Option<Finale>,
     /// Set only while the timeline is being recorded, because recording uses a lot of memory.
     pub(crate) recorder: Option<TimelineRecorder>,
     /// Set only while the run is being exported as a trace file.
@@ -96,6 +98,7 @@ impl Run {
             commands_done: 0,
             status,
             goal,
+            finale: None,
             recorder: None,
             writer: None,
             last_call: None,
@@ -169,6 +172,7 @@ impl Run {
             episode: self.episodes.as_ref().map(|episodes| episodes.episode(&self.sim, &self.ledger)),
             step: self.steps.step(stride),
             evaluation: self.evaluation(),
+            finale: self.finale.clone(),
             ..narration::frame(&self.sim, &self.promises, &self.ledger, &self.changes, focus)
         }
     }
@@ -182,6 +186,9 @@ impl Run {
         }
         if let Some(program) = &mut self.program {
             program.see(&self.sim, event, &self.changes);
+        }
+        if let Some(finale) = &mut self.finale {
+            narration::finale::see(finale, &self.sim, event);
         }
         let before = std::mem::replace(&mut self.status, Status::of(&self.sim, &self.promises));
         let line = narration::line(&self.sim, event);

@@ -87,6 +87,11 @@ impl LessonId {
         self.number() <= LessonId::IdempotentReceiver.number()
     }
 
+    /// The ten patterns, in their order.
+    pub fn patterns() -> impl Iterator<Item = LessonId> {
+        LessonId::ALL.iter().copied().filter(|lesson| lesson.is_pattern())
+    }
+
     /// `None` for the last lesson and for an incident.
     pub fn next(self) -> Option<LessonId> {
         LessonId::ALL.get(usize::from(self.number())).copied()

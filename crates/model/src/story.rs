@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::command::Timed;
 use crate::frame::Frame;
+use crate::lesson::LessonId;
 use crate::time::Time;
 use crate::wire::{PRESSES_MAX, Start};
 
@@ -23,6 +24,8 @@ pub struct Story {
 pub enum Path {
     /// The stops of a lesson's main button, or home's order, lost reply, crash and retry.
     Main,
+    /// Home's crash and its retry, beside a list of what these patterns do.
+    Finale(Vec<LessonId>),
     /// The stops of a user's own run. They are stored data.
     Own(Vec<Stop>),
 }
@@ -54,13 +57,27 @@ pub struct Place {
 }
 
 impl Path {
-    /// Reads `main`, or stops such as `2020000_4-2550123_5`: microseconds, and the number of actions. A damaged value
-    /// has no stops.
+    /// Reads `main`, a finale, or stops such as `2020000_4-2550123_5`: microseconds, and the number of actions. A damaged
+    /// value has no stops.
     pub fn parse(value: &str) -> Path {
         if value == "main" {
             return Path::Main;
         }
-        Path::Own(value.split('-').map(Stop::parse).collect::<Option<_>>().unwrap_or_default())
+        let own = || Path::Own(value.split('-').map(Stop::parse).collect::<Option<_>>().unwrap_or_default());
+        Path::parse_finale(value).unwrap_or_else(own)
+    }
+
+    /// Reads `finale`, which has all patterns, or `finale-3-4-10`.
+    pub fn parse_finale(value: &str) -> Option<Path> {
+        if value == "finale" {
+            return Some(Path::Finale(LessonId::patterns().collect()));
+        }
+        let pattern = |number: &str| LessonId::patterns().find(|it| number.parse() == Ok(it.number()));
+        value.strip_prefix("finale-")?.split('-').map(pattern).collect::<Option<_>>().map(Path::Finale)
+    }
+
+    pub fn is_own(&self) -> bool {
+        matches!(self, Path::Own(_))
     }
 }
 
@@ -73,9 +90,18 @@ impl Stop {
 
 impl fmt::Display for Path {
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
-        let Path::Own(stops) = self else { return f.write_str("main") };
-        let stops = stops.iter().map(|stop| format!("{}_{}", stop.at.us(), stop.actions));
-        f.write_str(&Vec::from_iter(stops).join("-"))
+        let parts = match self {
+            Path::Main => vec!["main".to_string()],
+            Path::Finale(patterns) => {
+                let has_all = patterns.iter().copied().eq(LessonId::patterns());
+                let numbers = patterns.iter().filter(|_| !has_all).map(|it| it.number().to_string());
+                std::iter::once("finale".to_string()).chain(numbers).collect()
+            }
+            Path::Own(stops) => {
+                stops.iter().map(|stop| format!("{}_{}", stop.at.us(), stop.actions)).collect()
+            }
+        };
+        f.write_str(&parts.join("-"))
     }
 }
 
@@ -87,7 +113,8 @@ impl Story {
     /// Whether the stops are moments of the run, in their order. A run is simulated up to its last stop.
     pub fn fits_its_run(&self) -> bool {
         let Path::Own(stops) = &self.path else {
-            return self.start.lesson.is_some() || self.start == Start::lost_receipt();
+            return (self.start.lesson.is_some() && self.path == Path::Main)
+                || self.start == Start::lost_receipt();
         };
         let is_of_run = |stop: &Stop| {
             let done = self.start.commands.get(..stop.actions);

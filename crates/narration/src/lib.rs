@@ -12,6 +12,7 @@ pub mod evaluation;
 mod event_list;
 mod explanation;
 pub mod fact;
+pub mod finale;
 mod frame;
 pub mod latency;
 pub mod ledger;

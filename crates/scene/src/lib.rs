@@ -22,7 +22,7 @@
 //! | 4 | [`story_view`], `view_model` | The Story view, and the [`Scene`]. They import each other, because a scene holds that view's parts |
 //! | 5 | [`paint`] | Turns the scene of any view into shapes |
 //! | | [`lesson_prompt`] | What a lesson asks and answers |
-//! | | [`code_pane`] | A pattern's program, with the line that has just decided |
+//! | | [`code_pane`] | A pattern's program with the line that has just decided, or the finale's patterns |
 //! | | [`heading`] | The one sentence above or below a picture |
 //! | | `state_machines` | The paper's Figure 1: each server's orders, and the state that follows from them |
 //! | 6 | [`export`] | Files: SVG pictures, GIF, PowerPoint and zip |
@@ -37,6 +37,7 @@
 //! | | [`chain`] | The stops of a counterexample, and what its customer was told |
 //! | | [`panels`] | The tabs of "Look inside", and the dialog "Make a slide" |
 //! | 8 | [`story_slide`] | A story as a slide: its words, its URL and its still picture |
+//! | | [`talk`] | A talk's opening, the shop that grows between its patterns, and its ending |
 //!
 //! Two layouts put the servers on a ring. `cluster/layout/` serves the Story view of the home page and the lessons, and
 //! `ring_and_logs/layout.rs` the Raft view and the sandbox. Some lessons replace the ring with a picture of their own,
@@ -65,6 +66,7 @@ pub mod slide;
 mod state_machines;
 pub mod story_slide;
 pub mod story_view;
+pub mod talk;
 pub mod text;
 pub mod timeline;
 mod view_model;

@@ -61,7 +61,11 @@ pub(crate) const SCRIPTS: [Script; 12] = [
     Script::of("article.js", &[Article]),
     Script::of("share.js", &[Lecturers, Exercises]),
     Script::of("exercises.js", &[Exercises]),
-    Script::of("lecture-outline.js", &[Lecturers, Lecture]),
+    Script {
+        name: "lecture-outline.js",
+        uses: &["lecture-talk.js"],
+        loaded_by: LoadedBy::Pages(&[Lecturers, Lecture]),
+    },
     Script {
         name: "lecture-shell.js",
         uses: &[

@@ -67,7 +67,7 @@ pub struct Text {
     pub at: Point,
     angle: f64,
     width: f64,
-    size: f64,
+    pub size: f64,
 }
 
 impl Text {
@@ -87,7 +87,7 @@ impl Text {
     }
 
     /// The distance from a point to the letters.
-    fn distance(&self, to: Point) -> f64 {
+    pub fn distance(&self, to: Point) -> f64 {
         let at = turned(Point::new(to.x - self.at.x, to.y - self.at.y), -self.angle);
         Rect::around(Point::default(), self.width, 0.8 * self.size).distance(at)
     }

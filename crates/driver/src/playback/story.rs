@@ -3,8 +3,9 @@
 use std::rc::Rc;
 
 use model::command::{Command, Timed};
-use model::frame::{MainButton, Stride};
+use model::frame::{Finale, MainButton, Stride};
 use model::ids::ClientId;
+use model::lesson::LessonId;
 use model::story::{Path, Place, Screen, Stop, Story};
 use model::time::Span;
 use model::wire::{FromWorker, Start, ToWorker};
@@ -85,7 +86,9 @@ impl PlayedStory {
         let stops = match (&story.path, story.start.lesson) {
             (Path::Own(stops), _) => own_stops(&story.start, stops),
             (Path::Main, Some(_)) => Driver::main_path(story.start.clone()),
-            (Path::Main, None) => home_stops(),
+            (Path::Main, None) => home_stops(Driver::at_first_screen(Start::lost_receipt())),
+            // It leaves out the stops before the crash.
+            (Path::Finale(patterns), _) => home_stops(finale_at_order(patterns)).split_off(2),
         };
         let is_complete = stops.last().is_some_and(|last| last.main_button() == Some(MainButton::Summary));
         PlayedStory { has_summary: is_complete && story.path == Path::Main, story, stops }
@@ -129,9 +132,13 @@ impl PlayedStory {
         (way.run.sim.now() < target.run.sim.now()).then_some(way)
     }
 
-    /// A lesson whose page keeps playing at its first screen has a few rounds of heartbeats before that.
+    /// The finale plays from the order on. A lesson whose page keeps playing at its first screen has a few rounds of
+    /// heartbeats before that.
     fn lead_in(&self) -> Option<Driver> {
         let first = self.stop(0);
+        if let Path::Finale(patterns) = &self.story.path {
+            return Some(Driver { commands: first.commands.clone(), ..finale_at_order(patterns).copy() });
+        }
         first.cue().filter(|cue| cue.is_live && self.story.path == Path::Main)?;
         let length = Span::from_us(LEAD_IN_HEARTBEATS * first.run.sim.options().heartbeat.us());
         let mut way = Driver::at_first_screen(first.start.clone());
@@ -153,9 +160,14 @@ fn own_stops(start: &Start, stops: &[Stop]) -> Vec<Driver> {
     stops.iter().map(go_to).collect()
 }
 
-/// The order, the lost reply, the crash and the retry.
-fn home_stops() -> Vec<Driver> {
+fn finale_at_order(patterns: &[LessonId]) -> Driver {
     let mut driver = Driver::at_first_screen(Start::lost_receipt());
+    driver.run.finale = Some(Finale { patterns: patterns.to_vec(), acts: Vec::new() });
+    driver
+}
+
+/// The order, the lost reply, the crash and the retry.
+fn home_stops(mut driver: Driver) -> Vec<Driver> {
     let mut stops = vec![driver.copy()];
     for press in [None, Some(Command::CrashLeader), Some(Command::Retry { client: ClientId::of_customer(1) })]
     {

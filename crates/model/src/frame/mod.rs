@@ -12,6 +12,7 @@ mod evaluation;
 mod event_kind;
 mod explanation;
 mod fact;
+mod finale;
 mod machines;
 mod main_button;
 mod marks;
@@ -55,6 +56,7 @@ pub use evaluation::{Evaluation, ExprValue};
 pub use event_kind::EventKind;
 pub use explanation::{Document, Explanation, Ground, Pin, ProgressMarks, Section};
 pub use fact::{AccountChange, Fact, Objection, Obstacle, Reach, RecoveredLog};
+pub use finale::{Act, Finale};
 pub use machines::{Crash, Host, HostKind, Load, Point, Service};
 pub use main_button::{LessonPart, MainButton, Summary};
 pub use marks::{Branch, MARKS_MAX, Mark, MarkKind, SliderTrack};
@@ -153,6 +155,8 @@ pub struct Frame {
     pub game: Option<Game>,
     /// Present during a pattern's game, unless the run has rules or commands that its program cannot show.
     pub code: Option<Code>,
+    /// Present in the talk's finale.
+    pub finale: Option<Finale>,
     /// Present once the main button leads to the lesson's last screen.
     pub summary: Option<Box<Summary>>,
     /// Present at the ending of a game that focuses on [`LessonFocus::Operations`].

@@ -17,7 +17,7 @@ pub type Result<T> = std::result::Result<T, String>;
 const DEFAULT: &str = "en";
 
 /// The files that do not belong to a lesson.
-const FILES: [&str; 20] = [
+const FILES: [&str; 21] = [
     "article.toml",
     "slides.toml",
     "episodes.toml",
@@ -34,6 +34,7 @@ const FILES: [&str; 20] = [
     "site.toml",
     "pages.toml",
     "path.toml",
+    "talk.toml",
     "your-raft.toml",
     "written.toml",
     "write.toml",
@@ -55,6 +56,7 @@ fn is_needed_at_runtime(file: &str, key: &str) -> bool {
         }
         "invariants.toml" | "selection.toml" => true,
         "glossary.toml" => key.starts_with("concept."),
+        "talk.toml" => key.starts_with("finale."),
         "site.toml" => SHARED.iter().any(|start| key.starts_with(start)),
         // From a lesson's file, the browser needs only the title, an incident's source, the question, the game texts
         // and the two paragraphs for a speaker's notes.

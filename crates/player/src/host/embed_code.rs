@@ -87,15 +87,11 @@ pub(super) fn percent_encoded(value: &str) -> String {
     utf8_percent_encode(value, RESERVED).to_string()
 }
 
-/// The code for a slide of plain text in a deck: a title, some sentences and a list.
-pub(super) fn list_slide(target: EmbedTarget, title: &str, lead: &[String], rows: &[String]) -> String {
+/// The code for a slide of plain text in a deck: a title and a list.
+pub(super) fn list_slide(target: EmbedTarget, title: &str, rows: &[String]) -> String {
     // After an empty line, a deck would read the text as Markdown.
-    let element = |name: &str, text: &String| {
-        format!("<{name}>{}</{name}>", Escaped(&text.replace(char::is_control, " ")))
-    };
-    let lead: String = lead.iter().map(|sentence| element("p", sentence)).collect();
-    let rows: String = rows.iter().map(|row| element("li", row)).collect();
-    let list = format!("{lead}<ul>{rows}</ul>");
+    let row = |text: &String| format!("<li>{}</li>", Escaped(&text.replace(char::is_control, " ")));
+    let list = format!("<ul>{}</ul>", String::from_iter(rows.iter().map(row)));
     match target {
         EmbedTarget::Quarto => format!("## {title} {{.smaller}}\n\n```{{=html}}\n{list}\n```\n"),
         EmbedTarget::Slidev => format!("---\n\n# {title}\n\n<div v-pre>{list}</div>\n"),

@@ -119,15 +119,9 @@ pub struct Offer {
     /// The slides of a lecture.
     #[serde(skip_serializing)]
     pub parts: Vec<Offer>,
-    /// Present if the offer opens or ends a lecture. A deck gets it as a list.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub outline: Option<Outline>,
-}
-
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Outline {
-    pub lead: Vec<String>,
-    pub rows: Vec<String>,
+    /// The rows of a lecture's summary. A deck gets them as a list.
+    #[serde(skip_serializing)]
+    pub rows: Option<Vec<String>>,
 }
 
 /// What the user has chosen in the dialog. With `None`, the offer decides.
@@ -253,8 +247,8 @@ impl Offer {
     }
 
     fn markup(&self, page: String, choices: Choices, script: &str, needs: &str) -> String {
-        if let Some(Outline { lead, rows }) = &self.outline {
-            return list_slide(choices.target, &self.title, lead, rows);
+        if let Some(rows) = &self.rows {
+            return list_slide(choices.target, &self.title, rows);
         }
         let code = self.embed_code(page, choices);
         if self.has_script(choices) {
@@ -287,9 +281,8 @@ mod tests {
     }
 
     #[test]
-    fn the_rows_of_an_outline_stay_text_in_any_deck() {
-        let outline = Outline { lead: Vec::new(), rows: vec!["<b>{{ 1 }}\n\n# *".into()] };
-        let offer = Offer { outline: Some(outline), ..Offer::default() };
+    fn the_rows_of_a_summary_stay_text_in_any_deck() {
+        let offer = Offer { rows: Some(vec!["<b>{{ 1 }}\n\n# *".into()]), ..Offer::default() };
         for target in EmbedTarget::ALL.into_iter().filter(|target| target.is_deck()) {
             let code = offer.code(String::new(), Choices { target, ..Choices::default() }, "", "");
             assert!(code.contains("<li>&lt;b&gt;{{ 1 }}  # *</li>"), "{code}");

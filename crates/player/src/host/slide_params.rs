@@ -102,7 +102,7 @@ impl Reader<'_> {
             return None;
         }
         let path = Path::parse(self.values("story").next()?);
-        let title = self.values("title").next().filter(|_| path != Path::Main).unwrap_or_default();
+        let title = self.values("title").next().filter(|_| path.is_own()).unwrap_or_default();
         Some(StorySettings {
             title: title.trim().to_string(),
             path,

@@ -1,9 +1,9 @@
 //! Chooses the words of a story's screen. They are those of the page on which the run was watched.
 
 use model::command::Command;
-use model::frame::{Frame, MainButton, Question};
+use model::frame::{Act, Finale, Frame, MainButton, Question};
 use model::story::{Path, Place, Screen, Story};
-use model::words::{Words, plain};
+use model::words::{Args, Words, plain};
 use scene::code_pane::Pane;
 use scene::lesson_prompt;
 use scene::lesson_summary::{self, Summary};
@@ -23,12 +23,35 @@ pub fn caption(story: &Story, place: &Place, frame: &Frame, is_summary: bool, wo
     if let Some(summary) = Summary::of(frame, words).filter(|_| is_summary) {
         return Caption { headline: summary.name, sentence: summary.sentence, note: None, ..passing };
     }
+    if let Some((headline, sentence)) = frame.finale.as_ref().and_then(|it| words_of_finale(it, words)) {
+        return Caption { headline, sentence, is_answer: false, ..passing };
+    }
     match lesson_prompt::incident_opening(frame, words).or_else(|| lesson_prompt::prompt(frame, words)) {
         // It would ask for the button "Try again".
         Some(_) if frame.game.as_ref().is_some_and(|game| game.is_off_course) => passing,
         Some(prompt) => Caption { headline: prompt.sentence, sentence: prompt.explanation, ..passing },
         None => passing,
     }
+}
+
+/// The headline and the sentence of the finale's two screens.
+fn words_of_finale(finale: &Finale, words: &Words) -> Option<(String, String)> {
+    let (mut values, mut screen) = (Args::new(), None);
+    for act in &finale.acts {
+        match *act {
+            Act::Takes { leader, .. } => values.extend(args([("seller", plain(leader))])),
+            Act::Leads { server, .. } => {
+                values.extend(args([("leader", plain(server))]));
+                screen = Some("crash");
+            }
+            Act::AnswersRetry { .. } => screen = Some("retry"),
+            _ => {}
+        }
+    }
+    let screen = screen?;
+    let has_all = finale.listed().filter_map(Act::pattern).count() == Finale::PATTERNS;
+    let headline = words.text(&format!("finale.{}", if has_all { "retry-of-all" } else { screen }));
+    Some((headline.to_string(), words.fill(&format!("finale.{screen}-more"), &values)))
 }
 
 /// The words while the run plays: the question, and the newest line or the answer.
@@ -49,6 +72,9 @@ pub fn caption_on_the_way(story: &Story, place: &Place, frame: &Frame, words: &W
     let lead_in = lesson_prompt::prompt(frame, words).filter(|_| place.nth == 0);
     let (headline, sentence) = match lesson_prompt::incident_opening(frame, words).or(lead_in) {
         Some(opening) => (opening.sentence, opening.explanation),
+        None if frame.finale.is_some() && place.nth == 0 => {
+            (words.text("finale.crash").to_string(), sentence)
+        }
         None => (question.unwrap_or_else(|| words.text("story.opening").to_string()), sentence),
     };
     Caption {
@@ -72,6 +98,7 @@ pub fn name(story: &Story, words: &Words) -> String {
         _ if !story.title.is_empty() => story.title.clone(),
         (Some(lesson), _) => lesson_summary::name(lesson, words).to_string(),
         (None, Path::Main) => words.text("story.home").to_string(),
+        (None, Path::Finale(_)) => words.text("finale.name").to_string(),
         (None, Path::Own(_)) => words.text("story.own").to_string(),
     }
 }
@@ -79,7 +106,7 @@ pub fn name(story: &Story, words: &Words) -> String {
 /// The title of a card or a file. Runs outside a lesson share one name, so their last question tells them apart.
 pub fn title(story: &Story, screens: &[Screen], words: &Words) -> String {
     match screens.last() {
-        Some(last) if story.title.is_empty() && story.start.lesson.is_none() && story.path != Path::Main => {
+        Some(last) if story.title.is_empty() && story.start.lesson.is_none() && story.path.is_own() => {
             caption_on_the_way(story, &last.place, &last.frame, words).headline
         }
         _ => name(story, words),
@@ -113,7 +140,9 @@ pub fn notes(story: &Story, caption: &Caption, screen: &Screen, words: &Words) -
         notes.extend(summary.describe(words));
     } else {
         notes.extend(Pane::of(frame).iter().flat_map(|pane| pane.describe_briefly(words)));
-        let lines = EpisodeView::of(frame, words).unwrap_or_default().lines;
+        // The finale's pane has told them.
+        let lines =
+            EpisodeView::of(frame, words).filter(|_| frame.finale.is_none()).unwrap_or_default().lines;
         notes.extend(lines.iter().map(|line| format!("· {}", line.text())));
     }
     let of_lesson = |part: &str| Some(words.get(&format!("{}.{part}", frame.lesson?))?.to_string());

@@ -46,7 +46,7 @@ impl Player {
     pub fn story(&self) -> Option<Story> {
         let settings = self.visit.settings.story()?;
         let start = match settings.path {
-            Path::Main => self.visit.start(),
+            Path::Main | Path::Finale(_) => self.visit.start(),
             Path::Own(_) => Start { chapter: settings.chapter, ..self.opening.clone() },
         };
         Some(Story { start, path: settings.path.clone(), title: settings.title.clone() })
@@ -149,7 +149,7 @@ impl Player {
 
     /// The run that the URL has opened stays on the screen.
     pub(crate) fn refuse_story(&mut self) {
-        let has_no_path = self.story().is_some_and(|story| story.path == Path::Main);
+        let has_no_path = self.story().is_some_and(|story| !story.path.is_own());
         self.notify(Notice::plain(self.words.text(if has_no_path {
             "story.no-main-path"
         } else {

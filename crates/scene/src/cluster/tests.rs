@@ -134,6 +134,7 @@ pub(crate) fn frame() -> Frame {
     Frame {
         function_names: Default::default(),
         code: None,
+        finale: None,
         summary: None,
         lesson: None,
         latency: Span::ZERO,

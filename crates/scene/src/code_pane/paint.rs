@@ -1,12 +1,12 @@
-//! Turns the code pane into shapes.
+//! Turns a program into shapes.
 
 use std::ops::Range;
 
 use model::frame::{Chip, CodeLine, CodeValue, LineKind, Ran};
 use model::words::Words;
 
+use super::program::{Program, missing, text_of};
 use super::rows::{self, EXCERPT_ROWS};
-use super::{Pane, missing, text_of};
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{Anchor, Label, bold_width};
 use crate::graphics::shape::{Shape, group, line, path_shape, rectangle, rounded_square, term_class, units};
@@ -111,9 +111,8 @@ impl Plan {
     }
 }
 
-impl Pane {
-    /// The size of the view box. It does not depend on which line is lit, so that the pane keeps its scale.
-    pub fn size(&self, form: PaneForm) -> Point {
+impl Program {
+    pub(super) fn size(&self, form: PaneForm) -> Point {
         let plan = form.plan();
         let lines = plan.row * self.code.lines.len() as f64;
         let rows = match form {
@@ -125,7 +124,7 @@ impl Pane {
     }
 
     /// Each line has a group of its own, also while it is missing, so that the page can animate its arrival.
-    pub fn paint(&self, form: PaneForm, words: &Words) -> Shape {
+    pub(super) fn paint(&self, form: PaneForm, words: &Words) -> Shape {
         let (plan, code) = (form.plan(), &self.code);
         let rows = if form == PaneForm::Excerpt { rows::excerpt(code) } else { rows::of(code) };
         let mut lines = Vec::from_iter(code.lines.iter().map(|line| line_group(line.kind, Vec::new())));

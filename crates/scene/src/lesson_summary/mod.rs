@@ -4,7 +4,7 @@
 //! takes them from the last ending.
 
 mod paint;
-mod systems;
+pub(crate) mod systems;
 
 use model::frame::Frame;
 use model::lesson::LessonId;
@@ -14,6 +14,7 @@ pub use paint::SummaryForm;
 
 use crate::code_pane::Pane;
 use crate::lesson_prompt;
+use crate::text::labels::without_gloss;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Summary {
@@ -122,9 +123,4 @@ pub fn short_title(lesson: LessonId, words: &Words) -> &str {
         return name(lesson, words);
     }
     without_gloss(words.text(&format!("{lesson}.link")))
-}
-
-/// A pattern's name without Raft's word for it, which follows in parentheses.
-pub fn without_gloss(name: &str) -> &str {
-    name.split_once('(').map_or(name, |(own, _)| own.trim_end())
 }

@@ -20,8 +20,8 @@ use model::words::Words;
 use Mention::{InTable, OnLastScreen};
 use System::{Etcd, HttpApis, Kafka, MongoDb, PostgreSql};
 
-#[derive(Clone, Copy)]
-enum System {
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum System {
     Kafka,
     PostgreSql,
     Etcd,
@@ -50,7 +50,6 @@ const CELLS: &[(LessonId, System, &str, Mention)] = &[
     (GenerationClock, Kafka, "leader epoch", OnLastScreen),
     (GenerationClock, Etcd, "term", OnLastScreen),
     (GenerationClock, MongoDb, "term", OnLastScreen),
-    (MajorityQuorum, Kafka, "controllers only", InTable),
     (MajorityQuorum, Etcd, "quorum", OnLastScreen),
     (MajorityQuorum, MongoDb, "w: \"majority\"", OnLastScreen),
     (HighWaterMark, Kafka, "high watermark (ISR)", OnLastScreen),
@@ -64,7 +63,9 @@ const CELLS: &[(LessonId, System, &str, Mention)] = &[
 ];
 
 impl System {
-    fn name(self, words: &Words) -> &str {
+    pub(crate) const ALL: [System; 5] = [Kafka, PostgreSql, Etcd, MongoDb, HttpApis];
+
+    pub(crate) fn name(self, words: &Words) -> &str {
         match self {
             Kafka => "Kafka",
             PostgreSql => "PostgreSQL",
@@ -72,6 +73,15 @@ impl System {
             MongoDb => "MongoDB",
             HttpApis => words.text("summary.http-apis"),
         }
+    }
+}
+
+/// A cell of the whole table.
+pub(crate) fn cell(pattern: LessonId, system: System, words: &Words) -> Option<&str> {
+    match (pattern, system) {
+        // This one is a remark, and no word of the system.
+        (MajorityQuorum, Kafka) => Some(words.text("summary.controllers-only")),
+        _ => CELLS.iter().find(|cell| (cell.0, cell.1) == (pattern, system)).map(|(_, _, word, _)| *word),
     }
 }
 

@@ -34,7 +34,8 @@ pub struct Caption {
     pub last: u16,
 }
 
-/// A story in the parameter `deck`: `story.<page>`, or `story.<page>.<stops>.<share string>[.<chapter>[.<title>]]`.
+/// A story in the parameter `deck`: `story.<page>`, `story.<page>.<stops>.<share string>[.<chapter>[.<title>]]`, or the
+/// path of a finale.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StoryItem {
     pub page: StoryPage,
@@ -100,16 +101,23 @@ impl StoryItem {
         StoryItem { page, path: Path::Main, share: None, chapter: 0, title: String::new(), first: 0 }
     }
 
+    pub fn whole_finale() -> StoryItem {
+        StoryItem { path: Path::Finale(LessonId::patterns().collect()), ..StoryItem::main(StoryPage::Home) }
+    }
+
     /// `share` is the story's run, unless it is a main path.
     pub fn of(page: StoryPage, story: &Story, share: Option<String>) -> StoryItem {
         let Story { start, path, title } = story;
-        let chapter = if *path == Path::Main { 0 } else { start.chapter };
+        let chapter = if path.is_own() { start.chapter } else { 0 };
         StoryItem { page, path: path.clone(), share, chapter, title: title.clone(), first: 0 }
     }
 
     pub fn parse(item: &str) -> Option<StoryItem> {
         if item == TWO_BUTTONS {
             return Some(StoryItem::TWO_BUTTONS);
+        }
+        if let Some(path) = Path::parse_finale(item) {
+            return Some(StoryItem { path, ..StoryItem::main(StoryPage::Home) });
         }
         let mut parts = item.strip_prefix("story.")?.split('.');
         let page = StoryPage::parse(parts.next()?)?;
@@ -143,6 +151,9 @@ impl fmt::Display for StoryItem {
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
         if *self == StoryItem::TWO_BUTTONS {
             return f.write_str(TWO_BUTTONS);
+        }
+        if let Path::Finale(_) = self.path {
+            return self.path.fmt(f);
         }
         write!(f, "story.{}", self.page.name())?;
         if let Some(share) = &self.share {

@@ -79,6 +79,8 @@ pub struct BooksCard {
     /// From the card to the tip, and back.
     tail: [Point; 3],
     style: &'static Style,
+    /// The talk has not introduced the word "books".
+    title_key: &'static str,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -100,11 +102,12 @@ impl BooksCard {
         let style = if layout.has_large_books() { &LARGE } else { &SMALL };
         let leader = layout.at(Endpoint::Server(books.leader))?;
         let tail = tail(place, leader, REACH * layout.scale, style);
-        Some(BooksCard { books, last_row: last_row(frame, books), place, tail, style })
+        let title_key = if frame.finale.is_some() { "finale.books" } else { "books.title" };
+        Some(BooksCard { books, last_row: last_row(frame, books), place, tail, style, title_key })
     }
 
     fn title(&self, words: &Words) -> String {
-        words.fill("books.title", &args([("server", plain(self.books.leader))]))
+        words.fill(self.title_key, &args([("server", plain(self.books.leader))]))
     }
 
     fn is_overcharged(&self) -> bool {

@@ -54,7 +54,8 @@ impl<'a> Emphasis<'a> {
             layout,
             is_disputed,
             involved: if is_disputed || is_compared { None } else { involved(episode, frame, notes) },
-            hides_timers: !is_disputed && (is_compared || is_first_purchase),
+            // The talk draws timers as bars.
+            hides_timers: frame.finale.is_some() || !is_disputed && (is_compared || is_first_purchase),
         }
     }
 

@@ -3,6 +3,7 @@
 
 use model::frame::{Answer, Entry, EntryKind, Frame, Packet, Progress, Request, Role, SavedAnswer, Server};
 use model::ids::{Endpoint, ServerId};
+use model::lesson::LessonId;
 use model::time::{Time, TimeOfDay};
 use model::words::{Args, Words, plain, word};
 
@@ -176,6 +177,15 @@ pub fn percent(percent: u8, words: &Words) -> String {
 pub fn money(won: i64, words: &Words) -> String {
     let sign = if won < 0 { "−" } else { "" };
     format!("{sign}{}", words.fill("money.won", &args([("amount", plain(grouped(won.saturating_abs())))])))
+}
+
+/// A name without Raft's word for it, which follows in parentheses.
+pub(crate) fn without_gloss(name: &str) -> &str {
+    name.split_once('(').map_or(name, |(own, _)| own.trim_end())
+}
+
+pub(crate) fn pattern_name(pattern: LessonId, words: &Words) -> &str {
+    without_gloss(words.text(&format!("pattern.{pattern}")))
 }
 
 /// Builds the arguments of a text template.

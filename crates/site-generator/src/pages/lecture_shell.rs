@@ -6,7 +6,7 @@ use model::words::toml_loader::Language;
 
 use super::lecturers::outline_words;
 use super::share_dialog::icon;
-use super::{Site, class_questions, deck_ends, noscript_note, prepared_slides, story_cards};
+use super::{Site, class_questions, noscript_note, prepared_slides, story_cards, talk};
 use crate::routes::PageKind;
 use crate::{Files, words};
 
@@ -15,7 +15,7 @@ pub(super) fn body(site: &Site, language: &Language) -> Result<Html> {
     let text = |key: &str| words.text(&format!("lecture.{key}"));
     let mut cards = story_cards::cards(words);
     cards.push(story_cards::two_buttons(words));
-    cards.extend(deck_ends::cards(words));
+    cards.extend(talk::cards(words));
     cards.extend(prepared_slides::cards(words)?);
     cards.extend(class_questions::cards(site.class_questions, words)?);
     Ok(html! {
@@ -38,6 +38,7 @@ pub(super) fn body(site: &Site, language: &Language) -> Result<Html> {
         dialog.blank aria-label=(text("blank")) {}
         ul hidden { @for card in cards { (card.for_shell()) } }
         (outline_words(words))
+        (talk::sheets(words))
         (words::own(language, PageKind::Lecture)?)
     })
 }

@@ -12,9 +12,7 @@ use scene::text::labels::args;
 use super::card::Card;
 use super::share_dialog::{self, icon};
 use super::text_pages::TextPage;
-use super::{
-    class_questions, deck_ends, gallery, heading, lectures, list_items, prepared_slides, story_cards,
-};
+use super::{class_questions, gallery, heading, lectures, list_items, prepared_slides, story_cards, talk};
 use crate::routes::PageKind;
 
 impl TextPage<'_> {
@@ -24,7 +22,7 @@ impl TextPage<'_> {
         let counted = |key: &str, count: usize| words.fill(key, &args([("count", plain(count))]));
         let slides = prepared_slides::cards(words)?;
         let mut stories = story_cards::cards(words);
-        stories.extend(deck_ends::cards(words));
+        stories.extend(talk::cards(words));
         let story_count = stories.iter().filter(|card| !card.is_listed_if_chosen).count();
         Ok(html! {
             // It comes first, so that a card can open it while the rest of the page is still on its way.
@@ -75,6 +73,7 @@ impl TextPage<'_> {
                 }
                 (notes(words))
                 (outline_words(words))
+                (talk::sheets(words))
             }
         })
     }
@@ -84,7 +83,8 @@ fn ten_patterns(cards: &[Card], words: &Words) -> Html {
     let text = |key: &str| words.text(&format!("lecturers.patterns.{key}"));
     let ids = lectures::ten_patterns();
     let parts = cards.iter().filter(|card| ids.contains(&card.id));
-    let minutes: u16 = parts.filter_map(|card| Some(card.in_lecture.as_ref()?.1)).sum();
+    let minutes = parts.filter_map(|card| Some(card.in_lecture.as_ref()?.1)).sum::<u16>()
+        + lectures::minutes_of_bridges(&ids);
     html! {
         section #ten-patterns {
             h2 { (text("name")) }
@@ -106,7 +106,7 @@ fn ten_patterns(cards: &[Card], words: &Words) -> Html {
 fn raft_paper(slides: &[Card], words: &Words) -> Html {
     let text = |key: &str| words.text(&format!("lecturers.{key}"));
     let button = |cards: &str, name: &str| {
-        let deck = format!("opening,{},summary", cards.replace(' ', ","));
+        let deck = format!("opening,{},summary,end", cards.replace(' ', ","));
         html! { button.btn type="button" aria-haspopup="dialog" data-lecture=(deck) { (name) } }
     };
     html! {
@@ -149,12 +149,12 @@ fn own_slides(words: &Words) -> Html {
     }
 }
 
-/// The words of a lecture's opening and summary, for `lecture-outline.js`.
+/// The words of a lecture's summary and of its slides' titles, for `lecture-outline.js`.
 pub(super) fn outline_words(words: &Words) -> Html {
     let text = |key: &str| words.text(&format!("lecturers.outline.{key}"));
     let all = serde_json::json!({
-        "opening": { "title": text("opening"), "lead": [text("lead"), text("lead-more")], "footer": text("keys") },
-        "summary": { "title": text("summary"), "lead": [], "footer": text("end") },
+        "summary": text("summary"),
+        "footer": text("end"),
         "story": words.text("story.own"),
         "untitled": words.text("slide.untitled"),
         "heading": Heading::new(words),
@@ -201,12 +201,22 @@ fn previews(words: &Words) -> Html {
             label.tick.adds data-for="slide story question" { input type="checkbox"; span { (words.text("make-slide.add")) } }
             (share_dialog::present(words))
         }
+        div.talk-fields data-for="lecture" {
+            @for (name, length) in [("talk", 80), ("speaker", 40)] {
+                label.labelled {
+                    span { (text(name)) }
+                    input.field name=(name) type="text" maxlength=(length) autocomplete="off" placeholder=(text("optional"));
+                }
+            }
+        }
         ol.cards.order data-for="lecture" {}
+        p #no-address data-for="lecture" { small hidden { (text("no-address")) } }
         div.preview-bar.of-lecture data-for="lecture" {
             button.btn.plain type="button" data-move="-1" { (icon("previous")) (text("earlier")) }
             button.btn.plain type="button" data-move="1" { (text("later")) (icon("next")) }
             button.btn.plain.edit-slide type="button" { (text("edit")) }
             button.btn.plain.take-out type="button" { (text("move-out")) }
+            label.tick.bridges { input type="checkbox"; (text("with-bridges")) }
             label.tick.ends { input type="checkbox"; (text("with-ends")) }
         }
     }

@@ -26,11 +26,20 @@ pub(super) const READY: [Lecture; 2] = [
     },
 ];
 
-/// The ids of the cards of the deck "The ten patterns". Home's story comes last, when all its words have been taught.
+/// The items of the talk "The ten patterns".
 pub(super) fn ten_patterns() -> Vec<String> {
-    let lessons = LessonId::ALL.iter().copied().filter(|lesson| lesson.is_pattern()).map(StoryPage::Lesson);
-    let stories = lessons.chain([StoryPage::Home]).map(|page| StoryItem::main(page).to_string());
-    ["problems".to_string()].into_iter().chain(stories).chain(["principles".to_string()]).collect()
+    let mut items = vec!["problems".to_string()];
+    for (nth, pattern) in LessonId::patterns().enumerate() {
+        items.extend((nth > 0).then(|| format!("bridge.{pattern}")));
+        items.push(StoryItem::main(StoryPage::Lesson(pattern)).to_string());
+    }
+    items.extend(["finale", "principles", "end"].map(String::from));
+    items
+}
+
+/// A bridge is one screen, and has no card. `www/lecture-offer.js` counts alike.
+pub(super) fn minutes_of_bridges(items: &[String]) -> u16 {
+    items.iter().filter(|item| item.starts_with("bridge.")).count().div_ceil(2) as u16
 }
 
 /// Half a minute for each screen, rounded up. `www/lecture.js` counts the lecturer's own slides alike.
@@ -48,8 +57,8 @@ mod tests {
     use super::super::{prepared_slides, story_cards};
     use super::*;
 
-    /// The opening and the summary of the longer lecture, as `www/lecture.js` counts them.
-    const MINUTES_OF_ENDS: u16 = 5;
+    /// The opening, the summary and the last screen of the longer lecture, as `www/lecture-offer.js` counts them.
+    const MINUTES_OF_ENDS: u16 = 6;
 
     #[test]
     fn each_lecture_fits_its_name() {
@@ -69,9 +78,10 @@ mod tests {
 
     #[test]
     fn the_ten_patterns_fit_45_minutes() {
-        // The problems have one screen, and the principles two.
+        // No slide without a story has more than two screens.
         let presses = |id: &String| StoryItem::parse(id).map_or(1, |story| story_cards::presses(&story));
-        let total: u16 = ten_patterns().iter().map(presses).map(minutes_of_slide).sum();
+        let screens: u16 = ten_patterns().iter().map(|item| presses(item) + 1).sum();
+        let total = screens.div_ceil(2);
         assert!(total <= 45, "it takes {total}");
     }
 }

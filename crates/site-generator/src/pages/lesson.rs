@@ -10,6 +10,7 @@ use model::wire::{ExportedRun, FromWorker, ToWorker};
 use model::words::Words;
 use scene::editor::tasks::Task;
 use scene::lesson_prompt::prompt;
+use scene::talk;
 use scene::text::Wording;
 
 use super::{article, principles, progress_card, pseudocode};
@@ -52,7 +53,7 @@ impl LessonArticle<'_> {
             }
             @if self.lesson.id == LessonId::IdempotentReceiver { (principles::section(self.words, "../")) }
             @if self.lesson.id == LessonId::Boss { (progress_card::card(self.words)?) }
-            section #next-lesson { p { (self.text("next")) } (self.next_link(LessonId::ALL)) }
+            section #next-lesson { p { (self.way_on()) } (self.next_link(LessonId::ALL)) }
             (self.extras())
         })
     }
@@ -94,6 +95,16 @@ impl LessonArticle<'_> {
                     dt { (self.words.text(&key)) } dd { (self.words.text(&format!("{key}-more"))) }
                 }
             }
+        }
+    }
+
+    /// Between two patterns, these are the words of the talk's bridge.
+    fn way_on(&self) -> String {
+        match self.lesson.id.next().filter(|next| next.is_pattern()) {
+            Some(next) => {
+                format!("{} {}", talk::gain(self.lesson.id, self.words), talk::question(next, self.words))
+            }
+            None => self.text("next").to_string(),
         }
     }
 

@@ -3,33 +3,16 @@
 use maud::{Html, html};
 use model::lesson::LessonId;
 use model::words::Words;
-
-/// Each principle's text key, and the lesson whose pattern applies it.
-const PRINCIPLES: [(&str, LessonId); 8] = [
-    ("durability", LessonId::WriteAheadLog),
-    ("one-source", LessonId::LeaderAndFollowers),
-    ("detection", LessonId::Heartbeat),
-    ("versions", LessonId::GenerationClock),
-    ("majority", LessonId::MajorityQuorum),
-    ("explicit", LessonId::HighWaterMark),
-    ("asynchronous", LessonId::UpdateQueue),
-    ("idempotence", LessonId::IdempotentReceiver),
-];
-
-/// The name of the principle that a lesson's pattern applies, and its reason.
-pub(super) fn of_lesson(lesson: LessonId, words: &Words) -> Option<(&str, &str)> {
-    let (key, _) = PRINCIPLES.iter().find(|(_, of)| *of == lesson)?;
-    Some((words.text(&format!("path.principle.{key}")), words.text(&format!("path.principle.{key}-why"))))
-}
+use scene::talk::principles;
 
 /// `home` is the relative URL of the home page in this language.
 pub(super) fn section(words: &Words, home: &str) -> Html {
+    let all = LessonId::patterns().filter_map(|lesson| Some((lesson, principles::of(lesson, words)?)));
     html! {
         section.below {
             h2 #principles { (words.text("path.principles")) }
             ul.principles {
-                @for (_, lesson) in PRINCIPLES {
-                    @let (name, why) = of_lesson(lesson, words).unwrap_or_default();
+                @for (lesson, (name, why)) in all {
                     li {
                         strong { (name) }
                         span.line { (why) }

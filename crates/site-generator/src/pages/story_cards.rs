@@ -6,7 +6,7 @@ use driver::Driver;
 use lessons::Lesson;
 use model::frame::Frame;
 use model::lesson::LessonId;
-use model::story::{Path, Screen, Story};
+use model::story::{Screen, Story};
 use model::words::{Words, plain};
 use player::host::offer::Offer;
 use player::story::name;
@@ -35,14 +35,19 @@ pub(super) fn two_buttons(words: &Words) -> Card<'static> {
     card
 }
 
+/// The talk's finale with all patterns.
+pub(super) fn finale(words: &Words) -> Card<'static> {
+    Card { is_listed_if_chosen: true, ..card(&StoryItem::whole_finale(), words) }
+}
+
 pub(super) fn presses(item: &StoryItem) -> u16 {
-    screens(item.page).len() as u16 - 1 - item.first
+    screens(item).len() as u16 - 1 - item.first
 }
 
 fn card(item: &StoryItem, words: &Words) -> Card<'static> {
-    let (all, presses) = (screens(item.page), presses(item));
+    let (all, presses) = (screens(item), presses(item));
     let last = all.last().expect("a main path has screens");
-    let title = name(&main_story(item.page), words);
+    let title = name(&story_of(item), words);
     let mut line = words.fill("step-by-step.steps", &args([("count", plain(presses))]));
     let (about, shown) = match item.page {
         StoryPage::Lesson(lesson) => {
@@ -74,19 +79,28 @@ fn card(item: &StoryItem, words: &Words) -> Card<'static> {
         about,
         in_lecture: Some((item.to_string(), minutes_of_slide(presses))),
         point: Some(point),
+        pattern: if let StoryPage::Lesson(lesson) = item.page {
+            lesson.is_pattern().then_some(lesson)
+        } else {
+            None
+        },
         is_listed_if_chosen: matches!(item.page, StoryPage::Lesson(it) if LessonId::INCIDENTS.contains(&it)),
         ..Card::default()
     }
 }
 
-fn main_story(page: StoryPage) -> Story {
-    Story::untitled(page.main_start(), Path::Main)
+fn story_of(item: &StoryItem) -> Story {
+    Story::untitled(item.page.main_start(), item.path.clone())
 }
 
 /// Several pages in each language have the cards, so each story is played only once.
-fn screens(page: StoryPage) -> &'static [Screen] {
-    static PLAYED: LazyLock<Vec<(StoryPage, Vec<Screen>)>> =
-        LazyLock::new(|| pages().map(|page| (page, Driver::new().screens(main_story(page)))).collect());
-    let (_, screens) = PLAYED.iter().find(|(played, _)| *played == page).expect("the page has a main path");
+fn screens(item: &StoryItem) -> &'static [Screen] {
+    static PLAYED: LazyLock<Vec<(Story, Vec<Screen>)>> = LazyLock::new(|| {
+        let stories =
+            pages().map(StoryItem::main).chain([StoryItem::whole_finale()]).map(|item| story_of(&item));
+        stories.map(|story| (story.clone(), Driver::new().screens(story))).collect()
+    });
+    let story = story_of(item);
+    let (_, screens) = PLAYED.iter().find(|(played, _)| *played == story).expect("the story has a card");
     screens
 }

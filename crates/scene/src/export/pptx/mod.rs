@@ -1,5 +1,4 @@
-//! Writes a PowerPoint file (ISO 29500) in which each slide has a title, a caption and a picture. The crates for this
-//! format all need the `zip` crate, which [`super::zip`] avoids.
+//! Writes a PowerPoint file (ISO 29500) in which each slide has a title, a caption and a picture.
 
 mod shapes;
 
@@ -39,6 +38,8 @@ pub struct Heading {
     pub caption: Vec<Reason>,
     /// Their height in a picture of 1280 by 720.
     pub height: f64,
+    /// The places of the title and the caption on a picture that lacks them, and that is not cropped.
+    pub boxes: Option<[TextBox; 2]>,
     pub is_dark: bool,
     /// The rest of the picture, in words.
     pub description: String,
@@ -49,6 +50,14 @@ pub struct Heading {
     /// The public URL of the live slide, and the words that link to it.
     pub link: Option<String>,
     pub link_text: String,
+}
+
+#[derive(Clone, Copy, Serialize, Deserialize)]
+pub struct TextBox {
+    /// Left, top, width and height in a picture of 1280 by 720.
+    pub area: [f64; 4],
+    /// The largest type size.
+    pub size: f64,
 }
 
 impl Heading {
@@ -135,13 +144,13 @@ impl Package {
         let accents = ACCENTS.map(|name| format!(r#"{name}="{name}""#)).join(" ");
         let colours = format!(r#"<p:clrMap bg1="lt1" tx1="dk1" bg2="lt2" tx2="dk2" {accents}/>"#);
         let layouts = r#"<p:sldLayoutIdLst><p:sldLayoutId id="2147483649" r:id="rId1"/></p:sldLayoutIdLst>"#;
-        let master = shapes::layout() + &colours + layouts + shapes::TEXT_STYLES;
+        let master = shapes::layout() + &colours + layouts + &shapes::text_styles();
         self.add(part("slideMaster", 1), "p:sldMaster", &master, &[part("slideLayout", 1), part("theme", 1)]);
         self.add(part("slideLayout", 1), "p:sldLayout", &shapes::layout(), &[part("slideMaster", 1)]);
         self.add(
             part("notesMaster", 1),
             "p:notesMaster",
-            &(shapes::notes("", "") + &colours),
+            &(shapes::notes("", "") + &colours + &shapes::notes_style()),
             &[part("theme", 2)],
         );
         (1..=2).for_each(|number| self.add(part("theme", number), r#"a:theme name="Plain""#, &theme(), &[]));
@@ -210,7 +219,9 @@ fn theme() -> String {
     let base = [("dk1", ink), ("lt1", page), ("dk2", dark_page), ("lt2", dark_ink)];
     let colour = |(name, rgb)| format!(r#"<a:{name}><a:srgbClr val="{rgb}"/></a:{name}>"#);
     let colours: String = base.into_iter().chain(ACCENTS.map(|name| (name, "0072B2"))).map(colour).collect();
-    let font = r#"<a:latin typeface="Arial"/><a:ea typeface=""/><a:cs typeface=""/>"#;
+    // PowerPoint brings this Korean font along, also on a Mac.
+    let font = r#"<a:latin typeface="Arial"/><a:ea typeface="Malgun Gothic"/><a:cs typeface=""/>
+        <a:font script="Hang" typeface="맑은 고딕"/>"#;
     let fills = r#"<a:solidFill><a:schemeClr val="phClr"/></a:solidFill>"#.repeat(3);
     let (lines, effects) = ("<a:ln/>".repeat(3), "<a:effectStyle><a:effectLst/></a:effectStyle>".repeat(3));
     format!(

@@ -2,7 +2,7 @@
 
 use model::escape::Escaped;
 
-use super::Heading;
+use super::{Heading, TextBox};
 use crate::graphics::label::{bold_width, regular_width, wrap};
 use crate::text::explanation::Reason;
 
@@ -13,6 +13,7 @@ const TEXT_WIDTH: f64 = WIDTH - 2.0 * MARGIN;
 const TITLE_TOP: f64 = 20.0;
 const LINK_HEIGHT: f64 = 28.0;
 const LEADING: f64 = 1.3;
+const TIGHT_LEADING: f64 = 1.25;
 
 /// The smallest and the largest type size.
 const TITLE_SIZES: (f64, f64) = (28.0, 38.0);
@@ -21,10 +22,27 @@ const CAPTION_SIZES: (f64, f64) = (20.0, 24.0);
 const TITLE: &str = r#"type="title""#;
 const BODY: &str = r#"type="body" idx="1""#;
 
-pub(super) const TEXT_STYLES: &str = r#"<p:txStyles>
-    <p:titleStyle><a:lvl1pPr algn="l"><a:defRPr sz="2800" b="1"/></a:lvl1pPr></p:titleStyle>
-    <p:bodyStyle><a:lvl1pPr marL="0" indent="0"><a:buNone/><a:defRPr sz="1800"/></a:lvl1pPr></p:bodyStyle>
-    <p:otherStyle/></p:txStyles>"#;
+/// The theme's fonts: `mj` for titles, and `mn` for any other text.
+fn fonts(kind: &str) -> String {
+    format!(r#"<a:latin typeface="+{kind}-lt"/><a:ea typeface="+{kind}-ea"/>"#)
+}
+
+pub(super) fn text_styles() -> String {
+    let [title, body] = ["mj", "mn"].map(fonts);
+    format!(
+        r#"<p:txStyles>
+        <p:titleStyle><a:lvl1pPr algn="l"><a:defRPr sz="2800" b="1">{title}</a:defRPr></a:lvl1pPr></p:titleStyle>
+        <p:bodyStyle><a:lvl1pPr marL="0" indent="0"><a:buNone/><a:defRPr sz="1800">{body}</a:defRPr></a:lvl1pPr></p:bodyStyle>
+        <p:otherStyle><a:lvl1pPr><a:defRPr>{body}</a:defRPr></a:lvl1pPr></p:otherStyle></p:txStyles>"#
+    )
+}
+
+pub(super) fn notes_style() -> String {
+    format!(
+        r#"<p:notesStyle><a:lvl1pPr><a:defRPr sz="1200">{}</a:defRPr></a:lvl1pPr></p:notesStyle>"#,
+        fonts("mn")
+    )
+}
 
 /// Left, top, width and height.
 type Area = [f64; 4];
@@ -38,12 +56,24 @@ struct Texts {
     caption_height: f64,
 }
 
+/// The colours of the background and of the text. `theme` has those of the dark theme as its second pair.
+fn colours(heading: &Heading) -> (&'static str, &'static str) {
+    if heading.is_dark { ("tx2", "bg2") } else { ("bg1", "tx1") }
+}
+
+fn title_line(heading: &Heading) -> [Reason; 1] {
+    [Reason { parts: vec![(heading.title.clone(), true)], is_skipped: false }]
+}
+
 fn texts(heading: &Heading) -> Texts {
-    // `theme` has the colours of the dark theme as its second pair.
-    let (background, ink) = if heading.is_dark { ("tx2", "bg2") } else { ("bg1", "tx1") };
-    let title = [Reason { parts: vec![(heading.title.clone(), true)], is_skipped: false }];
-    let (title, title_height) = paragraphs(&title, TITLE_SIZES, ink, &heading.language);
-    let (caption, caption_height) = paragraphs(&heading.caption, CAPTION_SIZES, ink, &heading.language);
+    let (background, ink) = colours(heading);
+    let fitted = |lines: &[Reason], (smallest, largest): (f64, f64)| {
+        let size =
+            (TEXT_WIDTH / lines.iter().map(width).fold(1.0, f64::max)).floor().clamp(smallest, largest);
+        (paragraphs(lines, size, ink, &heading.language), LEADING * largest * rows(lines, size, TEXT_WIDTH))
+    };
+    let (title, title_height) = fitted(&title_line(heading), TITLE_SIZES);
+    let (caption, caption_height) = fitted(&heading.caption, CAPTION_SIZES);
     Texts { background, title, caption, caption_top: TITLE_TOP + title_height, caption_height }
 }
 
@@ -53,11 +83,35 @@ pub(super) fn text_slide(heading: &Heading) -> String {
 }
 
 pub(super) fn slide(heading: &Heading) -> String {
+    if let Some(boxes) = heading.boxes {
+        return slide_with_boxes(heading, boxes);
+    }
     let Texts { background, title, caption, caption_top, caption_height } = texts(heading);
     let picture_top = heading.height.max(caption_top + caption_height);
     let bottom = if heading.link.is_some() { HEIGHT - LINK_HEIGHT } else { HEIGHT };
     let mut shapes = words(&title, caption_top, &caption, picture_top)
         + &picture(heading.height, [picture_top, bottom], &heading.description);
+    if heading.link.is_some() {
+        shapes += &link(heading);
+    }
+    page(background, &shapes)
+}
+
+/// The picture fills the slide, and the words lie on it.
+fn slide_with_boxes(heading: &Heading, [title, caption]: [TextBox; 2]) -> String {
+    let (background, ink) = colours(heading);
+    let fitted = |lines: &[Reason], TextBox { area: [.., width, height], size }: TextBox| {
+        let mut sizes = (1..=size as u32).rev().map(f64::from);
+        let size =
+            sizes.find(|size| TIGHT_LEADING * size * rows(lines, *size, width) <= height).unwrap_or(size);
+        anchored_text_body("b", &paragraphs(lines, size, ink, &heading.language))
+    };
+    let mut shapes = picture(0.0, [0.0, HEIGHT], &heading.description)
+        + &placeholder((2, "Title"), TITLE, title.area, &fitted(&title_line(heading), title));
+    // An empty placeholder would ask for a text.
+    if !heading.caption.is_empty() {
+        shapes += &placeholder((3, "Caption"), BODY, caption.area, &fitted(&heading.caption, caption));
+    }
     if heading.link.is_some() {
         shapes += &link(heading);
     }
@@ -108,29 +162,29 @@ fn words(title: &str, caption_top: f64, caption: &str, bottom: f64) -> String {
         + &placeholder((3, "Caption"), BODY, between(caption_top, bottom), &text_body(caption))
 }
 
-/// Sets long lines in smaller type before it wraps them. Also returns their height.
-fn paragraphs(
-    lines: &[Reason],
-    (smallest, largest): (f64, f64),
-    colour: &str,
-    language: &str,
-) -> (String, f64) {
+/// In multiples of the type size.
+fn width(line: &Reason) -> f64 {
+    let of_part = |(text, is_bold): &(String, bool)| {
+        if *is_bold { bold_width(text, 1.0) } else { regular_width(text, 1.0) }
+    };
+    line.parts.iter().map(of_part).sum()
+}
+
+/// The number of rows into which the lines wrap.
+fn rows(lines: &[Reason], size: f64, room: f64) -> f64 {
+    let of_line = |line: &Reason| match (width(line) * size / room).ceil() {
+        ..=1.0 => 1.0,
+        // A word that is longer than a row is broken too.
+        least => {
+            let text = String::from_iter(line.parts.iter().map(|(text, _)| text.as_str()));
+            least.max(wrap(&text, room / size).len() as f64)
+        }
+    };
+    lines.iter().map(of_line).sum()
+}
+
+fn paragraphs(lines: &[Reason], size: f64, colour: &str, language: &str) -> String {
     let language = escaped(language);
-    let texts: Vec<String> =
-        lines.iter().map(|line| line.parts.iter().map(|(text, _)| text.as_str()).collect()).collect();
-    let width = |line: &Reason| -> f64 {
-        line.parts
-            .iter()
-            .map(|(text, is_bold)| if *is_bold { bold_width(text, 1.0) } else { regular_width(text, 1.0) })
-            .sum()
-    };
-    let widest = lines.iter().map(width).fold(1.0, f64::max);
-    let size = (TEXT_WIDTH / widest).floor().clamp(smallest, largest);
-    let rows_of = |(line, text): (&Reason, &String)| match width(line) * size <= TEXT_WIDTH {
-        true => 1,
-        false => wrap(text, TEXT_WIDTH / size).len(),
-    };
-    let rows: usize = lines.iter().zip(&texts).map(rows_of).sum();
     let mut xml = String::new();
     for line in lines {
         let strike = if line.is_skipped { "sngStrike" } else { "noStrike" };
@@ -145,13 +199,18 @@ fn paragraphs(
         };
         xml += &format!("<a:p>{}</a:p>", line.parts.iter().map(run).collect::<String>());
     }
-    (xml, LEADING * largest * rows as f64)
+    xml
 }
 
 fn text_body(paragraphs: &str) -> String {
+    anchored_text_body("t", paragraphs)
+}
+
+/// The `anchor` is `t` for the top, or `b` for the bottom.
+fn anchored_text_body(anchor: &str, paragraphs: &str) -> String {
     let paragraphs = if paragraphs.is_empty() { "<a:p/>" } else { paragraphs };
     format!(
-        r#"<p:txBody><a:bodyPr lIns="0" tIns="0" rIns="0" bIns="0" anchor="t"><a:normAutofit/></a:bodyPr>{paragraphs}</p:txBody>"#
+        r#"<p:txBody><a:bodyPr lIns="0" tIns="0" rIns="0" bIns="0" anchor="{anchor}"><a:normAutofit/></a:bodyPr>{paragraphs}</p:txBody>"#
     )
 }
 

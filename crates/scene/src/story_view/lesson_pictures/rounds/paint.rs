@@ -82,7 +82,7 @@ impl Rounds {
     }
 
     fn round_heading<'a>(&self, words: &'a Words) -> (&'a str, String) {
-        let time = ms(self.latency + self.sync + self.latency, words);
+        let time = ms(self.round_length(), words);
         let remark = match self.round().len() {
             0 => time,
             count => words.fill("shop.round-for", &args([("time", plain(time)), ("count", plain(count))])),
@@ -138,14 +138,21 @@ impl Rounds {
         }
     }
 
-    fn round_count(&self, words: &Words) -> String {
-        let count = self.commits().len() as u64;
-        let in_turn = Span::from_us(count * (self.latency + self.sync + self.latency).us());
-        let do_overlap = self.is_over && self.period.1.since(self.period.0) < in_turn;
-        counted(if do_overlap { "rounds-overlap" } else { "rounds" }, count as u32, words)
+    fn round_length(&self) -> Span {
+        self.latency + self.sync + self.latency
     }
 
-    /// One segment for each committed round, and a pale one for the time since.
+    fn do_rounds_overlap(&self) -> bool {
+        let in_turn = Span::from_us(self.commits().len() as u64 * self.round_length().us());
+        self.is_over && self.period.1.since(self.period.0) < in_turn
+    }
+
+    fn round_count(&self, words: &Words) -> String {
+        let name = if self.do_rounds_overlap() { "rounds-overlap" } else { "rounds" };
+        counted(name, self.commits().len() as u32, words)
+    }
+
+    /// One segment for each committed round, and a pale one for the time since. Rounds that overlap stand below each other.
     fn time_bar(&self, words: &Words) -> Vec<Shape> {
         let (plan, (start, end), commits) = (self.plan, self.period, self.commits());
         let whole = end.since(start).max(TIME_BAR_MIN);
@@ -160,7 +167,17 @@ impl Rounds {
             bar(Tone::Room, plan.time),
             segment(Tone::Earlier, commits.last().copied().unwrap_or(start), end),
         ];
-        shapes.extend(starts.zip(&commits).map(|(from, to)| segment(tone, from, *to)));
+        if self.do_rounds_overlap() {
+            shapes.pop();
+            let height = plan.time.height / commits.len() as f64;
+            shapes.extend(commits.iter().enumerate().map(|(nth, to)| {
+                let left = x((*to - self.round_length()).max(start));
+                let top = plan.time.top + height * nth as f64;
+                bar(tone, Rect { left, top, width: x(*to) - left, height: 0.92 * height })
+            }));
+        } else {
+            shapes.extend(starts.zip(&commits).map(|(from, to)| segment(tone, from, *to)));
+        }
 
         let above = |text: &str, x: f64, font: f64| {
             Label::new(text, x, plan.time.top - 0.25 * plan.font - 0.5 * font)
