@@ -28,6 +28,7 @@ declare const loader: {
   readText(name: string): Promise<string>;
   readBytes(name: string): Promise<ArrayBuffer>;
   listenToLectureKeys: typeof lectureKeys.listen;
+  listenToLecturePointer: typeof lecturePointer.listen;
   turnDeck: typeof earlyDeck.turn;
   askLecture: typeof lectureFrame.ask;
 };

@@ -1,31 +1,35 @@
-// The bar of a lecture, for those who have no clicker: "Edit", back, forward, and the position, which opens the list of slides.
+// The bar of a lecture, with which it needs neither a keyboard nor a clicker.
+/* global deckItem, lectureTalk, site */
 /* exported lectureBar */
 const lectureBar = (() => {
   const find = (/** @type {string} */ selector) => /** @type {HTMLElement} */ (document.querySelector(selector));
   const list = () => find('.lecture-bar .popup');
-  const toggle = () => find('#lecture-position');
+  const toggle = () => find('#lecture-slides');
   const rows = () => [...list().querySelectorAll('button')];
 
+  /** @type {number[]} The position at which each row of the list begins. */
+  let starts = [];
+
   /**
-   * @param {string[]} titles
+   * @param {{ item: string, title: string }[]} slides
    * @param {(command: LectureCommand) => void} run
    * @param {(position: number) => void} open
    * @param {string} draft The URL at which the lecture can be edited.
    */
-  function start(titles, run, open, draft) {
+  function start(slides, run, open, draft) {
     // A saved lecture lacks the lecturers' page, and a frame belongs to its host.
     const isSaved = 'start' in document.documentElement.dataset;
-    Object.assign(find('#edit-lecture'), { href: draft, hidden: isSaved || window.parent !== window });
+    const hidden = isSaved || window.parent !== window;
+    Object.assign(find('#leave-lecture'), { href: site.ownUrl('lecturers/'), hidden });
+    Object.assign(find('#edit-lecture'), { href: draft, hidden });
     find('#how-to-edit').hidden = !isSaved;
-    find('.lecture-bar ol').append(...titles.map((textContent, position) => {
-      const row = document.createElement('li');
-      const onclick = () => {
-        closeList();
-        open(position);
-      };
-      row.append(Object.assign(document.createElement('button'), { type: 'button', textContent, onclick }));
-      return row;
-    }));
+
+    // A pattern begins with its bridge.
+    const hasBridge = (/** @type {number} */ position) => slides[position - 1]?.item === slides[position]?.item.replace('story.', 'bridge.') && deckItem.isBridge(slides[position - 1]?.item ?? '');
+    starts = [...slides.keys()].filter(position => !hasBridge(position));
+    find('.lecture-bar ol').append(...starts.map(position => row(slides[hasBridge(position + 1) ? position + 1 : position], () => open(position))));
+
+    Object.assign(find('#full-screen'), { onclick: () => run('full-screen'), hidden: !document.fullscreenEnabled });
     find('#step-back').onclick = () => run('back');
     find('#step-forward').onclick = () => run('next');
     toggle().onclick = () => list().hidden ? openList() : closeList();
@@ -34,7 +38,22 @@ const lectureBar = (() => {
     // A click in a frame reaches the shell only in this way.
     addEventListener('blur', closeList);
     // One slide in a deck's frame has nothing to choose from.
-    find('.lecture-bar').hidden = titles.length === 1 && window.parent !== window;
+    find('.lecture-bar').hidden = slides.length === 1 && window.parent !== window;
+  }
+
+  /**
+   * @param {{ item: string, title: string }} slide
+   * @param {() => void} open
+   */
+  function row({ item, title }, open) {
+    const [listed, button, number] = ['li', 'button', 'b'].map(tag => document.createElement(tag));
+    number.textContent = String(lectureTalk.patternOf(item) ?? '');
+    button.onclick = () => {
+      closeList();
+      open();
+    };
+    listed.appendChild(button).append(number, ' ', title);
+    return listed;
   }
 
   function openList() {
@@ -66,14 +85,21 @@ const lectureBar = (() => {
 
   /**
    * @param {number} position
-   * @param {string} name The position's accessible name, with placeholders.
+   * @param {number[]} lengths The number of screens of each slide.
+   * @param {number} press
    */
-  function showPosition(position, name) {
-    const all = rows();
-    toggle().textContent = `${position + 1} / ${all.length}`;
-    toggle().setAttribute('aria-label', name.replace('{nth}', String(position + 1)).replace('{count}', String(all.length)));
-    all.forEach(row => row.removeAttribute('aria-current'));
-    all[position].setAttribute('aria-current', 'step');
+  function showPosition(position, lengths, press) {
+    const sum = (/** @type {number[]} */ all) => all.reduce((total, length) => total + length, 0);
+    const nth = starts.findLastIndex(start => start <= position);
+    const value = sum(lengths.slice(0, position)) + press + 1;
+    Object.assign(find('#lecture-position'), { max: sum(lengths), value, textContent: `${nth + 1} / ${starts.length}` });
+    rows().forEach(row => row.removeAttribute('aria-current'));
+    rows()[nth].setAttribute('aria-current', 'step');
+  }
+
+  /** @param {boolean} hasServers */
+  function showHint(hasServers) {
+    find('#lecture-hint span').hidden = !hasServers;
   }
 
   /** @param {{ isAtStart: boolean, isAtEnd: boolean }} ends */
@@ -85,5 +111,5 @@ const lectureBar = (() => {
   /** Whether somebody steps with the bar's buttons, or chooses from its list, and must keep the focus there. */
   const isInUse = () => document.activeElement?.closest('.lecture-bar :is(.press, .popup:not([hidden]))') instanceof Element;
 
-  return { start, closeList, showPosition, showEnds, isInUse };
+  return { start, closeList, showPosition, showHint, showEnds, isInUse };
 })();

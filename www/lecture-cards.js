@@ -35,6 +35,15 @@ const lectureCards = (() => {
   }
 
   /**
+   * Opens the section that this is, or is in.
+   * @param {Element | null} element
+   */
+  function reveal(element) {
+    element?.closest('details')?.setAttribute('open', '');
+    return element;
+  }
+
+  /**
    * Replaces the cards of own slides.
    * @param {OwnSlide[]} slides
    */
@@ -73,5 +82,5 @@ const lectureCards = (() => {
    */
   const fill = (text, value) => text?.replace(/\{\w+}/, String(value)) ?? '';
 
-  return Object.freeze({ all, has, offerOf, itemOf, idOf, showOwn, titleOf, fill });
+  return Object.freeze({ all, has, offerOf, itemOf, idOf, reveal, showOwn, titleOf, fill });
 })();

@@ -1,17 +1,16 @@
 // Saves the lecture, or one card of it, for PowerPoint, on paper or as one file. The app draws the pictures of a
 // slide (`src/share/slide_pictures.rs`), and the page has all others. It also reads such a file again.
-/* global lectureCards, lectureOffer, lectureOutline, lectureTalk, loader, shareDialog, site */
+/* global lectureCards, lectureOffer, lectureOutline, lecturePaper, lectureTalk, loader, shareDialog, site */
 /* exported lectureExport */
 
 /**
- * @typedef {{ svg: string, text: string, heading: object }} SlidePicture
+ * @typedef {{ svg: string, text: string, heading: { title?: string } }} SlidePicture
+ * @typedef {{ slide: Part, pictures: SlidePicture[] }[]} Drawn Only the slides that the app draws have pictures.
  * @typedef {(done: number) => boolean} OnProgress Shows the finished share, and returns whether the work is still wanted.
  */
 
 const lectureExport = (() => {
   'use strict';
-
-  /** @typedef {{ slide: Part, pictures: SlidePicture[] }[]} Drawn Only the slides that the app draws have pictures. */
 
   /** The share of the time that drawing takes. For PowerPoint, `src/share/slide_files.rs` has the same. */
   const DRAWN = { pptx: 0.25, other: 0.9 };
@@ -46,7 +45,7 @@ const lectureExport = (() => {
     const onRest = part(onProgress, share, 1);
     if (what === 'pptx') await savePowerPoint(slides, drawn, theme, onRest);
     else if (what === 'html') await saveFile(slides, drawn, theme, onRest);
-    else await printPages(paper(slides, drawn, what === 'handout'), onRest);
+    else await printPages(what === 'handout' ? lecturePaper.notes(slides, drawn) : lecturePaper.pages(slides, drawn), onRest);
   }
 
   /**
@@ -138,48 +137,8 @@ const lectureExport = (() => {
       return (kind === 'question' ? picturesOfQuestion(slide) : pictures).map(picture => ({ ...picture, heading: { ...picture.heading, link } }));
     });
     const name = slides.talk || (drawn.length === 1 ? drawn[0].slide.offer.title : 'lecture');
-    await (await loader.slideTools()).savePowerPoint(all, name, onProgress);
-  }
-
-  /**
-   * The markup of the pages on paper: one for each question, and one for each press of a slide or for the whole slide.
-   * @param {Slides} slides
-   * @param {Drawn} drawn
-   * @param {boolean} isOnePerSlide
-   */
-  function paper(slides, drawn, isOnePerSlide) {
-    const page = (/** @type {string} */ content) => `<li class="press-page">${content}</li>`;
-    return drawn.flatMap(({ slide: { item, kind, card, place, offer }, pictures }) => {
-      if (kind === 'outline') return lectureOffer.summaryOf(slides).map(screen => page(lectureOutline.draw(screen).outerHTML));
-      if (kind === 'images') return lectureTalk.screens(item, place).map(screen => page(screen.outerHTML));
-      if (kind === 'question') return `<li>${withoutImages(/** @type {Element} */ (card?.querySelector('.handout')))}</li>`;
-      // The app has escaped the words in its pictures.
-      return isOnePerSlide ? wholeSlide(offer.title, pictures) : pictures.map(({ svg }) => page(svg));
-    });
-  }
-
-  /**
-   * A question's markup without its images for PowerPoint.
-   * @param {Element} handout
-   */
-  function withoutImages(handout) {
-    const copy = /** @type {Element} */ (handout.cloneNode(true));
-    copy.querySelectorAll('.slide-image').forEach(image => image.remove());
-    return copy.outerHTML;
-  }
-
-  /**
-   * A slide's title and opening, the headline and the notes of each press, and its closing picture.
-   * @param {string} title
-   * @param {SlidePicture[]} pictures
-   */
-  function wholeSlide(title, pictures) {
-    const element = (/** @type {string} */ name, /** @type {string} */ textContent) =>
-      Object.assign(document.createElement(name), { textContent }).outerHTML;
-    const [[, ...opening], ...steps] = pictures.map(({ text }) => text.split('\n'));
-    const headlines = steps.map(([headline, ...notes]) => `<li>${element('b', headline)} ${element('small', notes.join(' '))}</li>`).join('');
-    const words = `${element('h2', title)}${element('p', opening.join(' '))}<ol>${headlines}</ol>`;
-    return `<li class="press-page whole-slide">${words}${pictures.at(-1)?.svg}</li>`;
+    const cued = all.map((picture, nth) => ({ ...picture, text: lecturePaper.withCue(picture.text.split('\n'), all[nth + 1]?.heading.title).join('\n') }));
+    await (await loader.slideTools()).savePowerPoint(cued, name, onProgress);
   }
 
   /**
@@ -194,7 +153,8 @@ const lectureExport = (() => {
     }
     document.querySelector('.handouts')?.remove();
     document.body.append(list);
-    addEventListener('afterprint', () => list.remove(), { once: true });
+    // On iOS, `afterprint` comes after each preview, and choosing a printer draws the pages again.
+    document.querySelector('dialog.share')?.addEventListener('close', () => list.remove(), { once: true });
     print();
   }
 
@@ -211,13 +171,16 @@ const lectureExport = (() => {
     const posters = slides.cards.filter(card => card.matches('.own')).map(card => ({ item: lectureCards.itemOf(card), poster: lectureCards.offerOf(card).poster }));
     const escaped = (/** @type {string} */ value) => value.replaceAll('&', '&amp;').replaceAll('"', '&quot;');
     const address = lectureTalk.address();
-    const pages = `<ul class="shelf handouts">${paper(slides, drawn, false).join('')}</ul>`;
+    const pages = `<ul class="shelf handouts">${lecturePaper.pages(slides, drawn).join('')}</ul>`;
+    const preview = lectureOutline.element('p', lectureOutline.words().preview).outerHTML;
     const whole = await site.readFile();
     await reach(onProgress, 0.5);
     const file = whole
       .replace(/<template data-path="([\w/-]+)"[^]*?<\/template>\n/g, (page, path) => wanted.includes(path) ? page : '')
       .replace('<html ', () => `<html data-start="${escaped(start)}" data-own-slides="${escaped(JSON.stringify(posters))}" `)
       .replace('<html ', tag => address ? `${tag}data-address="${escaped(address)}" ` : tag)
+      // Where no script runs, the file shows these pages, and no longer says that it cannot start.
+      .replace(/(<p lang="\w+">[^<]*<\/p>\s*)+(?=<template id="end-of-page">)/, () => preview)
       .replace(/<\/body>\s*<\/html>\s*$/, end => pages + end);
     const missing = wanted.find(path => !file.includes(`<template data-path="${path}"`));
     if (missing) throw new Error(`playground.html: ${missing}`);

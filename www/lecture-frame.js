@@ -8,9 +8,11 @@
 //   film                             it can show each press without the app
 //   drawn                            the app has drawn its picture
 //   rests                            this press has nothing left to play
+//   points                           the pointer has moved, so the bar appears
+//   servers                          whether a click on a server would begin a "what if"
 //   theme                            the user or the host has chosen this theme
 //   failed                           it shows the error card of this kind
-/* global lectureKeys, playground */
+/* global lectureKeys, lecturePointer, playground */
 /* exported lectureFrame */
 const lectureFrame = (() => {
   const html = document.documentElement;
@@ -24,7 +26,7 @@ const lectureFrame = (() => {
 
   /**
    * @param {string} name
-   * @param {string | number} [value]
+   * @param {string | number | boolean} [value]
    */
   function tell(name, value) {
     if (isActive) window.parent.postMessage({ lecture: name, value }, '*');
@@ -58,6 +60,8 @@ const lectureFrame = (() => {
   /** Call this before `early.listen`, so that the lecture gets a key first. */
   function start() {
     lectureKeys.listen(tell);
+    lecturePointer.listen(tell, () => tell('points'));
+    new MutationObserver(reportServers).observe(html, { subtree: true, attributeFilter: ['data-summary', 'data-what-if'] });
     addEventListener('click', keepSlide, true);
     addEventListener('focus', focusStage);
     playground.atEnd(kind => tell('failed', kind));
@@ -74,7 +78,13 @@ const lectureFrame = (() => {
     for (let count = 0; count < ANIMATION_FRAMES_MAX && lacksPicture(); count++) await painted();
     await painted();
     focusStage();
+    reportServers();
     tell('drawn');
+  }
+
+  function reportServers() {
+    const hasServers = document.querySelector('.screen:not([data-summary], [data-what-if]) .picture .server') !== null;
+    tell('servers', hasServers && playground.slide.kind !== 'question');
   }
 
   /** The shortcuts work only while the focus is on the stage. */

@@ -1,11 +1,11 @@
 // A lecture's summary, which lists its other slides, and the titles of those. They come from cards, which both the
 // lecturers' page and the lecture's shell have.
-/* global deckItem, loader */
+/* global deckItem, lectureTalk, loader */
 /* exported lectureOutline */
 
 /**
- * One screen of a summary. `position` is that of the row's slide in the lecture, and `nth` counts the rows from 1.
- * @typedef {{ text: string, position: number, nth: number, card?: Element, poster?: string }} OutlineRow
+ * One screen of a summary. `position` is that of the row's slide in the lecture.
+ * @typedef {{ text: string, position: number, card?: Element, poster?: string }} OutlineRow
  * @typedef {{ title: string, footer: string, rows: OutlineRow[] }} OutlineScreen
  */
 
@@ -23,7 +23,7 @@ var lectureOutline = (() => {
    */
   function screens(items) {
     const listed = [...items.entries()].filter(([, item]) => !deckItem.isAddition(item) && item !== 'end');
-    const rows = listed.map(([position, item], nth) => ({ ...rowOf(item), position, nth: nth + 1 }));
+    const rows = listed.map(([position, item]) => ({ ...rowOf(item), position }));
     const count = Math.max(Math.ceil(rows.length / ROWS_MAX), 1);
     return Array.from({ length: count }, (_, nth) => ({
       title: words().summary,
@@ -85,6 +85,13 @@ var lectureOutline = (() => {
     return deckItem.isOwn(item) && (page === 'sandbox/' || mainStoryOf(page) !== undefined);
   }
 
+  /**
+   * Only the patterns have numbers.
+   * @param {string} item
+   * @param {string} title
+   */
+  const numbered = (item, title) => [lectureTalk.patternOf(item), title].filter(Boolean).join(' · ');
+
   const titleOf = (/** @type {string} */ item) => rowOf(item).title;
 
   /**
@@ -140,9 +147,9 @@ var lectureOutline = (() => {
    * @returns {SlidePicture}
    */
   function forPowerPoint({ title, rows }, theme) {
-    const caption = ['', ...rows.map(({ nth, text }) => `${nth}. ${text}`)].map(text => ({ parts: [[text, false]], is_skipped: false }));
+    const caption = ['', ...rows.map(({ text }) => `· ${text}`)].map(text => ({ parts: [[text, false]], is_skipped: false }));
     return { svg: '', text: title, heading: { ...words().heading, title, caption, is_dark: theme === 'dark' } };
   }
 
-  return Object.freeze({ screens, canShowOwn, titleOf, storedSlide, posterOf, draw, forPowerPoint });
+  return Object.freeze({ words, screens, canShowOwn, numbered, element, titleOf, storedSlide, posterOf, draw, forPowerPoint });
 })();

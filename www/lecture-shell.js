@@ -51,6 +51,7 @@
 
   lectureRoom.start(focusSlide);
   loader.listenToLectureKeys(run);
+  const point = loader.listenToLecturePointer(run);
   addEventListener('message', onMessage);
   start();
 
@@ -64,7 +65,7 @@
 
     const byline = lectureTalk.bylineQuery(lectureTalk.readByline(name => parameters.get(name)));
     const draft = `${site.ownUrl('lecturers/')}#draft=${items.map(encodeURIComponent).join(',')}${byline}`;
-    lectureBar.start(slides.map(({ title }) => title), run, jump, draft);
+    lectureBar.start(slides, run, jump, draft);
     addEventListener('hashchange', () => readParameters().get('deck') === parameters.get('deck') ? followUrl() : location.reload());
     followUrl();
     lectureHost.listen(press => go(position, press));
@@ -220,7 +221,8 @@
     if (shown) shown.view.isUsed = true;
     for (const other of views.values()) place(other, other === shown?.view ? 'shown' : other === view ? 'coming' : 'aside');
 
-    lectureBar.showPosition(shown?.position ?? position, words['lecture.position']);
+    lectureBar.showPosition(shown?.position ?? position, slides.map(({ last }) => last + 1), (shown?.view ?? view).press);
+    lectureBar.showHint(shown?.view.hasServers ?? false);
     lectureBar.showEnds({
       isAtStart: position === 0 && !hasPress(-1),
       isAtEnd: position === slides.length - 1 && !hasPress(1) && !view.isPlaying,
@@ -290,6 +292,8 @@
       if (!view.hearEvent(data) && view === current()) lectureHost.tell(data);
     } else if (['next', 'back', 'blank', 'full-screen', 'skip'].includes(data?.lecture)) {
       run(data.lecture);
+    } else if (data?.lecture === 'points') {
+      point();
     } else if (data?.lecture === 'theme') {
       setTheme(data.value);
     } else if (data?.lecture) {

@@ -9,6 +9,7 @@ class DrawnView {
   press = -1;
   isPlaying = false;
   isUsed = false;
+  hasServers = false;
   /** @type {string | undefined} */
   failure;
 
@@ -48,6 +49,9 @@ class FrameView {
   /** Whether it has been on the screen since its last press, so that the user may have acted on it. */
   isUsed = false;
 
+  /** Whether a click on a server would begin a "what if". */
+  hasServers = false;
+
   /** @type {string | undefined} The kind of its error, as in `start.js`. After `missing`, another attempt may succeed. */
   failure;
 
@@ -73,6 +77,7 @@ class FrameView {
     this.slide = slide;
     this.onChange = onChange;
     this.element.title = slide.title;
+    this.element.classList.toggle('has-buttons', slide.steps !== undefined);
     const data = { search: `?${query}`, poster: slide.poster, inLecture: window.parent === window ? 'top' : 'framed' };
     lectureFiles.frameSource(slide.page ?? '', data).then(source => { this.element.srcdoc = source; }, () => this.hear('failed', 'missing'));
   }
@@ -135,6 +140,7 @@ class FrameView {
     if (name === 'film') this.#hasFilm = true;
     if (name === 'drawn') this.#isDrawn = true;
     if (name === 'rests' && value === this.press) this.isPlaying = false;
+    if (name === 'servers') this.hasServers = value;
     if (name === 'failed') this.failure = value;
     this.onChange();
   }

@@ -81,9 +81,10 @@ const lecture = (() => {
       const slide = { item, title: query.get('title') ?? '', poster: /^[\w-]+$/.exec(fragment.get('poster') ?? '')?.[0] };
       if (edited && lectureCards.has(edited)) edit(edited, slide);
       else add(slide);
+      lectureCards.reveal(document.getElementById(item) ?? find('#own-slides'));
     }
     restore();
-    if ((edited || fragment.has('poster')) && !isInDraft) find('#own-slides').scrollIntoView({ behavior: 'instant' });
+    if ((edited || fragment.has('poster')) && !isInDraft) lectureCards.reveal(find('#own-slides'))?.scrollIntoView({ behavior: 'instant' });
     if (item || edited) history.replaceState(history.state, '', urlWithoutSlide());
     writeUrl();
   }
@@ -332,7 +333,7 @@ const lecture = (() => {
     const add = (isInDraft ? words.addToDraft : words.add) ?? '';
     for (const card of lectureCards.all()) {
       Object.assign(find('input', card), { checked: ids.includes(card.id), ariaLabel: add });
-      find('.add span', card).textContent = String(ids.indexOf(card.id) + 1 || '+');
+      find('.add span', card).textContent = ids.includes(card.id) ? '✓' : '+';
     }
     find('.adds span').textContent = add;
     showButton(find('#my-lecture'), mine, !isInDraft);

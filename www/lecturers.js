@@ -1,6 +1,6 @@
 // The presses on the lecturers' page, and the left side of its share dialog: the pictures of a card, or the order of the
 // lecture.
-/* global lecture, lectureCards, lectureExport, lectureOffer, lectureTalk, shareDialog, site */
+/* global lecture, lectureCards, lectureExport, lectureOffer, lectureOutline, lectureTalk, shareDialog, site */
 (() => {
   'use strict';
   const { part } = shareDialog;
@@ -54,7 +54,14 @@
   lecture.restored.then(() => {
     if (!document.getElementById('lecturers')) return;
     if (lecture.isInDraft()) openLecture(0);
-    addEventListener('hashchange', () => lecture.followFragment() && openLecture(0));
+    if (!lecture.isInDraft()) lecture.whole().cards.forEach(lectureCards.reveal);
+    followAnchor();
+    addEventListener('hashchange', () => {
+      followAnchor();
+      if (lecture.followFragment()) openLecture(0);
+    });
+    // Without a lecture, the browser prints the questions.
+    addEventListener('beforeprint', () => lectureCards.reveal(byId('questions')));
     part('.talk-fields').oninput = () => changeLecture(() => lecture.change(lectureTalk.readByline(name => field(name).value)));
     const chooser = /** @type {HTMLInputElement} */ (byId('lecture-file'));
     chooser.onchange = () => {
@@ -81,6 +88,12 @@
 
   /** @param {string} id */
   const byId = id => /** @type {HTMLElement} */ (document.getElementById(id));
+
+  /** Not every browser opens a section for an anchor in it, and none for its own. */
+  function followAnchor() {
+    const target = document.getElementById(location.hash.slice(1));
+    if (target?.closest('details:not([open])')) lectureCards.reveal(target)?.scrollIntoView();
+  }
 
   /** @param {string} name */
   const field = name => /** @type {HTMLInputElement} */ (part(`.talk-fields [name=${name}]`));
@@ -154,7 +167,7 @@
       openLecture(0);
       part('.keeping .of-draft button').focus();
     } else {
-      (back?.querySelector('a') ?? byId('draft')).focus();
+      (lectureCards.reveal(back)?.querySelector('a') ?? byId('draft')).focus();
     }
   }
 
@@ -219,7 +232,7 @@
     const has = (/** @type {string} */ id) => cards.includes(byId(id));
     Object.assign(part('.ends input'), { checked: hasEnds });
     Object.assign(part('.bridges input'), { checked: hasBridges });
-    part('.ends').hidden = has('problems') && !hasEnds;
+    part('.tick.ends').hidden = has('problems') && !hasEnds;
     part('.bridges').hidden = cards.filter(it => lectureTalk.patternOf(it.id)).length < 2;
     part('#no-address small').hidden = !has('end') || lectureTalk.address() !== undefined;
     for (const name of /** @type {const} */ (['talk', 'speaker'])) {
@@ -238,7 +251,7 @@
     const thumb = /** @type {Element} */ (copyOfThumb(of));
     if (kind === 'images') thumb.replaceChildren(lectureTalk.screens(name, place)[0]);
     const [item, button, title, minutes] = ['li', 'button', 'b', 'small'].map(tag => document.createElement(tag));
-    title.textContent = `${nth + 1}. ${lectureCards.offerOf(of).title}`;
+    title.textContent = lectureOutline.numbered(of.id, lectureCards.offerOf(of).title);
     minutes.textContent = lectureOffer.duration(of);
     button.dataset.nth = String(nth);
     item.appendChild(button).append(thumb, title, ' ', minutes);

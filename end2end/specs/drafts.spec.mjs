@@ -52,7 +52,7 @@ test('a lecture is edited from its link and from its file, in a browser that has
   const link = await page.locator('.go textarea').inputValue();
 
   await page.goto(pathToFileURL(file).href);
-  await page.locator('#lecture-position').click();
+  await page.locator('#lecture-slides').click();
   await expect(page.locator('.lecture-bar .popup')).toContainText(/A, <b>B<\/b>\..*Open a saved lecture/);
   await expect(page.locator('#edit-lecture')).toBeHidden();
 

@@ -24,7 +24,7 @@ test('every key of a remote turns, and the list opens on every kind of slide', {
     await expect(position(page)).toHaveText('1 / 4');
   }
   for (const nth of [2, 3, 4, 1]) {
-    await position(page).click();
+    await page.locator('#lecture-slides').click();
     await page.getByRole('navigation').getByRole('listitem').nth(nth - 1).click();
     await expect(position(page)).toHaveText(`${nth} / 4`);
   }

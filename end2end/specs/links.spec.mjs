@@ -5,7 +5,7 @@ import { test, expect } from '../support/test.mjs';
 test('"Step by step" leads to an animation, which stops at its last press and leads to the next and to the list', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('en/glossary/');
-  await page.getByRole('button', { name: 'Learn' }).click();
+  await page.getByRole('button', { name: 'More on Raft' }).click();
   await page.getByRole('link', { name: /^Step by step/ }).click();
   await expect(page.locator('.animations a')).toHaveCount(24);
   await page.getByRole('link', { name: 'An election', exact: true }).click();

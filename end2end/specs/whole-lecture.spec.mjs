@@ -81,7 +81,7 @@ test('the picture keeps its size while an answer plays', async ({ page }) => {
   expect(heights).toHaveLength(1);
 });
 
-test('a lecture goes into a deck as code, onto one page per slide, and into PowerPoint', async ({ page, context, browserName }) => {
+test('a lecture goes into a deck as code, onto paper as notes, and into PowerPoint', async ({ page, context, browserName }) => {
   test.skip(browserName === 'firefox', 'Playwright does not see downloads in Firefox');
   await page.goto('en/lecturers/');
   for (const id of ['two-buttons', 'same-log', 'heartbeat']) await page.locator(`#${id}`).getByLabel('Add to my lecture').check();
@@ -97,12 +97,14 @@ test('a lecture goes into a deck as code, onto one page per slide, and into Powe
 
   await page.evaluate(() => { window.print = () => {}; });
   await pressInDialog(page, 'Print');
-  await page.getByLabel('One page per slide').check();
+  await page.getByLabel('Speaker’s notes').check();
   await page.locator('.go .main').click();
-  await expect(page.locator('.handouts .whole-slide li')).toHaveCount(2 + 5);
-  expect(String(await page.pdf()).match(/\/Type \/Page\b/g)).toHaveLength(6);
+  await expect(page.locator('.notes-page > header h2')).toHaveText(['Five servers and two buttons', /./, 'The ending']);
+  await expect(page.locator('.notes-page').first().locator('div > b')).toHaveText([/^→ Next: /, '→ Next: Crash leader', '→ Next: Retry request', /^→ Next: /]);
+  expect(String(await page.pdf()).match(/\/Type \/Page\b/g)).toHaveLength(4);
 
   await pressInDialog(page, 'Close');
+  await expect(page.locator('.handouts'), 'the pages have stayed until now').toHaveCount(0);
   const archive = await readFile(await downloadLecture(page, 'PowerPoint', 'lecture.pptx'), 'latin1');
   const slides = archive.split('<p:sld ').slice(1).map(slide => slide.split('</p:sld>')[0]);
   expect(slides.map(slide => slide.includes('<p:pic>'))).toEqual([...Array(1 + 3 + 6 + 2).fill(true), false, true]);

@@ -21,6 +21,6 @@ export async function press(page, key, times = 1) {
 }
 
 export async function jumpTo(page, title) {
-  await position(page).click();
+  await page.locator('#lecture-slides').click();
   await page.getByRole('navigation').getByRole('button', { name: title }).click();
 }

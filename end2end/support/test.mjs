@@ -6,6 +6,16 @@ import { HOSTS, SITE } from './addresses.mjs';
 const OURS = [SITE, HOSTS].map(address => new URL(address).origin);
 
 export const test = base.extend({
+  /** Teach opens with its sections closed. Most tests are about the cards in them. */
+  opensSections: [true, { option: true }],
+  sections: [async ({ context, opensSections }, use) => {
+    const openAll = () => new MutationObserver(() => {
+      for (const section of document.querySelectorAll('#lecturers .shelved:not([data-seen])')) Object.assign(section, { open: true }).dataset.seen = '';
+    }).observe(document, { childList: true, subtree: true });
+    if (opensSections) await context.addInitScript(`if (location.href.includes('lecturers')) (${openAll})()`);
+    await use();
+  }, { auto: true }],
+
   /** A test adds the patterns of complaints that it provokes. */
   allowed: [async ({ context }, use) => {
     // Firefox logs a damaged or interrupted download even if the page handles it. One that it does not handle is

@@ -4,7 +4,6 @@ use leptos::prelude::*;
 use model::frame::Frame;
 use player::story;
 use scene::graphics::label::bold_width;
-use scene::heading::heading;
 use scene::story_slide::Caption;
 use scene::text::announcement::Sentence;
 
@@ -24,6 +23,8 @@ use crate::widgets::screen_state::state_on_screen;
 #[component]
 pub fn StorySlide(store: Store) -> impl IntoView {
     state_on_screen("data-words", || Some("story"));
+    let is_what_if = Memo::new(move |_| store.situation.get().is_what_if);
+    state_on_screen("data-what-if", move || is_what_if.get().then_some(""));
     let layout = layout(store, Signal::stored(None), customers(store));
     let scene = scene_of(store, layout);
     let caption = frame_memo(store, move |frame| caption(store, frame));
@@ -53,7 +54,8 @@ pub fn StorySlide(store: Store) -> impl IntoView {
     view! {
         <div class="stage story-slide" role="group" aria-label=store.text("stage.whole") class:plays=move || store.playing.get() tabindex="-1">
             <div class="story-heading" role="status" aria-live="off">
-                <h1 style=("--ems", ems(|it| &it.headline)) prop:textContent=text(|it| &it.headline)></h1>
+                <Show when=move || is_what_if.get()><b class="what-if">{store.text("story.what-if")}</b></Show>
+                <h1 class:alarm=move || caption.read().is_alarmed style=("--ems", ems(|it| &it.headline)) prop:textContent=text(|it| &it.headline)></h1>
                 <p class:answer=move || caption.read().is_answer style=("--ems", ems(|it| &it.sentence)) prop:textContent=text(|it| &it.sentence)></p>
             </div>
             <div class="banners">{note}</div>
@@ -81,9 +83,7 @@ fn caption(store: Store, frame: &Frame) -> Caption {
     let (player, words) = (store.player.read_value(), store.words());
     let Some((story, place)) = player.story().zip(player.story_place()) else { return Caption::default() };
     if situation.is_what_if {
-        let said = heading(frame, &player.heading_context(None, ""), &words);
-        let around = story::caption_on_the_way(&story, place, frame, &words);
-        Caption { headline: said.sentence, sentence: said.explanation, is_answer: false, ..around }
+        story::caption_of_what_if(&story, place, frame, &words)
     } else if player.story_goal().is_some() {
         story::caption_on_the_way(&story, place, frame, &words)
     } else {

@@ -78,4 +78,5 @@ mod variants;
 mod verdicts;
 mod vocabulary;
 mod watching;
+mod what_ifs;
 mod zip_export;

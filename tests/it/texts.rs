@@ -177,6 +177,7 @@ fn lesson_texts_are_complete_and_short() {
             starts.iter().any(|start| in_game.starts_with(start))
                 || part.strip_suffix("-follow-up").is_some_and(|ending| needed.contains(ending))
                 || (part.starts_with("comments.") && lesson.program.is_some())
+                || part.starts_with("asked-")
                 || (part.starts_with("term-") && !needed.contains(part))
                 // Allow the variants of a task that explain a failed attempt, and those of an ending.
                 || needed.iter().any(|key| key.contains(".task-") && part.starts_with(&format!("{key}-")))

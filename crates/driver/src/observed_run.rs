@@ -31,6 +31,8 @@ pub(crate) struct Run {
     pub(crate) steps: Steps,
     /// Absent where there is no cluster.
     pub(crate) episodes: Option<Episodes>,
+    /// Present once a presenter has acted on a story. The picture still builds on `episodes`.
+    pub(crate) what_if: Option<Episodes>,
     /// How many of the run's commands have been executed.
     pub(crate) commands_done: usize,
     /// Compared before and after each event to derive the slider marks.
@@ -90,6 +92,7 @@ impl Run {
             program: program.map(|program| ProgramTracker::new(program, &sim)),
             steps: Steps::new(&sim),
             episodes: episodes_of(start, &sim),
+            what_if: None,
             sim,
             promises,
             ledger,
@@ -145,10 +148,16 @@ impl Run {
         narration::evaluation(self.sim.rules().written?, event, call, logs.clone())
     }
 
+    /// The episodes that set the pace.
+    pub(crate) fn told(&self) -> Option<&Episodes> {
+        self.what_if.as_ref().or(self.episodes.as_ref())
+    }
+
     /// The number of the event that brought the newest sentence of this stride.
     pub(crate) fn sentence(&self, stride: Stride) -> u64 {
-        match &self.episodes {
-            Some(episodes) if stride == Stride::Episode => episodes.since(),
+        match (&self.what_if, &self.episodes) {
+            (Some(what_if), _) if stride == Stride::Episode => what_if.since_verdict(),
+            (_, Some(episodes)) if stride == Stride::Episode => episodes.since(),
             _ => self.steps.since(stride),
         }
     }
@@ -170,6 +179,10 @@ impl Run {
         Frame {
             headline,
             episode: self.episodes.as_ref().map(|episodes| episodes.episode(&self.sim, &self.ledger)),
+            what_if: self
+                .what_if
+                .as_ref()
+                .map(|episodes| Box::new(episodes.episode(&self.sim, &self.ledger))),
             step: self.steps.step(stride),
             evaluation: self.evaluation(),
             finale: self.finale.clone(),
@@ -198,6 +211,15 @@ impl Run {
         let changes = self.changes.see(&self.sim, event);
         let report = line.map(|line| Report::new(event, line, decided, changes));
         let line = self.steps.see(&self.sim, event, headline, report);
+        if let Some(episodes) = &mut self.what_if {
+            episodes.see(
+                &self.sim,
+                &self.ledger,
+                event,
+                told.as_ref().map(|told| told.fact.clone()),
+                line.as_ref(),
+            );
+        }
         if let Some(episodes) = &mut self.episodes {
             episodes.see(&self.sim, &self.ledger, event, told.map(|told| told.fact), line.as_ref());
         }

@@ -43,6 +43,8 @@ const WAIT_MS: f64 = 1_200.0;
 const STILL_WAIT_MS: f64 = 400.0;
 /// A detour begins after this long. With its hurried wait and the next cause, no sentence stands for six seconds.
 const DETOUR_AFTER_MS: f64 = 3_000.0;
+/// The audience of a "what if" waits for its answer, and only a question stands on the slide meanwhile.
+const WHAT_IF_DETOUR_AFTER_MS: f64 = 4_000.0;
 /// A presenter waits for each step, so playing up to it takes a time within these limits.
 const STEP_MS_MIN: f64 = 400.0;
 const STEP_MS_MAX: f64 = 900.0;
@@ -236,6 +238,9 @@ impl Pacer {
 }
 
 fn is_detour(sentence: Sentence, frame: &Frame) -> bool {
+    if let Some(what_if) = &frame.what_if {
+        return what_if.takeaway.is_none() && sentence.shown_ms > WHAT_IF_DETOUR_AFTER_MS;
+    }
     let Some(game) = &frame.game else { return false };
     game.has_detours && game.ending.is_none() && sentence.shown_ms > DETOUR_AFTER_MS
 }

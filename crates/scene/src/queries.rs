@@ -10,7 +10,7 @@ use model::sort::SortFew;
 
 /// True under the wrong rule `writes=any-server`. Every server then accepts writes, so none is drawn as
 /// the leader.
-pub(crate) fn all_accept_writes(frame: &Frame) -> bool {
+pub fn all_accept_writes(frame: &Frame) -> bool {
     frame.rules.writes == Writes::AnyServer
 }
 

@@ -46,7 +46,7 @@ pub(crate) fn json_script(id: &str, texts: &BTreeMap<&str, &str>) -> Result<Html
 /// starts without the second file.
 pub(crate) fn language_files(language: &Language) -> Result<Files> {
     let is_of_run = |key: &str| {
-        key.contains(".game.")
+        [".game.", ".asked-"].iter().any(|part| key.contains(part))
             || [".aloud", ".why", ".how"].iter().any(|end| is_of_lesson(key) && key.ends_with(end))
             || key.starts_with("topic.")
     };

@@ -65,7 +65,7 @@ pub fn LastScreen(store: Store) -> impl IntoView {
 /// The next lesson or, at the end of the course, the sandbox. An incident leads back to the list.
 fn next_page(store: Store, lesson: LessonId) -> impl IntoView {
     let (href, key) = match lesson.next() {
-        Some(next) => (format!("../{next}/"), "goal.next"),
+        Some(next) => (format!("../{next}/"), scene::lesson_summary::link_key(next)),
         None if LessonId::INCIDENTS.contains(&lesson) => ("../happened/".to_string(), "game.to-incidents"),
         None => ("../sandbox/?paper=1".to_string(), "game.to-sandbox"),
     };

@@ -7,6 +7,7 @@ use model::frame::Stride;
 use model::shop::Owner;
 use model::time::{Span, Time};
 use model::wire::Start;
+use narration::episode::Episodes;
 
 use super::Driver;
 use crate::observed_run::COMMANDS_MAX;
@@ -148,6 +149,13 @@ impl Driver {
             if let Ok(event) = run.sim.execute(&timed.command) {
                 outputs.push(run.see(&event));
             }
+        }
+        if self.is_story {
+            // A checkpoint has neither of these.
+            run.finale.clone_from(&self.run.finale);
+            // A lone server has no verdict but its lesson's.
+            let episodes = run.episodes.as_ref().filter(|_| run.sim.members().count() > 1);
+            run.what_if = run.what_if.take().or_else(|| episodes.map(Episodes::as_free_play));
         }
         let event = run.sim.execute(&command)?;
         outputs.push(run.see(&event));

@@ -57,6 +57,7 @@ impl Driver {
     /// Whether time stands still until the user presses.
     pub(super) fn waits(&self) -> bool {
         match self.cue() {
+            _ if self.run.what_if.is_some() => false,
             Some(cue) => !cue.is_live,
             None => self.offered_moves().any(|chosen| !chosen.is_live),
         }

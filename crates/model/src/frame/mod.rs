@@ -155,6 +155,8 @@ pub struct Frame {
     pub game: Option<Game>,
     /// Present during a pattern's game, unless the run has rules or commands that its program cannot show.
     pub code: Option<Code>,
+    /// Present once a presenter has acted on a story with a cluster: the question and the answer that free play has for that.
+    pub what_if: Option<Box<Episode>>,
     /// Present in the talk's finale.
     pub finale: Option<Finale>,
     /// Present once the main button leads to the lesson's last screen.

@@ -59,9 +59,9 @@ fn is_needed_at_runtime(file: &str, key: &str) -> bool {
         "talk.toml" => key.starts_with("finale."),
         "site.toml" => SHARED.iter().any(|start| key.starts_with(start)),
         // From a lesson's file, the browser needs only the title, an incident's source, the question, the game texts
-        // and the two paragraphs for a speaker's notes.
+        // and the two paragraphs and the answers for a speaker's notes.
         _ => {
-            key.contains(".game.")
+            [".game.", ".asked-"].iter().any(|part| key.contains(part))
                 || [".link", ".where", ".aloud", ".why", ".how"].iter().any(|end| key.ends_with(end))
         }
     }

@@ -62,6 +62,8 @@ pub struct Episodes {
     pressed_at: Time,
     /// The number of the event that brought the newest line or takeaway.
     since: u64,
+    /// The number of the event that brought the newest takeaway.
+    answered_by: u64,
     /// A server that was down when Cheolsu's request came.
     missed: Option<ServerId>,
     /// The order about which the question asks whether it is paid twice.
@@ -104,6 +106,14 @@ impl Episodes {
         Episodes { subject: Some(subject), ..Episodes::default() }
     }
 
+    /// What free play would tell from here on, for a "what if".
+    pub fn as_free_play(&self) -> Episodes {
+        if self.is_free_play() {
+            return self.clone();
+        }
+        Episodes { accounts: self.accounts.clone(), is_crowd: self.is_crowd, ..Episodes::default() }
+    }
+
     pub fn of_counterexample(self) -> Episodes {
         Episodes {
             subject: Some(Subject {
@@ -124,6 +134,12 @@ impl Episodes {
 
     pub fn since(&self) -> u64 {
         self.since
+    }
+
+    /// Like `since`, for a page that shows only the question and the answer. Of the lines, only a win counts.
+    pub fn since_verdict(&self) -> u64 {
+        let win = self.episode.lines.iter().rfind(|line| line.kind == EventKind::Leads);
+        self.episode.asked_by.max(self.answered_by).max(win.map_or(0, |line| line.event_number))
     }
 
     pub fn lines(&self) -> &[EpisodeLine] {
@@ -329,7 +345,7 @@ impl Episodes {
         }
         let takeaway = self.takeaway(sim, ledger);
         if std::mem::replace(&mut self.episode.takeaway, takeaway) != takeaway {
-            self.since = event.number;
+            (self.since, self.answered_by) = (event.number, event.number);
         }
         self.is_stale = false;
     }

@@ -46,7 +46,7 @@ pub enum Destination {
 pub enum Export {
     Pptx,
     Print,
-    /// A printout with one page for each slide.
+    /// A printout of the speaker's notes.
     Handout,
     /// The site as one file, which opens with these slides.
     Html,
@@ -138,7 +138,7 @@ pub struct Choices {
     pub is_offline: bool,
     /// Whether a printed question shows its answer.
     pub with_answers: bool,
-    /// Whether a printout has one page for each slide, and not for each picture.
+    /// Whether a printout has the speaker's notes, and not a page for each picture.
     pub is_handout: bool,
 }
 

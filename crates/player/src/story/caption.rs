@@ -11,7 +11,7 @@ use scene::rulebook::note::{Tone, note};
 use scene::story_slide::{self, Caption, Still, StoryPage};
 use scene::story_view::draw_at_rest;
 use scene::text::commands;
-use scene::text::episode::{EpisodeView, LineView};
+use scene::text::episode::{EpisodeView, LineView, Verdict, verdict};
 use scene::text::labels::args;
 
 use crate::host::url_params::Page;
@@ -32,6 +32,15 @@ pub fn caption(story: &Story, place: &Place, frame: &Frame, is_summary: bool, wo
         Some(prompt) => Caption { headline: prompt.sentence, sentence: prompt.explanation, ..passing },
         None => passing,
     }
+}
+
+/// The words after a presenter's own action. Without a cluster there is no verdict, and the lesson's own words stay.
+pub fn caption_of_what_if(story: &Story, place: &Place, frame: &Frame, words: &Words) -> Caption {
+    let usual = caption(story, place, frame, false, words);
+    let Verdict { text, is_harm } =
+        verdict(frame, words).unwrap_or(Verdict { text: usual.headline, is_harm: false });
+    let sentence = words.text("story.back-to-talk").to_string();
+    Caption { headline: text, sentence, is_answer: false, is_alarmed: is_harm, ..usual }
 }
 
 /// The headline and the sentence of the finale's two screens.
@@ -81,6 +90,7 @@ pub fn caption_on_the_way(story: &Story, place: &Place, frame: &Frame, words: &W
         headline,
         sentence,
         is_answer,
+        is_alarmed: false,
         // A correct variant is no news to a class.
         note: note(frame, words).filter(|note| !matches!(note.tone, Tone::Variant | Tone::Paper)),
         name: match story.start.lesson {
@@ -150,6 +160,8 @@ pub fn notes(story: &Story, caption: &Caption, screen: &Screen, words: &Words) -
         notes.extend(of_lesson("why"));
     } else if *is_summary {
         notes.extend(of_lesson("how"));
+        let asked = frame.lesson.map(|lesson| lesson_summary::often_asked(lesson, words)).unwrap_or_default();
+        notes.extend(asked.into_iter().map(|(question, answer)| format!("{question} {answer}")));
     }
     let next = next_action(story, place, frame, words);
     notes.extend(next.map(|action| words.fill("story.next", &args([("action", plain(action))]))));

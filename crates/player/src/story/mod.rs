@@ -10,7 +10,7 @@ use model::story::{Path, Place, Screen, Story, screen_of_press};
 use model::time::Time;
 use model::wire::{FrameReply, Start, ToWorker};
 
-pub use caption::{StillScreen, caption, caption_on_the_way, name, notes, still, title};
+pub use caption::{StillScreen, caption, caption_of_what_if, caption_on_the_way, name, notes, still, title};
 
 use crate::Player;
 use crate::host::slide_params::Counter;

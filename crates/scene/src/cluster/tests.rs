@@ -135,6 +135,7 @@ pub(crate) fn frame() -> Frame {
         function_names: Default::default(),
         code: None,
         finale: None,
+        what_if: None,
         summary: None,
         lesson: None,
         latency: Span::ZERO,

@@ -58,7 +58,14 @@ fn sentence(act: &Act, words: &Words) -> String {
         Act::Leads { server, term } => ("leads", args([("server", plain(server)), ("term", plain(term))])),
         Act::Applies { ref followers, number } => {
             let servers = server_list(followers, |id| id.to_string(), words);
-            ("applies", args([("servers", plain(servers)), ("number", plain(number))]))
+            (
+                "applies",
+                args([
+                    ("servers", plain(servers)),
+                    ("count", plain(followers.len())),
+                    ("number", plain(number)),
+                ]),
+            )
         }
         Act::AnswersRetry { leader, .. } => ("answers", args([("server", plain(leader))])),
     };

@@ -41,6 +41,7 @@ pub fn button(name: &str) -> &'static str {
         "previous" => "M15 5 L8 12 L15 19",
         "next" => "M9 5 L16 12 L9 19",
         "edit" => "M4 20 L5 15 L16 4 L20 8 L9 19 Z M13.5 6.5 L17.5 10.5",
+        "list" => "M4 6 H4.1 M4 12 H4.1 M4 18 H4.1 M9 6 H20 M9 12 H20 M9 18 H20",
         "copy" => "M9 9 H20 V20 H9 Z M5 15 H4 V4 H15 V5",
         "download" => "M12 3 V15 M7 10 L12 15 L17 10 M4 20 H20",
         "print" => "M7 8 V3 H17 V8 M7 17 H3 V8 H21 V17 H17 M7 13 H17 V21 H7 Z",

@@ -112,6 +112,17 @@ impl Outcome {
     }
 }
 
+/// The questions that an audience asks about a lesson, each with its answer.
+pub fn often_asked(lesson: LessonId, words: &Words) -> Vec<(&str, &str)> {
+    let part = |nth: u8, end: &str| words.get(&format!("{lesson}.asked-{nth}{end}"));
+    (1..).map_while(|nth| part(nth, "").zip(part(nth, "-more"))).collect()
+}
+
+/// The text key of the link to this lesson from the one before.
+pub fn link_key(next: LessonId) -> &'static str {
+    if next.is_pattern() { "goal.next-pattern" } else { "goal.next" }
+}
+
 /// The name of a pattern, or the place of an incident.
 pub fn name(lesson: LessonId, words: &Words) -> &str {
     words.get(&format!("pattern.{lesson}")).unwrap_or_else(|| words.text(&format!("{lesson}.where")))

@@ -25,6 +25,8 @@ pub struct Caption {
     pub sentence: String,
     /// Whether the sentence answers the headline's question.
     pub is_answer: bool,
+    /// Whether the headline of a "what if" tells of harm.
+    pub is_alarmed: bool,
     /// The code pane takes its place.
     pub note: Option<RuleNote>,
     /// Such as "6 · Generation clock".

@@ -32,13 +32,19 @@ pub(super) const fn line_at(y: f64, size: f64) -> TextBox {
 pub struct Sheet {
     /// The places of the title and the caption.
     boxes: [TextBox; 2],
+    area: Rect,
     /// Later parts lie on earlier ones.
     parts: Vec<(Condition, Shape)>,
 }
 
 impl Sheet {
     pub(super) fn new(title: TextBox, caption: TextBox) -> Sheet {
-        Sheet { boxes: [title, caption], parts: Vec::new() }
+        Sheet { boxes: [title, caption], area: WHOLE, parts: Vec::new() }
+    }
+
+    /// Leaves out everything above this line.
+    pub(super) fn cropped(self, top: f64) -> Sheet {
+        Sheet { area: Rect { top, height: WHOLE.height - top, ..WHOLE }, ..self }
     }
 
     pub(super) fn add(&mut self, condition: impl Into<Condition>, shapes: impl IntoIterator<Item = Shape>) {
@@ -81,7 +87,7 @@ impl Sheet {
             true => shape.clone(),
             false => shape.clone().with("data-if", condition),
         };
-        picture(self.parts.iter().map(part))
+        picture(self.area, self.parts.iter().map(part))
     }
 
     /// The heading for PowerPoint, without its words.
@@ -92,6 +98,7 @@ impl Sheet {
     /// The `<svg>` element of one screen.
     pub fn at(&self, place: &Place) -> Shape {
         picture(
+            self.area,
             self.parts.iter().filter(|(condition, _)| condition.holds(place)).map(|(_, shape)| shape.clone()),
         )
     }
@@ -108,12 +115,12 @@ fn line_in(
         .size(size.min(width / width_of(text, 1.0)))
 }
 
-fn picture(parts: impl Iterator<Item = Shape>) -> Shape {
+fn picture(area: Rect, parts: impl Iterator<Item = Shape>) -> Shape {
     Shape::new("svg")
         .class("cluster still talk gen-1")
-        .with("viewBox", "0 0 1280 720")
-        .with("width", WHOLE.width)
-        .with("height", WHOLE.height)
+        .with("viewBox", format!("0 {} {} {}", area.top, area.width, area.height))
+        .with("width", area.width)
+        .with("height", area.height)
         .with("role", "img")
         .with_children(std::iter::once(rectangle("talk-ground", WHOLE, 0.0)).chain(parts).collect())
 }

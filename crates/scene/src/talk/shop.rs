@@ -30,11 +30,13 @@ pub(super) struct Pin {
     pub tip: Point,
 }
 
-/// Which of its two uses a sheet is for.
+/// The use that a sheet is for.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Use {
     Bridge,
     Finished,
+    /// The finished shop without its heading and its pins.
+    Picture,
 }
 
 /// What the shop can do now that it has this pattern.
@@ -51,6 +53,7 @@ pub fn shop(used_as: Use, words: &Words) -> Sheet {
     let mut sheet = match used_as {
         Use::Bridge => bridge_words(words),
         Use::Finished => finished_words(words),
+        Use::Picture => Sheet::new(HEADLINE, SENTENCE).cropped(128.0),
     };
     sheet.describe(Condition::any(LessonId::patterns().map(Shown)), words.text("talk.parts"));
     for pattern in LessonId::patterns() {
@@ -66,7 +69,7 @@ pub fn shop(used_as: Use, words: &Words) -> Sheet {
             add_pin(&mut sheet, layout.clone(), *pin, used_as, words);
         }
     }
-    if used_as == Use::Finished {
+    if used_as != Use::Bridge {
         let sign = Rect::around(Point::new(922.0, 156.0), 172.0, 58.0);
         let name = Label::at("Raft", sign.center()).size(44.0).bold().class("on-gen");
         sheet.add(is_raft(), [rectangle("shop-sign", sign, 14.0), name.shape()]);
@@ -123,8 +126,8 @@ fn add_pin(sheet: &mut Sheet, layout: Condition, place: Pin, used_as: Use, words
     };
     let texts = match (used_as, remark) {
         (Use::Bridge, _) => vec![text(name, 0.0).size(26.0).bold()],
-        (Use::Finished, None) => vec![text(name, 0.0).size(22.0).bold()],
-        (Use::Finished, Some(remark)) => {
+        (_, None) => vec![text(name, 0.0).size(22.0).bold()],
+        (_, Some(remark)) => {
             vec![text(name, -12.0).size(22.0).bold(), text(remark, 13.0).size(20.0).faint()]
         }
     };
@@ -133,6 +136,7 @@ fn add_pin(sheet: &mut Sheet, layout: Condition, place: Pin, used_as: Use, words
 
     let is_of_raft = NEEDED_BY_RAFT.contains(&pattern) || ALSO_OF_RAFT.contains(&pattern);
     match used_as {
+        Use::Picture => {}
         Use::Bridge => sheet.add(layout & Last(pattern), shapes),
         Use::Finished => {
             sheet.add(layout.clone() & Shown(pattern), shapes);

@@ -28,10 +28,14 @@ pub(super) fn body(site: &Site, language: &Language) -> Result<Html> {
             }
         }
         nav.lecture-bar aria-label=(text("link")) hidden {
-            a #edit-lecture .press aria-label=(words.text("lecturers.edit")) title=(words.text("lecturers.edit")) { (icon("edit")) }
-            button #step-back .press type="button" aria-label=(words.text("button.back")) { (icon("back")) }
-            button #lecture-position .position type="button" aria-expanded="false" {}
+            progress #lecture-position aria-label=(text("progress")) {}
+            a #leave-lecture .named { (icon("close")) span { (text("leave")) } }
+            a #edit-lecture .named { (icon("edit")) span { (words.text("lecturers.edit")) } }
+            button #lecture-slides .named type="button" aria-expanded="false" { (icon("list")) span { (text("slides")) } }
             div.popup hidden { ol {} p #how-to-edit { (text("how-to-edit")) } }
+            p #lecture-hint { span hidden { (text("hint")) } }
+            button #full-screen .named type="button" { (icon("full-screen")) span { (words.text("button.full-screen")) } }
+            button #step-back .press type="button" aria-label=(words.text("button.back")) { (icon("back")) }
             button #step-forward .press type="button" aria-label=(words.text("button.step")) { (icon("step")) }
         }
         p.lecture-notice role="alert" {}

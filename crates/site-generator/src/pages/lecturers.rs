@@ -23,35 +23,27 @@ impl TextPage<'_> {
         let slides = prepared_slides::cards(words)?;
         let mut stories = story_cards::cards(words);
         stories.extend(talk::cards(words));
-        let story_count = stories.iter().filter(|card| !card.is_listed_if_chosen).count();
+        let summary = |name: &str, about: &str| html! { summary { h3 { (text(&format!("errand.{name}"))) } " " span { (about) } } };
         Ok(html! {
             // It comes first, so that a card can open it while the rest of the page is still on its way.
             (share_dialog::dialog(words, previews(words), keeping(words)))
             main #lecturers {
-                header {
-                    div { (heading(words, PageKind::Lecturers)) }
-                    nav aria-label=(text("errands")) {
-                        a href="#stories" { (counted("lecturers.stories-count", story_count)) }
-                        a href="#animation" { (counted("lecturers.animations-count", slides.len())) }
-                        a href="#questions" { (counted("lecturers.questions-count", self.class_questions.len())) }
-                        a href="../homework/" { (words.text("homework.link")) }
-                    }
-                }
-                div.decks { (ten_patterns(&stories, words)) (raft_paper(&slides, words)) }
+                header { (heading(words, PageKind::Lecturers)) }
+                div.decks { (ten_patterns(&stories, words)) (raft_paper(words)) }
                 div.lecture-parts {
                     // It is drawn below the cards, but the keyboard reaches it first.
                     (lecture_bar(words))
-                    section #stories {
-                        h2 { (text("errand.stories")) }
-                        p.build.live {
-                            (text("build")) " "
-                            button #open-lecture .link type="button" { (text("open-file")) }
-                            input #lecture-file type="file" accept=".html,.htm" hidden;
-                        }
+                    div.build {
+                        h2 { (text("build")) }
+                        button #open-lecture .link.live type="button" { (text("open-file")) }
+                        input #lecture-file type="file" accept=".html,.htm" hidden;
+                    }
+                    details #stories .shelved {
+                        (summary("stories", text("stories-count")))
                         ul.cards { @for story in stories { (story.markup(words)) } }
                     }
-                    section #animation {
-                        h2 { (text("errand.animation")) }
+                    details #animation .shelved {
+                        (summary("animation", &counted("lecturers.animations-count", slides.len())))
                         ul.cards {
                             (story_cards::two_buttons(words).markup(words))
                             (gallery::live_run(words)?)
@@ -60,14 +52,14 @@ impl TextPage<'_> {
                             (own_slides(words))
                         }
                     }
-                    section #questions {
-                        h2 { (text("errand.questions")) }
+                    details #questions .shelved {
+                        (summary("questions", &counted("lecturers.questions-count", self.class_questions.len())))
                         p.goal { (text("questions")) }
                         (class_questions::question_list(self.class_questions, words, self.lang, self.site)?)
                     }
                 }
-                section #gallery {
-                    h2 { (text("errand.gallery")) }
+                details #gallery .shelved {
+                    (summary("gallery", text("gallery-count")))
                     p.goal { (words.text("gallery.goal")) }
                     ul.cards { (gallery::examples(words)?) }
                 }
@@ -90,20 +82,18 @@ fn ten_patterns(cards: &[Card], words: &Words) -> Html {
             h2 { (text("name")) }
             p { (text("about")) }
             small { (words.fill("lecturers.patterns.length", &args([("minutes", plain(minutes))]))) }
-            (picture_of(cards, "story.generation-clock"))
+            span.thumb aria-hidden="true" { (talk::shop_without_words(words)) }
             div.ways {
                 a.btn.main href={ "../lecture/?embed=1&deck=" (ids.join(",")) "&theme=light" } {
                     (icon("play")) (words.text("share.present"))
                 }
-                @for (destination, name) in [("powerpoint", words.text("share.to.powerpoint")), ("file", text("more"))] {
-                    button.btn.live type="button" aria-haspopup="dialog" data-lecture=(ids.join(",")) data-destination=(destination) { (name) }
-                }
+                button.btn.live type="button" aria-haspopup="dialog" data-lecture=(ids.join(",")) data-destination="powerpoint" { (text("more")) }
             }
         }
     }
 }
 
-fn raft_paper(slides: &[Card], words: &Words) -> Html {
+fn raft_paper(words: &Words) -> Html {
     let text = |key: &str| words.text(&format!("lecturers.{key}"));
     let button = |cards: &str, name: &str| {
         let deck = format!("opening,{},summary,end", cards.replace(' ', ","));
@@ -113,7 +103,6 @@ fn raft_paper(slides: &[Card], words: &Words) -> Html {
         section #raft-paper {
             h2 { (text("paper")) }
             p { (text("paper-about")) }
-            (picture_of(slides, "majority-commit"))
             div.ways.live {
                 @for lecture in lectures::READY {
                     (button(lecture.cards, &words.fill("lecturers.minutes", &args([("minutes", plain(lecture.minutes))]))))
@@ -122,11 +111,6 @@ fn raft_paper(slides: &[Card], words: &Words) -> Html {
             }
         }
     }
-}
-
-fn picture_of(cards: &[Card], id: &str) -> Html {
-    let card = cards.iter().find(|card| card.id == id).expect("a deck shows one of its cards");
-    html! { span.thumb aria-hidden="true" { (card.picture) } }
 }
 
 /// The way to "Make a slide", and a template for the cards of the slides that were made there.
@@ -155,6 +139,11 @@ pub(super) fn outline_words(words: &Words) -> Html {
     let all = serde_json::json!({
         "summary": text("summary"),
         "footer": text("end"),
+        "next": words.text("story.next"),
+        "notes": words.text("share.handout"),
+        "minute": text("minute"),
+        "ending": text("ending"),
+        "preview": text("preview"),
         "story": words.text("story.own"),
         "untitled": words.text("slide.untitled"),
         "heading": Heading::new(words),

@@ -10,6 +10,7 @@ use model::wire::{ExportedRun, FromWorker, ToWorker};
 use model::words::Words;
 use scene::editor::tasks::Task;
 use scene::lesson_prompt::prompt;
+use scene::lesson_summary::often_asked;
 use scene::talk;
 use scene::text::Wording;
 
@@ -49,6 +50,7 @@ impl LessonArticle<'_> {
                     (article::link_from(self.lesson.id, self.words))
                     (self.raft_view_links()?)
                 }))
+                (self.often_asked())
                 (self.section("terms", self.terms()))
             }
             @if self.lesson.id == LessonId::IdempotentReceiver { (principles::section(self.words, "../")) }
@@ -84,6 +86,17 @@ impl LessonArticle<'_> {
             bail!("a chapter of {} has no ending", self.lesson.id);
         };
         Ok(html! { a href={ "../" (self.lesson.id) "/?view=raft&s=" (share) } { (ending) } })
+    }
+
+    fn often_asked(&self) -> Html {
+        let asked = often_asked(self.lesson.id, self.words);
+        if asked.is_empty() {
+            return Html::default();
+        }
+        self.section(
+            "asked",
+            html! { dl { @for (question, answer) in asked { dt { (question) } dd { (answer) } } } },
+        )
     }
 
     /// The lesson's technical terms, with their definitions.

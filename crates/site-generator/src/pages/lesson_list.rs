@@ -15,7 +15,7 @@ use crate::thumbnails;
 pub(crate) fn path(words: &Words, home: &str) -> Result<Html> {
     Ok(html! {
         header {
-            h2 { (words.text("path.heading")) }
+            h2 { (words.text("site.lessons")) }
             a href="#panels" { (words.text("table.inside")) }
             p { (words.text("path.subtitle")) " " a href={ (home) "how-raft-works/" } { (words.text("path.article")) } }
         }

@@ -1,4 +1,4 @@
-//! The site's navigation, grouped by task. The menus in the header of every page are popovers, so they need no
+//! The header of every page: the ten patterns, Teach, and one menu for all other pages. That is a popover, so it needs no
 //! script.
 
 use maud::{Html, html};
@@ -14,16 +14,11 @@ pub(super) const FIRST_EXERCISE: &str = "?seed=1&question=winners";
 /// A page, and the ID of the part that the link leads to.
 type Link = (PageKind, Option<&'static str>);
 
-/// Each task's text key and links. In the header, a task with one link has no menu.
-const TASKS: [(&str, &[Link]); 5] = [
+/// The groups of "More on Raft", each with its text key.
+const MORE: [(&str, &[Link]); 3] = [
     (
-        "learn",
-        &[
-            (PageKind::Article, None),
-            (PageKind::Home, Some("patterns")),
-            (PageKind::Article, Some("step-by-step")),
-            (PageKind::Glossary, None),
-        ],
+        "read",
+        &[(PageKind::Article, None), (PageKind::Article, Some("step-by-step")), (PageKind::Glossary, None)],
     ),
     (
         "experiment",
@@ -34,9 +29,7 @@ const TASKS: [(&str, &[Link]); 5] = [
             (PageKind::Incidents, None),
         ],
     ),
-    ("practice", &[(PageKind::Exercises, None)]),
-    ("teach", &[(PageKind::Lecturers, None)]),
-    ("your-raft", &[(PageKind::YourRaft, None)]),
+    ("check", &[(PageKind::Exercises, None), (PageKind::YourRaft, None)]),
 ];
 
 pub(super) struct Navigation<'a> {
@@ -57,7 +50,11 @@ impl Navigation<'_> {
                     (icon("M4 7h16M4 12h16M4 17h16"))
                 }
                 nav #pages popover aria-label=(label) {
-                    @for (task, links) in TASKS { (self.menu(task, links)) }
+                    a.patterns href=(self.target((PageKind::Home, Some("patterns")))) { (self.text("site.lessons")) }
+                    a href=(self.url(PageKind::Lecturers)) aria-current=[self.current((PageKind::Lecturers, None))] {
+                        (self.text("lecturers.link"))
+                    }
+                    (self.menu())
                     @for other in languages {
                         @if other.lang != self.language.lang { (self.language_link(other)) }
                     }
@@ -66,7 +63,7 @@ impl Navigation<'_> {
         }
     }
 
-    /// The link "Start lesson 1" on the home page's first screen.
+    /// The link to pattern 1 on the home page's first screen.
     pub(super) fn first_lesson(&self) -> Html {
         html! {
             a.first-lesson href=(self.url(PageKind::Lesson(LessonId::ALL[0]))) {
@@ -75,16 +72,15 @@ impl Navigation<'_> {
         }
     }
 
-    /// A button and the list that it opens. The phone's menu shows the list's heading instead of the button.
-    fn menu(&self, task: &str, links: &[Link]) -> Html {
-        let name = self.text(&format!("navigation.{task}"));
+    /// A button and the groups that it opens. The phone's menu shows the groups without the button.
+    fn menu(&self) -> Html {
         html! {
-            @if let [only] = links {
-                a href=(self.target(*only)) aria-current=[self.current(*only)] { (name) }
-            } @else {
-                div.menu-of-task {
-                    button type="button" popovertarget={ "to-" (task) } { (name) (icon("M5 9L12 16L19 9")) }
-                    div id={ "to-" (task) } popover { strong { (name) } @for link in links { (self.link(*link)) } }
+            div.more-pages {
+                button type="button" popovertarget="more-pages" { (self.text("navigation.more")) (icon("M5 9L12 16L19 9")) }
+                div #more-pages popover {
+                    @for (group, links) in MORE {
+                        div { strong { (self.text(&format!("navigation.{group}"))) } @for link in links { (self.link(*link)) } }
+                    }
                 }
             }
         }
@@ -93,8 +89,9 @@ impl Navigation<'_> {
     /// A page's name and a few words about it.
     fn link(&self, link: Link) -> Html {
         let name = match link {
-            (PageKind::Home, _) => "site.lessons".to_string(),
             (_, Some(part)) => format!("navigation.{part}"),
+            (PageKind::Exercises, _) => "navigation.practice".to_string(),
+            (PageKind::YourRaft, _) => "navigation.your-raft".to_string(),
             (page, None) => format!("{}.link", page.name()),
         };
         let about = self.text(&format!("navigation.about.{}", link.1.unwrap_or(link.0.name())));

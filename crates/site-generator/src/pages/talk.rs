@@ -39,6 +39,12 @@ pub(super) fn cards(words: &Words) -> [Card<'static>; 4] {
     ]
 }
 
+/// The finished shop, for the card of the whole deck.
+pub(super) fn shop_without_words(words: &Words) -> Html {
+    let place = Place { shown: LessonId::patterns().collect(), ..Place::default() };
+    Html::from_already_escaped(svg::text(&talk::shop(Use::Picture, words).at(&place)))
+}
+
 /// Its picture is that of the whole talk.
 fn card(id: &str, title: &str, presses: u16, sheet: &Sheet) -> Card<'static> {
     let place = Place { shown: LessonId::patterns().collect(), ..Place::default() };

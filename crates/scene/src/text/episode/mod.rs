@@ -4,7 +4,9 @@ mod answer;
 mod line;
 mod trimming;
 
-use model::frame::{Chip, Episode, EpisodeLine, EventKind, Extension, Fact, Frame, Question, Step, Stride};
+use model::frame::{
+    Chip, Episode, EpisodeLine, EventKind, Extension, Fact, Frame, Question, Step, Stride, Takeaway,
+};
 use model::ids::ServerId;
 use model::lesson::LessonId;
 use model::time::Time;
@@ -15,6 +17,7 @@ use super::explanation::{Reason, Source, reason, reasons_of_fact, source};
 use super::fact::{values, with_letters, wording};
 use super::labels::args;
 use crate::graphics::shape::term_class;
+use crate::queries::all_accept_writes;
 pub use trimming::Prominence;
 use trimming::Trimming;
 
@@ -278,6 +281,28 @@ impl EpisodeView {
         let source = frame.explanation().and_then(|it| Some(source(it.section.as_ref()?, words)));
         EpisodeView { reasons: reasons.collect(), source, ..self }
     }
+}
+
+/// The answer to a presenter's "what if" and, until there is one, its question.
+pub fn verdict(frame: &Frame, words: &Words) -> Option<Verdict> {
+    let episode = frame.what_if.as_deref()?;
+    let running = frame.servers.iter().filter(|server| !frame.is_down(server.id)).count();
+    // Free play's answers speak of a leader, whom this picture does not show.
+    if all_accept_writes(frame) && running > 0 {
+        let values = args([("count", plain(running)), ("of", plain(frame.servers.len()))]);
+        return Some(Verdict { text: words.fill("episode.takeaway.each-sells", &values), is_harm: false });
+    }
+    let is_harm = matches!(
+        episode.takeaway,
+        Some(Takeaway::Stuck(_) | Takeaway::PaidAgain { .. } | Takeaway::SaleLost)
+    );
+    let answer = episode.takeaway.map(|_| answer::takeaway(episode, frame, words));
+    Some(Verdict { text: answer.or_else(|| answer::question(episode.question, words))?, is_harm })
+}
+
+pub struct Verdict {
+    pub text: String,
+    pub is_harm: bool,
 }
 
 pub fn extension_note(frame: &Frame, words: &Words) -> Option<String> {
