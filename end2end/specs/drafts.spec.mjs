@@ -4,6 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { accessibilityFaults } from '../support/axe.mjs';
 import { Playground } from '../support/page.mjs';
 import { download, downloadLecture, makeSlide, pressInDialog } from '../support/slides.mjs';
+import { jumpTo } from '../support/lecture.mjs';
 import { test, expect } from '../support/test.mjs';
 
 const STEPS = '2.v4EAAABwAAAAMABQDQDxB7AAAA0A8C_qPoA0kG.raft..ring-logs..Mine';
@@ -63,7 +64,7 @@ test('a lecture is edited from its link and from its file, in a browser that has
   for (const openDraft of ways) {
     await teachWith(page, OTHER);
     await openDraft();
-    await expect(order(page)).toHaveText(['1. A, <b>B</b>.', '2. Steps', /^3\. .*Cloudflare/]);
+    await expect(order(page)).toHaveText(['A, <b>B</b>.', 'Steps', /Cloudflare/]);
     await editInOrder(page, 0, () => page.getByLabel('Title').fill('Changed'));
     await editInOrder(page, 1, async () => {
       await expect(page.getByLabel('Title')).toHaveValue('Steps');
@@ -82,7 +83,7 @@ test('a ready lecture leaves the stored one alone until it is kept, and keeping 
   await teachWith(page, OTHER);
   await button(page, '45 minutes').click();
   await pressInDialog(page, 'Take out');
-  await expect(order(page)).toHaveCount(10);
+  await expect(order(page)).toHaveCount(11);
   expect(await accessibilityFaults(page, { include: 'dialog' })).toEqual([]);
   await pressInDialog(page, 'Close');
   await page.getByRole('link', { name: /questions/ }).first().click();
@@ -106,7 +107,7 @@ test('a draft that another has replaced comes back, also in the other language',
   await button(page, '90 minutes').click();
   await pressInDialog(page, 'Undo', 'Close');
   await page.getByRole('link', { name: '한국어' }).click();
-  await expect(order(page)).toHaveText([/^1\. /, '2. Mine']);
+  await expect(order(page)).toHaveText(['다음 리더는 누구일까요?', 'Mine']);
   await expect(page.locator('#dialog-title')).toHaveText('초안');
 });
 
@@ -160,12 +161,14 @@ test('a story that was stored without a title in its item has that of its card e
   const link = await page.locator('.go textarea').inputValue();
   if (browserName !== 'firefox') {
     await pressInDialog(page, 'PowerPoint');
-    expect(await readFile(await download(page, page.locator('.go .main'), 'lecture.pptx'), 'latin1')).toContain('1. Who takes over?');
+    expect(await readFile(await download(page, page.locator('.go .main'), 'lecture.pptx'), 'utf8')).toContain('· Who takes over?');
   }
   await pressInDialog(page, 'Present');
   await page.locator('#play-lecture').click();
+  await jumpTo(page, 'Summary');
   await expect(page.locator('.lecture-outline li')).toHaveText(['Who takes over?']);
   await teachWith(page, {});
   await page.goto(link);
+  await jumpTo(page, 'Summary');
   await expect(page.locator('.lecture-outline li')).toHaveText(['Who takes over?']);
 });

@@ -19,6 +19,8 @@ const SLIDES = [
 /** In hundredths of the slide's width. A deck scales its frame, and so rounds differently. */
 const TOLERANCE = 0.6;
 
+const BAR_HEIGHT = 44;
+
 /** The boxes of a slide's headline and picture, as left, top, right and bottom. `slide` is a page or a frame. */
 async function boxesOf(slide, { headline, picture }) {
   await slide.locator('html[data-ready]').waitFor({ state: 'attached' });
@@ -79,11 +81,17 @@ test('so it does in a lecture, in a saved lecture, and in a deck with its zip fi
   await pressInDialog(page, 'Close');
   const saved = pathToFileURL(await downloadLecture(page));
 
+  // A lecture keeps a question's buttons clear of its bar, so that slide is as on the site in a lower window.
+  const window = page.viewportSize();
+  await page.setViewportSize({ ...window, height: window.height - BAR_HEIGHT });
+  const inLecture = [...onSite.slice(0, -1), (await openOnSite(page)).at(-1)];
+  await page.setViewportSize(window);
+
   for (const [nth, kind] of SLIDES.entries()) {
     for (const [host, url] of [['a lecture', lecture], ['a saved lecture', saved]]) {
       await page.goto('about:blank');
       await page.goto(`${url}#position=${nth}`);
-      await expectLook(slideOf(page), kind, onSite[nth].boxes, host);
+      await expectLook(slideOf(page), kind, inLecture[nth].boxes, host);
     }
     await page.goto(`${deck}#/${nth + 1}`);
     await expectLook(page.locator('section.present iframe').contentFrame(), kind, onSite[nth].boxes, 'reveal.js');

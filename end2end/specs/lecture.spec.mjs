@@ -127,7 +127,7 @@ test('an answer plays to its last ending before it says who was right', async ({
   const says = page.locator('.say');
   await expect(says).toHaveText(/from 50,000 to 95,000/);
   await expect(page.locator('.dock .right')).toBeVisible();
-  await expect(says).toHaveText(/^At 95,000 customers, \d+ are waiting/);
+  await expect(says).toHaveText(/^At 95,000, the wait grows from \d+ to \d+ ms/);
 });
 
 test('the boss slide says that its rule is wrong, and ends with the fix', async ({ page }) => {

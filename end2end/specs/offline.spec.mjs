@@ -82,7 +82,7 @@ test('a saved lecture plays by touch, from a server that accepts one exact URL',
   });
   await tablet.goto(signed);
   const bar = tablet.getByRole('navigation', { name: 'Lecture' });
-  const position = bar.locator('.position');
+  const position = bar.getByRole('progressbar');
   await expect(position).toHaveText('1 / 2');
   for (let press = 0; press < 3; press++) await bar.getByRole('button', { name: 'Step forward' }).tap();
   await expect(slideOf(tablet).locator('.dock .right'), 'the third press has finished the answer').toBeVisible();
@@ -91,7 +91,7 @@ test('a saved lecture plays by touch, from a server that accepts one exact URL',
   await bar.getByRole('button', { name: 'Step back' }).tap();
   await expect(position).toHaveText('1 / 2');
   await expect(slideOf(tablet).locator('html')).toHaveAttribute('data-step', 'answer');
-  await position.tap();
+  await bar.getByRole('button', { name: 'Slides' }).tap();
   await bar.getByRole('listitem').last().tap();
   await expect(position).toHaveText('2 / 2');
   expect(refused.filter(url => !url.endsWith('favicon.ico'))).toEqual([]);

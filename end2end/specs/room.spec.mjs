@@ -17,6 +17,8 @@ test.describe('on a tablet', () => {
     const touch = (type, ...points) => client.send('Input.dispatchTouchEvent', { type, touchPoints: points.map(x => ({ x, y: 400 })) });
     await touch('touchStart', from);
     for (const share of [0.3, 0.6, 1]) await touch('touchMove', from + share * (to - from));
+    // A finger that leaves at speed flings the page, and the next tap only stops that.
+    await page.waitForTimeout(200);
     await touch('touchEnd');
   }
 
@@ -68,7 +70,7 @@ test('a saved lecture shows its pictures where no script runs', async ({ page, b
   const file = await downloadLecture(page);
   const preview = await (await browser.newContext({ javaScriptEnabled: false })).newPage();
   await preview.goto(pathToFileURL(file).href);
-  await expect(preview.getByRole('img').filter({ visible: true })).toHaveCount(3);
+  await expect(preview.locator('.press-page > svg').filter({ visible: true })).toHaveCount(3);
   await expect(preview.locator('body > p')).toHaveText(/^These are the lecture’s pictures/);
 });
 

@@ -18,20 +18,19 @@ async function makeSlideOfCrash(page) {
 test('one press presents the ten patterns, and an impatient press finishes its screen', { tag: '@core' }, async ({ page }) => {
   await page.goto('en/lecturers/');
   await page.locator('#ten-patterns').getByRole('link', { name: 'Present' }).click();
-  await expect(page.getByRole('img', { name: /^The ten patterns/ })).toBeVisible();
+  await expect(page.getByRole('img', { name: /^Ten patterns of/ })).toBeVisible();
   await downloaded(page);
-  await jumpTo(page, 'Crash and retry');
-  await expect(slideOf(page).locator('.signpost .name')).toHaveText('Crash and retry');
+  await jumpTo(page, 'All together');
+  await expect(slideOf(page).locator('.signpost .name')).toHaveText('All together');
+  await press(page, 'PageDown');
+  await expect(slideOf(page).getByText('C takes over, and the sale survives.')).toBeVisible();
   await press(page, 'PageDown', 2);
   await expect(reached(page)).toHaveCount(2);
-  await press(page, 'PageDown', 2);
-  await expect(reached(page)).toHaveCount(3);
   await page.reload();
-  await expect(reached(page)).toHaveCount(3);
-  await press(page, 'PageUp', 4);
-  await expect(position(page)).toHaveText('11 / 13');
-  await jumpTo(page, 'From one server to Raft');
-  await press(page, 'PageDown');
+  await expect(reached(page)).toHaveCount(2);
+  await press(page, 'PageUp', 2);
+  await expect(position(page)).toHaveText('11 / 14');
+  await jumpTo(page, 'The finished shop');
   await expect(page.getByRole('img', { name: /Durability first/ })).toBeVisible();
 });
 
@@ -52,7 +51,7 @@ test('a run on the home page becomes a PowerPoint file and a card of the lecture
   const [teach] = await Promise.all([context.waitForEvent('page'), page.getByRole('link', { name: 'Add to my lecture' }).click()]);
   await expect(teach.locator('li.own .thumb img')).toBeVisible();
   await teach.getByRole('button', { name: 'My lecture' }).click();
-  await expect(teach.locator('.order b')).toHaveText('1. Who takes over?');
+  await expect(teach.locator('.order b')).toHaveText('Who takes over?');
   await teach.goto(`${await teach.locator('#play-lecture').evaluate(link => link.href)}#press=last`);
   await expect(slideOf(teach).getByRole('heading', { name: 'Who takes over?' })).toBeVisible();
 });
