@@ -3,8 +3,8 @@
 use leptos::prelude::*;
 use model::words::plain;
 use player::story::gif::{self, SHOTS_MAX, Shot};
-use scene::export::gif::GifEncoder;
-use scene::export::palette::ColorCounts;
+use raster::gif::GifEncoder;
+use raster::palette::ColorCounts;
 use scene::story_slide::StoryItem;
 use scene::text::labels::args;
 use wasm_bindgen::JsValue;

@@ -1,7 +1,8 @@
 //! Saves slides as files: for PowerPoint, as a zip file of pictures, and the files that belong beside a deck.
 
 use leptos::prelude::*;
-use scene::export::{palette_png, pptx, zip};
+use raster::palette_png;
+use scene::export::{pptx, zip};
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;
 

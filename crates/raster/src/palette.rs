@@ -6,13 +6,13 @@ use std::collections::BTreeMap;
 const PALETTE_SIZE: usize = 256;
 
 /// Red, green, blue and alpha.
-pub(super) type Pixel = [u8; 4];
+pub(crate) type Pixel = [u8; 4];
 
 /// How often each color occurs in some pictures.
 #[derive(Default)]
 pub struct ColorCounts(BTreeMap<Pixel, u64>);
 
-pub(super) struct Palette {
+pub(crate) struct Palette {
     pub colors: Vec<[u8; 3]>,
     nearest: BTreeMap<Pixel, u8>,
 }
@@ -40,7 +40,7 @@ impl ColorCounts {
 
     /// Adds the color whose pixels are furthest off in total, until the palette is full. So flat areas keep their exact
     /// color, which the averages of a quantizer for photographs would shift.
-    pub(super) fn palette(self) -> Palette {
+    pub(crate) fn palette(self) -> Palette {
         let color = |(pixel, count)| Color { pixel, count, nearest: 0, distance: u32::MAX };
         let mut all = Vec::from_iter(self.0.into_iter().map(color));
         let mut colors = Vec::new();
@@ -64,7 +64,7 @@ impl ColorCounts {
 
 impl Palette {
     /// Appends the index of the nearest color for each pixel, also for colors that were not counted.
-    pub(super) fn append_indices(&mut self, pixels: &[Pixel], indices: &mut Vec<u8>) {
+    pub(crate) fn append_indices(&mut self, pixels: &[Pixel], indices: &mut Vec<u8>) {
         for run in runs(pixels) {
             let search = || {
                 let distances = (0..=u8::MAX).zip(&self.colors);
@@ -78,6 +78,6 @@ impl Palette {
     }
 }
 
-pub(super) fn squared_distance(pixel: Pixel, entry: [u8; 3]) -> u32 {
+pub(crate) fn squared_distance(pixel: Pixel, entry: [u8; 3]) -> u32 {
     (0..3).map(|channel| u32::from(pixel[channel].abs_diff(entry[channel])).pow(2)).sum()
 }

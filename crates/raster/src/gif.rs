@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use gif::{DisposalMethod, Encoder, EncodingError, Frame, Repeat};
 
-use super::palette::{ColorCounts, Palette, Pixel};
+use crate::palette::{ColorCounts, Palette, Pixel};
 
 pub struct GifEncoder {
     encoder: Encoder<Vec<u8>>,

@@ -1,6 +1,6 @@
 //! Encodes a picture as a PNG with 256 colors, which takes less than a third of the bytes of a browser's own PNG.
 
-use super::palette::ColorCounts;
+use crate::palette::ColorCounts;
 
 /// `rgba` has the rows of an opaque picture, as a canvas returns them.
 pub fn encode(rgba: &[u8], width: u32, height: u32) -> Result<Vec<u8>, png::EncodingError> {
@@ -26,7 +26,7 @@ pub fn encode(rgba: &[u8], width: u32, height: u32) -> Result<Vec<u8>, png::Enco
 mod tests {
     use std::io::Cursor;
 
-    use super::super::palette::{Pixel, squared_distance};
+    use crate::palette::{Pixel, squared_distance};
     use super::*;
 
     fn decode(file: &[u8]) -> Vec<u8> {
