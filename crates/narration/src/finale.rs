@@ -52,7 +52,7 @@ fn of_note(finale: &Finale, sim: &Sim, server: ServerId, note: &Note) -> Option<
             Some(Act::Takes { leader: server, number: order_number(node.log().entries_from(last).first()?)? })
         }
         Note::CommitIndexRises { holders, .. } if seller(finale) == Some(server) => {
-            Some(Act::Commits { holders, servers: sim.members().count() as u8 })
+            Some(Act::Commits { holders, servers: sim.members().count() })
         }
         Note::Campaigns { .. } => Some(Act::TimesOut { server }),
         Note::Leads { term, .. } => Some(Act::Leads { server, term: term.0 }),
