@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use gif::{DisposalMethod, Encoder, EncodingError, Frame, Repeat};
 
-use crate::palette::{ColorCounts, Palette, Pixel};
+use crate::palette::{ColorCounts, Palette, Pixel, is_same};
 
 pub struct GifEncoder {
     encoder: Encoder<Vec<u8>>,
@@ -66,8 +66,8 @@ fn changed_area(before: &[Pixel], after: &[Pixel], width: usize) -> Option<(Rang
         return Some((0..width, 0..after.len() / width));
     }
     let changes = before.chunks(width).zip(after.chunks(width)).enumerate().filter_map(|(y, (old, new))| {
-        let first = old.iter().zip(new).position(|(old, new)| old != new)?;
-        let last = old.iter().zip(new).rposition(|(old, new)| old != new)?;
+        let first = old.iter().zip(new).position(|(old, new)| !is_same(old, new))?;
+        let last = old.iter().zip(new).rposition(|(old, new)| !is_same(old, new))?;
         Some((first..last + 1, y..y + 1))
     });
     changes.reduce(|(columns, rows), (more, row)| {

@@ -26,8 +26,8 @@ pub fn encode(rgba: &[u8], width: u32, height: u32) -> Result<Vec<u8>, png::Enco
 mod tests {
     use std::io::Cursor;
 
-    use crate::palette::{Pixel, squared_distance};
     use super::*;
+    use crate::palette::{Pixel, squared_distance};
 
     fn decode(file: &[u8]) -> Vec<u8> {
         let mut decoder = png::Decoder::new(Cursor::new(file));
