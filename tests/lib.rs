@@ -86,7 +86,7 @@ impl World {
     pub fn advance(&mut self, to_ms: i64) {
         match self.driver.receive(ToWorker::Advance { to: Time::from_ms(to_ms) }) {
             FromWorker::Frame(frame) => self.take(frame),
-            FromWorker::Unchanged { at } => self.newest.as_mut().expect("a run is loaded").at = at,
+            FromWorker::Unchanged { at, .. } => self.newest.as_mut().expect("a run is loaded").at = at,
             other => panic!("Advance is answered by Frame or Unchanged, not {other:?}"),
         }
     }

@@ -1,5 +1,5 @@
 //! Suspends playback while the run cannot be seen: in a hidden tab, or with less than a tenth of its stage and panels on
-//! screen, as in an iframe that is scrolled away or on another slide.
+//! screen, as in an iframe that is scrolled away or on another slide. It also reports every input, which keeps the page awake.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -8,6 +8,7 @@ use leptos::prelude::*;
 use wasm_bindgen::prelude::*;
 use web_sys::{IntersectionObserver, IntersectionObserverEntry, IntersectionObserverInit};
 
+use crate::browser::page_config::attribute;
 use crate::slides::clicker::take_clicker;
 use crate::store::Store;
 use player::Input;
@@ -20,6 +21,17 @@ const MIN_VISIBLE_FRACTION: f64 = 0.1;
 /// The `IntersectionObserver` fires when the visible fraction of the page crosses one of these
 /// thresholds.
 const THRESHOLDS: [f64; 8] = [0.0, 0.005, 0.01, 0.02, 0.04, 0.06, 0.08, 0.1];
+
+/// A screen reader may cause only the last two.
+const INPUT_EVENTS: [&str; 6] = ["pointerdown", "pointermove", "keydown", "scroll", "focusin", "click"];
+
+pub fn report_input(store: Store) {
+    let report = move || store.input(Input::Touched { is_projected: attribute("data-present").is_some() });
+    report();
+    for name in INPUT_EVENTS {
+        window_event_listener_untyped(name, move |_| report());
+    }
+}
 
 /// Reports the page's visibility to the player, now and after every change.
 pub fn watch(store: Store) {

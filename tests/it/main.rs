@@ -46,6 +46,7 @@ mod partition_recovery;
 mod pictures;
 mod playing;
 mod playing_at_random;
+mod quiet_time;
 mod quorums;
 mod recordings;
 mod recovery;

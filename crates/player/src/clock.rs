@@ -1,7 +1,7 @@
 //! Playback. It turns real time into simulated time, and asks the worker to advance that far. While the run is paused
-//! or the page is hidden, it needs no ticks and sends no requests.
+//! or the page is hidden, it needs no ticks and sends no requests. Nor does it send any from one event to the next.
 
-use crate::pacer::{Pace, Pacer, Viewer, step_duration_ms};
+use crate::pacer::{Pace, Pacer, Viewer, has_only_heartbeats, step_duration_ms};
 use model::frame::Stride;
 use model::time::Time;
 use model::wire::ToWorker;
@@ -22,6 +22,8 @@ const REFRESH_MS: f64 = 500.0;
 const NEW_CODE_MS: f64 = 1_400.0;
 /// How long a whole term takes on a slide.
 const TERM_MS: f64 = 3_500.0;
+/// How long heartbeats play on a page that nobody touches.
+const UNTOUCHED_MS_MAX: f64 = 180_000.0;
 
 /// A stretch of the run that plays in a fixed real time, while the run counts as paused.
 struct Glide {
@@ -36,6 +38,10 @@ struct Glide {
 pub(crate) struct Clock {
     pub speed: Option<f64>,
     pub is_visible: bool,
+    /// Whether the page is in presenter mode, in which an audience watches without touching it.
+    pub is_projected: bool,
+    /// The real time of the first tick since the latest input, or since anything but heartbeats has happened.
+    pub idle_since_ms: Option<f64>,
     /// The time at which the run opened or was restored.
     pub opened_at: Time,
     is_playing: bool,
@@ -44,9 +50,13 @@ pub(crate) struct Clock {
     pub has_new_code: bool,
     /// Present while the run waits for them to be read, with the real time of its first tick.
     shows_new_code: Option<Option<f64>>,
-    /// How far the worker has come, and the playback time, which runs slightly ahead of it.
+    /// How far the run has come, and the playback time, which runs slightly ahead of it.
     reached: Time,
     wanted: Time,
+    /// Nothing happens before this time, so playback passes it without the worker.
+    pub quiet_until: Time,
+    /// The newest request to advance that was not sent for that reason.
+    pub unsent: Option<ToWorker>,
     pacer: Pacer,
     glide: Option<Glide>,
     /// The real times of the latest tick, [`Effect::Time`] and refresh.
@@ -66,6 +76,11 @@ impl Clock {
             .is_some_and(|since_ms| now_ms - *since_ms.get_or_insert(now_ms) < NEW_CODE_MS)
     }
 
+    /// Whether playback is suspended to save the battery.
+    fn is_asleep(&self) -> bool {
+        self.idle_since_ms.is_some_and(|since_ms| self.now_ms - since_ms > UNTOUCHED_MS_MAX)
+    }
+
     /// If the worker `has_stopped` elsewhere than playback wanted, playback goes on from there.
     pub(crate) fn reach(&mut self, at: Time, has_stopped: bool) {
         self.reached = at;
@@ -76,12 +91,12 @@ impl Clock {
 }
 
 impl Player {
-    /// The latest simulated time that the worker has reported.
+    /// The latest simulated time up to which the frame is known to hold.
     pub fn now(&self) -> Time {
         self.clock.reached
     }
 
-    /// It stays true while the page is hidden, and while time waits.
+    /// It stays true while the page is hidden or asleep, and while time waits.
     pub fn is_playing(&self) -> bool {
         self.clock.is_playing
     }
@@ -92,7 +107,8 @@ impl Player {
     }
 
     pub fn is_animating(&self) -> bool {
-        (self.clock.is_playing && !self.clock.waits || self.clock.glide.is_some()) && self.clock.is_visible
+        let moves = self.clock.is_playing && !self.clock.waits || self.clock.glide.is_some();
+        moves && self.clock.is_visible && !self.clock.is_asleep()
     }
 
     pub fn speed(&self) -> Option<f64> {
@@ -146,8 +162,11 @@ impl Player {
         if !self.is_animating() || self.passes_screen(now_ms) || self.clock.waits_for_reader(now_ms) {
             return;
         }
+        let may_sleep = !self.visit.settings.is_embedded && !self.clock.is_projected;
         let (viewer, clock) = (self.viewer(), &mut self.clock);
         clock.now_ms = now_ms;
+        clock.idle_since_ms =
+            (may_sleep && has_only_heartbeats(&self.frame)).then(|| clock.idle_since_ms.unwrap_or(now_ms));
         clock.wanted = match &mut clock.glide {
             Some(Glide { from, to, duration_ms, started_ms }) => {
                 let progress = ((now_ms - *started_ms.get_or_insert(now_ms)) / *duration_ms).min(1.0);
@@ -174,7 +193,21 @@ impl Player {
             Some(_) => ToWorker::AdvanceToStep { to, stride: self.stride(), stops_at_heartbeats: false },
             None => self.clock.pacer.request(to, &self.frame, self.viewer()),
         };
-        self.send(request, Purpose::Advance { to });
+        if to < self.clock.quiet_until && self.is_animating() {
+            self.clock.unsent = Some(request);
+            self.pass_time(to, to);
+            self.arrive_at_screen();
+        } else {
+            self.send(request, Purpose::Advance { to });
+        }
+    }
+
+    /// Brings the worker to the time on the screen, which an action or another request is about.
+    pub(crate) fn end_quiet_time(&mut self) {
+        self.clock.quiet_until = Time::ZERO;
+        if let Some(unsent) = self.clock.unsent.take() {
+            self.send(unsent, Purpose::CatchUp);
+        }
     }
 
     fn viewer(&self) -> Viewer {

@@ -81,6 +81,10 @@ pub enum Input {
     /// An animation frame, at this real time in milliseconds. Needed while [`Player::is_animating`].
     Tick(f64),
     Visible(bool),
+    /// Any input of the user, also one that is no action. Without any, the page falls asleep unless it is projected.
+    Touched {
+        is_projected: bool,
+    },
     /// The editor has split the code of the page's link into its functions.
     CodeParts {
         whole: Rule,
@@ -197,7 +201,14 @@ impl Player {
             Input::Worker(reply) => self.receive(*reply),
             Input::Solved(history) => self.open_history(history),
             Input::Tick(now_ms) => self.tick(now_ms),
-            Input::Visible(is_visible) => self.clock.is_visible = is_visible,
+            Input::Visible(is_visible) => {
+                self.clock.is_visible = is_visible;
+                self.clock.idle_since_ms = None;
+            }
+            Input::Touched { is_projected } => {
+                self.clock.is_projected = is_projected;
+                self.clock.idle_since_ms = None;
+            }
             Input::CodeParts { whole, parts } => self.supplied_code.add_parts(whole, parts),
             Input::LinkDropped => self.supplied_code.forget_url(),
         }

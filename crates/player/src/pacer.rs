@@ -313,6 +313,10 @@ fn is_routine(packet: &Packet, frame: &Frame) -> bool {
     packet.kind.is_heartbeat() || packet.cut || is_down
 }
 
+pub(crate) fn has_only_heartbeats(frame: &Frame) -> bool {
+    frame.has_cluster() && flying(frame).all(|packet| is_routine(packet, frame))
+}
+
 /// The user's speed, or that of a run that has no steps to follow.
 fn constant_speed(frame: &Frame, viewer: Viewer) -> Option<f64> {
     let percent = frame.game.as_ref().and_then(|game| game.speed_percent).unwrap_or(100);

@@ -55,7 +55,7 @@ impl SteadyPlayback {
                 (self.wanted, self.reached) = (frame.at, frame.at);
                 Some(frame)
             }
-            FromWorker::Unchanged { at } => {
+            FromWorker::Unchanged { at, .. } => {
                 self.reached = at;
                 None
             }

@@ -109,6 +109,8 @@ pub struct Screen {
     requests: VecDeque<Effect>,
     pub frame: Frame,
     frames: u64,
+    /// The number of requests so far.
+    pub sent: usize,
     pub notice: Option<Notice>,
     pub session: Option<Session>,
     /// The bookmark and the share string of the sandbox's run.
@@ -130,6 +132,7 @@ impl Screen {
             requests: VecDeque::new(),
             frame: Frame::default(),
             frames: 0,
+            sent: 0,
             notice: None,
             session: None,
             kept_run: None,
@@ -165,7 +168,10 @@ impl Screen {
     pub fn input(&mut self, input: Input) {
         for effect in self.player.handle(input) {
             match effect {
-                Effect::Send(_) | Effect::Solve(_) => self.requests.push_back(effect),
+                Effect::Send(_) | Effect::Solve(_) => {
+                    self.sent += 1;
+                    self.requests.push_back(effect);
+                }
                 Effect::Frame(frame) => (self.frame, self.frames) = (*frame, self.frames + 1),
                 Effect::Ready => {
                     assert!(self.frames > 0, "the page mounts its components only after a frame")
