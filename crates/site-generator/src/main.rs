@@ -13,6 +13,7 @@
 
 use std::env;
 use std::io;
+use std::mem::replace;
 use std::path::Path;
 use std::process::ExitCode;
 
@@ -57,7 +58,8 @@ fn answer_requests(folder: &Path, is_release: bool, settings: &Settings) -> Resu
     let mut modules = Files::new();
     for request in io::stdin().lines() {
         let is_changed = match request?.as_str() {
-            "modules" => wasm::build(is_release).map(|new| std::mem::replace(&mut modules, new) != modules),
+            "first modules" => wasm::build_first(is_release).map(|new| replace(&mut modules, new) != modules),
+            "modules" => wasm::build(is_release).map(|new| replace(&mut modules, new) != modules),
             "pages" => write_site(folder, modules.clone(), settings).map(|()| true),
             line if let Some(app) = line.strip_prefix("styles ") => write_styles(app.as_ref()).map(|()| true),
             other => Err(anyhow!("unknown request {other:?}")),

@@ -50,8 +50,9 @@ impl Generator {
     }
 
     /// Returns whether the modules have changed.
-    pub fn build_modules(&mut self) -> Result<bool> {
-        let is_changed = self.request("modules").context("the wasm modules cannot be built")?;
+    pub fn build_modules(&mut self, only_first: bool) -> Result<bool> {
+        let request = if only_first { "first modules" } else { "modules" };
+        let is_changed = self.request(request).context("the wasm modules cannot be built")?;
         self.has_modules = true;
         Ok(is_changed)
     }

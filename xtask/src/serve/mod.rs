@@ -65,13 +65,14 @@ fn watch(options: &Options, opens_browser: bool) -> Result<()> {
     loop {
         let start = Instant::now();
         match site.update(are_assets_changed) {
-            Ok(()) => {
-                println!("=== Up to date after {:.1} s", start.elapsed().as_secs_f64());
-                if let Some(server) = unstarted.take() {
-                    server::serve(server, site.folder());
-                    announce(options.port, opens_browser);
-                }
+            Ok(()) if let Some(server) = unstarted.take() => {
+                server::serve(server, site.folder());
+                announce(options.port, opens_browser);
+                // The next update builds the remaining modules.
+                are_assets_changed = false;
+                continue;
             }
+            Ok(()) => println!("=== Up to date after {:.1} s", start.elapsed().as_secs_f64()),
             Err(error) => eprintln!("=== Failed: {error:#}. Save a file to try again."),
         }
         let assets = sources.wait_for_change();

@@ -37,6 +37,7 @@ impl Site {
         self.workspace.join("staging")
     }
 
+    /// The first build leaves out the reader, the grader and the solver, so that the first page comes sooner.
     pub fn update(&mut self, are_assets_changed: bool) -> Result<()> {
         let result = self.rebuild(are_assets_changed);
         self.tell_pages(&match &result {
@@ -61,7 +62,8 @@ impl Site {
             self.generator = Some(Generator::start(&program, &self.staging(), self.is_release)?);
         }
         self.announce("Compiling the wasm modules")?;
-        self.is_stale |= self.generator()?.build_modules()?;
+        let is_first_build = self.build.is_empty();
+        self.is_stale |= self.generator()?.build_modules(is_first_build)?;
         if self.is_stale { self.write_pages() } else { Ok(()) }
     }
 
