@@ -20,14 +20,22 @@ use crate::selection::panel::Panel;
 use crate::selection::past_actions::PastActions;
 use crate::share::{self, export_tasks};
 use crate::stage::chain::ChainView;
+use crate::stage::code_pane::LivePane;
+use crate::stage::lesson_input::LessonInput;
 use crate::stage::ring_and_logs::{QuestionPicture, RingAndLogs};
+use crate::stage::story_slide::StorySlide;
 use crate::stage::{self, counterexample};
 use crate::store::Store;
+use crate::store::types::LessonViews;
+use crate::widgets::frame_memo;
+use crate::widgets::screen_state::state_on_screen;
 use crate::{controls, panels};
 use model::rules::Rule;
 use model::wire::{ExportedRun, Start};
 use player::host::url_params::Settings;
 use player::{Notice, NoticeKind};
+use scene::cluster::layout::LessonPictureKind;
+use scene::story_view::lesson_pictures::PAINTER;
 
 /// Views that every page can show.
 #[derive(Clone)]
@@ -94,6 +102,17 @@ pub fn below_stage(store: Store, part: BelowStage) -> impl IntoView {
     when_loaded(store, move || build_below_stage(store, part))
 }
 
+/// Any page can come to show a lesson's run, from a link, a file or a host, and the sandbox draws a single server as
+/// lesson 3 does. The picture is hidden meanwhile, because it would be the wrong one.
+pub fn lesson_views_when_needed(store: Store) -> impl IntoView {
+    let are_needed = frame_memo(store, move |frame| {
+        store.is_story() || frame.lesson.is_some() || LessonPictureKind::of(frame).is_some()
+    });
+    let are_missing = move || are_needed.get() && store.lesson_views.read().is_none();
+    state_on_screen("data-lacks-picture", move || are_missing().then_some(""));
+    move || are_needed.get().then(|| when_loaded(store, move || load_lesson_views(store)))
+}
+
 /// Shows a view once its file has loaded. After a failure, it tells the visitor and keeps retrying for as
 /// long as the view is wanted.
 fn when_loaded<F>(store: Store, build: impl Fn() -> F + Send + 'static) -> impl IntoView
@@ -152,6 +171,23 @@ fn build(store: Store, part: SharedView) -> Result<AnyView, SplitLoaderError> {
         SharedView::Outcome => view! { <counterexample::Outcome store/> }.into_any(),
         SharedView::Summary => view! { <lesson::summary::LastScreen store/> }.into_any(),
     })
+}
+
+/// Puts the views into the store, and returns an empty one.
+#[wasm_split(lessons, fallible, wasm_split_path = leptos::wasm_split)]
+pub fn load_lesson_views(store: Store) -> Result<AnyView, SplitLoaderError> {
+    static VIEWS: LessonViews = LessonViews {
+        painter: &PAINTER,
+        title: |store| view! { <lesson::LessonTitle store/> }.into_any(),
+        moves: |store| view! { <lesson::Moves store/> }.into_any(),
+        code_pane: |store| view! { <LivePane store/> }.into_any(),
+        input: |store, layout| view! { <LessonInput store layout/> }.into_any(),
+        story_slide: |store| view! { <StorySlide store/> }.into_any(),
+    };
+    if store.lesson_views.read_untracked().is_none() {
+        store.lesson_views.set(Some(&VIEWS));
+    }
+    Ok(().into_any())
 }
 
 #[wasm_split(own, fallible, wasm_split_path = leptos::wasm_split)]

@@ -190,7 +190,7 @@ test('a bet on the line is answered, and the next try has its own', async ({ pag
 });
 
 test('the orders in a lane move for a few seconds at rest, and not at all with reduced motion', async ({ page, browserName }) => {
-  const moving = () => page.evaluate(() => document.querySelector('.picture').getAnimations({ subtree: true }).length);
+  const moving = () => page.evaluate(() => document.querySelector('.picture .props').getAnimations({ subtree: true }).length);
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await Playground.open(page, 'en/stateless-web-servers/', {});
   await page.locator('#move-add').click();

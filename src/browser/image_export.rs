@@ -12,7 +12,9 @@ use web_sys::{
 use super::page_config::attribute;
 use model::escape::Escaped;
 use scene::export::captioned::Captioned;
+use scene::graphics::geometry::Point;
 use scene::graphics::qr;
+use scene::graphics::shape::translate;
 
 /// Inherited properties. They are written only where an element differs from its parent.
 const INHERITED: [&str; 14] = [
@@ -100,7 +102,9 @@ pub fn export_markup(markup: &str, theme: Option<&str>) -> Result<String, JsValu
 }
 
 fn view_box(svg: &Element) -> Option<(f64, f64)> {
-    let numbers = svg.get_attribute("viewBox")?;
+    // The layers of the live picture have the same view box.
+    let numbers =
+        svg.get_attribute("viewBox").or_else(|| svg.first_element_child()?.get_attribute("viewBox"))?;
     let mut numbers = numbers.split(' ').skip(2).map(js_sys::parse_float);
     Some((numbers.next()?, numbers.next()?))
 }
@@ -108,7 +112,7 @@ fn view_box(svg: &Element) -> Option<(f64, f64)> {
 /// Serializes a picture with its styles inlined. Only elements in the document have computed styles, so
 /// a copy is inserted, read, and removed again before the browser paints.
 fn standalone(live: &Element) -> Option<String> {
-    let copy: Element = live.clone_node_with_deep(true).ok()?.unchecked_into();
+    let copy = if live.tag_name() == "svg" { deep_copy(live)? } else { merged_layers(live)? };
     for_each_match(&copy, OMITTED, |element| element.remove());
     // An exported timeline does not scroll and has no episode beside it, so it shows all its captions and its own heads,
     // and only a selection fades events.
@@ -130,6 +134,32 @@ fn standalone(live: &Element) -> Option<String> {
     for_each_match(&copy, "*", |element| strip_page_attributes(&element));
     strip_page_attributes(&copy);
     XmlSerializer::new().ok()?.serialize_to_string(&copy).ok()
+}
+
+fn deep_copy(element: &Element) -> Option<Element> {
+    Some(element.clone_node_with_deep(true).ok()?.unchecked_into())
+}
+
+/// Copies the layers of the live picture (`src/stage/picture.rs`) into one `<svg>`, with the messages where they are.
+fn merged_layers(live: &Element) -> Option<Element> {
+    let merged: Element = live.first_element_child()?.clone_node().ok()?.unchecked_into();
+    merged.set_attribute("class", &live.class_name()).ok()?;
+    let area = live.query_selector(".sprites").ok()??.get_bounding_client_rect();
+    let units_per_pixel = view_box(live)?.0 / area.width();
+    let groups = live.query_selector_all(":scope svg > *").ok()?;
+    for group in (0..groups.length()).filter_map(|nth| groups.item(nth)) {
+        let (layer, copy) = (group.parent_element()?, deep_copy(group.unchecked_ref())?);
+        if layer.matches(".sprites > svg").ok()? {
+            let place = layer.get_bounding_client_rect();
+            let offset = Point::new(
+                units_per_pixel * (place.x() - area.x()),
+                units_per_pixel * (place.y() - area.y()),
+            );
+            copy.set_attribute("transform", &translate(offset)).ok()?;
+        }
+        merged.append_child(&copy).ok()?;
+    }
+    Some(merged)
 }
 
 fn for_each_match(below: &Element, selector: &str, act: impl Fn(Element)) {

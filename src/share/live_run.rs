@@ -20,7 +20,7 @@ use scene::rulebook::note::note;
 use scene::text::explanation::{RuleLine, rule_line};
 use scene::text::labels;
 
-const STAGE_PICTURE: &str = ".picture svg.cluster";
+const STAGE_PICTURE: &str = ".picture .cluster";
 
 /// The URL parameters that a run keeps when it starts from its beginning.
 const KEPT_PARAMETERS: [&str; 5] = ["paper", "servers", "seed", "rule", "option"];

@@ -1,10 +1,9 @@
-//! The live picture of a scene, in every view.
+//! The live picture of a scene, in every view. It is a stack of two `<svg>` elements with the messages between them.
 
 use leptos::prelude::*;
 
-use super::animation::animate;
+use super::animation::{Holders, animate};
 use super::description::Description;
-use super::lesson_input::LessonInput;
 use super::pointer::Pointer;
 use super::server::Servers;
 use crate::store::Store;
@@ -37,17 +36,19 @@ pub fn Picture(
     let layer = move |draw: fn(&Scene, &Words) -> Vec<Shape>| {
         Signal::derive(move || draw(&scene.read(), &store.words()))
     };
-    let moving = NodeRef::new();
-    let pointer = Pointer::new(store, scene, layout, animate(store, scene, moving));
+    let holders = Holders::default();
+    let view_box = move || layout.with(|layout| format!("0 0 {} {}", layout.width, layout.height));
+    let pointer = Pointer::new(store, scene, layout, animate(store, scene, holders));
     let class = move || match (has_logs, store.shows_raft()) {
         (true, true) => "cluster raft",
         (true, false) => "cluster orders",
         (false, _) => "cluster",
     };
+    let lesson_input = move || store.lesson_views.get().map(|views| untrack(|| (views.input)(store, layout)));
     view! {
         // It stands for all shapes that are hidden from screen readers.
         <Description store scene/>
-        <svg
+        <div
             class=class
             on:pointerdown=move |event| pointer.down(&event)
             on:mousedown=move |event| pointer.keep_browser_out(&event)
@@ -58,21 +59,26 @@ pub fn Picture(
             on:click=move |event| pointer.click(&event)
             role="group"
             aria-label=name
-            viewBox=move || layout.with(|layout| format!("0 0 {} {}", layout.width, layout.height))
         >
-            <ShapeGroup class="floors" shapes=layer(paint::floors) attr:aria-hidden="true"/>
-            <ShapeGroup class="props" shapes=layer(paint::props) attr:aria-hidden="true"/>
-            <ShapeGroup class="links" shapes=layer(paint::links)/>
-            <g aria-hidden="true"><ShapeGroup class="state" shapes=layer(|scene, _| scene.overlay.clone())/></g>
+            <svg viewBox=view_box role="presentation">
+                <ShapeGroup class="floors" shapes=layer(paint::floors) attr:aria-hidden="true"/>
+                <ShapeGroup class="props" shapes=layer(paint::props) attr:aria-hidden="true"/>
+                <ShapeGroup class="links" shapes=layer(paint::links)/>
+                <g aria-hidden="true"><ShapeGroup class="state" shapes=layer(|scene, _| scene.overlay.clone())/></g>
+                <g aria-hidden="true" node_ref=holders.gauges></g>
+            </svg>
             // A message that finds no way round a server or a count passes behind it.
-            <g class="moving" aria-hidden="true" node_ref=moving></g>
-            <ShapeGroup class="counts" shapes=layer(paint::counts) attr:aria-hidden="true"/>
-            <Servers store scene/>
-            {overlay.map(|shapes| view! { <ShapeGroup class="overlay" shapes/> })}
-            <ShapeGroup class="clients" shapes=layer(paint::customers) attr:aria-hidden="true"/>
-            {(!has_logs && !store.is_story()).then(|| view! { <LessonInput store layout/> })}
-            <ShapeGroup class="dragged" shapes=Signal::derive(move || Vec::from_iter(pointer.wall()))/>
-        </svg>
+            <div class="sprites" aria-hidden="true" node_ref=holders.messages></div>
+            <svg class="in-front" viewBox=view_box role="presentation">
+                <g aria-hidden="true" node_ref=holders.names></g>
+                <ShapeGroup class="counts" shapes=layer(paint::counts) attr:aria-hidden="true"/>
+                <Servers store scene/>
+                {overlay.map(|shapes| view! { <ShapeGroup class="overlay" shapes/> })}
+                <ShapeGroup class="clients" shapes=layer(paint::customers) attr:aria-hidden="true"/>
+                {(!has_logs && !store.is_story()).then_some(lesson_input)}
+                <ShapeGroup class="dragged" shapes=Signal::derive(move || Vec::from_iter(pointer.wall()))/>
+            </svg>
+        </div>
         {(!has_logs).then(|| view! { <MessageList store/> })}
     }
 }

@@ -210,7 +210,7 @@ impl Pointer {
     fn nearby(self, event: &MouseEvent, is_touch: bool) -> Option<Hit> {
         let (at, scene, drawn) =
             (self.position(event)?, self.scene.read_untracked(), self.drawn.read_value());
-        let width_px = around_target(event, "svg")?.get_bounding_client_rect().width().max(1.0);
+        let width_px = around_target(event, ".cluster")?.get_bounding_client_rect().width().max(1.0);
         let reach = if is_touch { REACH_PX.1 } else { REACH_PX.0 } * (scene.width / width_px).max(1.0);
         if let Some(scissors) = scene.scissors.iter().find(|scissors| scissors.at.distance(at) <= 0.8 * reach)
         {
@@ -229,7 +229,7 @@ impl Pointer {
 
 /// Makes the picture hear of the release, wherever it happens. This fails only if it has happened already.
 fn capture(event: &PointerEvent) {
-    let _ = around_target(event, "svg").map(|picture| picture.set_pointer_capture(event.pointer_id()));
+    let _ = around_target(event, ".cluster").map(|picture| picture.set_pointer_capture(event.pointer_id()));
 }
 
 /// The value of an attribute of the shape under the pointer.

@@ -2,7 +2,22 @@
 
 use std::collections::BTreeMap;
 
+use leptos::prelude::*;
+use scene::cluster::layout::Layout;
+use scene::story_view::lesson_pictures::LessonPainter;
 use scene::text::announcement::Sentence;
+
+use super::Store;
+
+/// The code that only lessons and stories run. It is loaded when a run needs it.
+pub struct LessonViews {
+    pub painter: &'static LessonPainter,
+    pub title: fn(Store) -> AnyView,
+    pub moves: fn(Store) -> AnyView,
+    pub code_pane: fn(Store) -> AnyView,
+    pub input: fn(Store, Memo<Layout>) -> AnyView,
+    pub story_slide: fn(Store) -> AnyView,
+}
 
 /// The tabs of the share dialog.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -4,6 +4,7 @@
 //! picture until the app has loaded.
 
 mod assets;
+mod chunk_bundles;
 mod films;
 mod home_film;
 mod lesson_table;

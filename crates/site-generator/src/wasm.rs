@@ -15,6 +15,7 @@ use serde_json::Value;
 use wasm_bindgen_cli_support::Bindgen;
 use wasm_split_cli_support::SplitWasm;
 
+use crate::chunk_bundles::{self, Bundles};
 use crate::{Files, ROOT, read, read_text, write};
 
 struct WasmModule {
@@ -35,31 +36,41 @@ const MODULES: [WasmModule; 5] = [
 ];
 
 /// The files that determine how a module is post-processed.
-const TOOLS: [&str; 4] = [
+const TOOLS: [&str; 5] = [
     include_str!("wasm.rs"),
+    include_str!("chunk_bundles.rs"),
     include_str!("../../../Cargo.lock"),
     include_str!("../../../end2end/compress.mjs"),
     include_str!("../../../end2end/package.json"),
 ];
 
 pub fn build(is_release: bool) -> Result<Files> {
+    build_modules(&MODULES, is_release)
+}
+
+/// Only the app and the simulation, which are all that most pages need.
+pub fn build_first(is_release: bool) -> Result<Files> {
+    build_modules(&MODULES[..2], is_release)
+}
+
+fn build_modules(modules: &[WasmModule], is_release: bool) -> Result<Files> {
     if is_release {
         // Compiling takes minutes, so this comes first.
         ensure!(wasm_opt().exists(), "a release build needs wasm-opt; `cargo xtask setup` installs it");
     }
-    let compiled = compile(is_release)?;
+    let compiled = compile(modules, is_release)?;
     // `serve` and `test` may run at the same time.
     let lock = File::create(compiled.join("processed.lock"))?;
     lock.lock()?;
-    let files = MODULES.par_iter().map(|module| module.processed(&compiled, is_release));
+    let files = modules.par_iter().map(|module| module.processed(&compiled, is_release));
     Ok(files.collect::<Result<Vec<_>>>()?.into_iter().flatten().collect())
 }
 
 /// Runs Cargo, and returns the folder that contains the compiled wasm modules.
-fn compile(is_release: bool) -> Result<PathBuf> {
+fn compile(modules: &[WasmModule], is_release: bool) -> Result<PathBuf> {
     let mut cargo = Command::new("cargo");
     cargo.args(["build", "--locked", "--target", "wasm32-unknown-unknown"]);
-    cargo.args(MODULES.iter().flat_map(|module| ["--bin", module.name]));
+    cargo.args(modules.iter().flat_map(|module| ["--bin", module.name]));
     cargo.args(is_release.then_some("--release"));
     // Panic messages include source paths, which must not reveal the folders of the build machine.
     let home = env::home_dir().context("there is no home folder")?;
@@ -120,19 +131,24 @@ impl WasmModule {
             bindgen.no_modules(true)
         };
         target.and_then(|bindgen| bindgen.input_path(input).generate(&out)).context(name)?;
+        let mut files = vec![out.join(format!("{name}_bg.wasm"))];
+        files.extend(parts.iter().flat_map(|parts| parts.split_modules.clone()));
+        if is_release {
+            files.par_iter().try_for_each(|wasm| optimize(wasm, self.opt_level))?;
+        }
         let script = format!("{name}.js");
         let glue = match &parts {
             Some(parts) => {
-                merge_scripts(&read(&out.join(&script))?, &read(&out.join(LOADER_SCRIPT))?, parts)?
+                let bundles = Bundles::of(parts)?;
+                files.retain(|file| bundles.holding(&file_stem(file)).is_none());
+                files.extend(bundles.write(&out)?);
+                merge_scripts(&read(&out.join(&script))?, &read(&out.join(LOADER_SCRIPT))?, parts, &bundles)?
             }
             // Where there can be no workers, `launch.js` loads two of these scripts into one page.
             None => read_text(&out.join(&script))?.replacen("let wasm_bindgen", "var wasm_bindgen", 1),
         };
         let mut all = Files::from([(script, glue.into_bytes())]);
-        let mut files = vec![out.join(format!("{name}_bg.wasm"))];
-        files.extend(parts.into_iter().flat_map(|parts| parts.split_modules));
         if is_release {
-            files.par_iter().try_for_each(|wasm| optimize(wasm, self.opt_level))?;
             files.extend(compress(&files)?);
         }
         for file in &files {
@@ -158,7 +174,7 @@ fn split(page: &Path, out: &Path, rest: &Path) -> Result<SplitWasm> {
 /// Merges the app's glue with the loader script for the lazy parts. The two import each other, which
 /// would not work in the single-file build. The merged script loads parts through `launch.js`, like all
 /// other files, and exports the list of files that each part needs.
-fn merge_scripts(page: &[u8], link: &[u8], parts: &SplitWasm) -> Result<String> {
+fn merge_scripts(page: &[u8], link: &[u8], parts: &SplitWasm, bundles: &Bundles) -> Result<String> {
     let [page, link] = [page, link].map(String::from_utf8_lossy);
     let replaced = |text: String, old: &str, new: &str| match text.contains(old) {
         true => Ok(text.replace(old, new)),
@@ -169,15 +185,20 @@ fn merge_scripts(page: &[u8], link: &[u8], parts: &SplitWasm) -> Result<String> 
     let (imports, page): (Vec<&str>, Vec<&str>) = page.lines().partition(imported);
     let names: Vec<&str> = imports.iter().filter_map(|line| line.split(' ').nth(3)).collect();
     let mut link = replaced(link.into_owned(), "import { initSync } from \"./page.js\";", "")?;
-    for file in parts.split_modules.iter().map(|path| file_name(path)) {
-        let old = format!("fetch(new URL(\"./{file}\", import.meta.url))");
-        link = replaced(link, &old, &format!("loader.compilePart(\"{}\")", file.trim_end_matches(".wasm")))?;
+    for name in parts.split_modules.iter().map(|path| file_stem(path)) {
+        let new = match bundles.holding(&name) {
+            Some(bundle) => format!("compileBundled(\"{bundle}\", \"{name}\")"),
+            None => format!("loader.compilePart(\"{name}\")"),
+        };
+        link = replaced(link, &format!("fetch(new URL(\"./{name}.wasm\", import.meta.url))"), &new)?;
     }
+    link += chunk_bundles::COMPILE_BUNDLED;
     let link = replaced(link, "instantiateStreaming(src, imports)", "instantiate(await src, imports)")?;
     // The page reports a failed load to the user, so it need not be a console error.
     let link = replaced(link, "console.error(e);", "console.info(String(e));")?;
     let link = replaced(link, "export const ", "const ")?;
-    let needed: BTreeMap<_, _> = parts.prefetch_map.iter().collect();
+    let needed: BTreeMap<_, _> =
+        parts.prefetch_map.iter().map(|(part, names)| (part, bundles.files_of(names))).collect();
     let loaders: Vec<String> = needed.keys().map(|part| format!("__wasm_split_load_{part}")).collect();
     let loaders = format!("{{ {} }}", loaders.join(", "));
     let names: String = names.iter().map(|name| format!("const {name} = {loaders};\n")).collect();
@@ -187,6 +208,10 @@ fn merge_scripts(page: &[u8], link: &[u8], parts: &SplitWasm) -> Result<String> 
 
 fn file_name(path: &Path) -> String {
     path.file_name().unwrap_or_default().to_string_lossy().into_owned()
+}
+
+pub(crate) fn file_stem(path: &Path) -> String {
+    path.file_stem().unwrap_or_default().to_string_lossy().into_owned()
 }
 
 /// Writes the compressed copies of wasm files, which `launch.js` prefers, and returns their paths.

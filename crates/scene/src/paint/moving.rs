@@ -5,10 +5,10 @@ use model::time::Time;
 use model::words::{Args, Words};
 
 use crate::Scene;
-use crate::cluster::PacketShape;
 use crate::cluster::motion::{Moment, WALL, fraction, position, time_left};
 use crate::cluster::server_paint::timer_ring;
 use crate::cluster::stopwatch::{Stopwatch, digits};
+use crate::cluster::{PacketShape, ServerShape};
 use crate::graphics::geometry::Point;
 use crate::graphics::label::Label;
 use crate::graphics::shape::{Shape, group, rectangle, term_class, translate, units};
@@ -37,6 +37,19 @@ pub enum Place {
 pub enum Setting {
     Attribute(&'static str, String),
     Text(String),
+}
+
+impl Pose {
+    /// Whether a gauge may stay in this pose for a moment longer, although it should be in the other.
+    pub fn is_close_to(&self, other: &Pose) -> bool {
+        /// In percent. A hurried wait runs a timer down by this much in a few animation frames.
+        const ELAPSED_LAG_MAX: i32 = 4;
+        self.class == other.class
+            && match (self.place, other.place) {
+                (Place::Elapsed(shown), Place::Elapsed(due)) => (due - shown).abs() <= ELAPSED_LAG_MAX,
+                _ => true,
+            }
+    }
 }
 
 impl Place {
@@ -78,46 +91,89 @@ fn stopwatch_poses(watch: &Stopwatch, now: Time) -> impl Iterator<Item = Pose> {
     [digits].into_iter().chain(bar)
 }
 
-/// The stopwatches, the timers, the messages and the names of messages, each without its [`Pose`].
+/// The live picture draws each of these on a layer of its own.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Part {
+    /// The stopwatches and the election timers.
+    Gauges,
+    Messages,
+    Names,
+}
+
+impl Part {
+    /// In the order of drawing.
+    const ALL: [Part; 3] = [Part::Gauges, Part::Messages, Part::Names];
+
+    /// Each without its [`Pose`].
+    pub fn shapes(self, scene: &Scene, words: &Words) -> Vec<Shape> {
+        match self {
+            Part::Gauges => {
+                let timers = scene.servers.iter().filter(|server| server.timer.is_some()).map(timer_shape);
+                scene.stopwatches.iter().flat_map(stopwatch_shapes).chain(timers).collect()
+            }
+            Part::Messages => scene.packets.iter().map(|shape| message_shape(shape, words)).collect(),
+            Part::Names => {
+                scene.names.iter().map(|name| Shape::new("g").with_children(vec![name.clone()])).collect()
+            }
+        }
+    }
+
+    /// The pose of each of its shapes.
+    pub fn poses(self, scene: &Scene, moment: Moment) -> Vec<Pose> {
+        match self {
+            Part::Gauges => {
+                let timers = scene.servers.iter().filter_map(|server| timer_pose(server, moment));
+                let stopwatches =
+                    scene.stopwatches.iter().flat_map(|watch| stopwatch_poses(watch, moment.now));
+                stopwatches.chain(timers).collect()
+            }
+            Part::Messages => scene.packets.iter().map(|shape| message_pose(shape, moment)).collect(),
+            Part::Names => {
+                // A name stands clear of the messages only until they move on.
+                let class = if moment.now <= scene.at { "message-name" } else { "message-name gone" };
+                vec![Pose { class: class.to_string(), place: Place::at(Point::default()) }; scene.names.len()]
+            }
+        }
+    }
+}
+
+fn timer_shape(server: &ServerShape) -> Shape {
+    let transform = format!("{} scale({})", translate(server.at), server.scale);
+    timer_ring().with("transform", transform).with("stroke-dasharray", 100)
+}
+
+fn timer_pose(server: &ServerShape, moment: Moment) -> Option<Pose> {
+    let left = time_left(server.timer.as_ref()?, moment);
+    let class = match left < 0.25 {
+        _ if server.is_dimmed => "timer dimmed",
+        true => "timer soon",
+        false => "timer",
+    };
+    Some(Pose { class: class.to_string(), place: Place::Elapsed((100.0 * (1.0 - left)).round() as i32) })
+}
+
+fn message_shape(PacketShape { packet, symbol, .. }: &PacketShape, words: &Words) -> Shape {
+    let why = words.fill(&format!("why.{}", packet.kind.name()), &Args::new());
+    let title = Shape::new("title").with_text(format!("{}\n{why}", labels::packet(packet, words)));
+    Shape::new("g").with_children([std::slice::from_ref(&title), symbol].concat())
+}
+
+fn message_pose(shape: &PacketShape, moment: Moment) -> Pose {
+    let packet = &shape.packet;
+    let colour = packet.term.map_or_else(|| "gen-none".to_string(), term_class);
+    let lost = if packet.cut && fraction(shape, moment) >= shape.stop.unwrap_or(WALL) { " lost" } else { "" };
+    let class = format!("packet {} {colour}{lost}", packet.kind.name());
+    Pose { class, place: Place::at(position(shape, moment)) }
+}
+
+/// The shapes of all parts.
 pub fn shapes(scene: &Scene, words: &Words) -> Vec<Shape> {
-    let timers = scene.servers.iter().filter(|server| server.timer.is_some()).map(|server| {
-        let transform = format!("{} scale({})", translate(server.at), server.scale);
-        timer_ring().with("transform", transform).with("stroke-dasharray", 100)
-    });
-    let packets = scene.packets.iter().map(|PacketShape { packet, symbol, .. }| {
-        let why = words.fill(&format!("why.{}", packet.kind.name()), &Args::new());
-        let title = Shape::new("title").with_text(format!("{}\n{why}", labels::packet(packet, words)));
-        Shape::new("g").with_children([std::slice::from_ref(&title), symbol].concat())
-    });
-    let names = scene.names.iter().map(|name| Shape::new("g").with_children(vec![name.clone()]));
-    scene.stopwatches.iter().flat_map(stopwatch_shapes).chain(timers).chain(packets).chain(names).collect()
+    Part::ALL.into_iter().flat_map(|part| part.shapes(scene, words)).collect()
 }
 
 /// The pose of each of the [`shapes`].
 pub fn poses(scene: &Scene, moment: Moment) -> impl Iterator<Item = Pose> {
-    let timers = scene.servers.iter().filter_map(|server| Some((server.timer.as_ref()?, server.is_dimmed)));
-    let timers = timers.map(move |(timer, is_dimmed)| {
-        let left = time_left(timer, moment);
-        let class = match left < 0.25 {
-            _ if is_dimmed => "timer dimmed",
-            true => "timer soon",
-            false => "timer",
-        };
-        Pose { class: class.to_string(), place: Place::Elapsed((100.0 * (1.0 - left)).round() as i32) }
-    });
-    let packets = scene.packets.iter().map(move |shape| {
-        let packet = &shape.packet;
-        let colour = packet.term.map_or_else(|| "gen-none".to_string(), term_class);
-        let lost =
-            if packet.cut && fraction(shape, moment) >= shape.stop.unwrap_or(WALL) { " lost" } else { "" };
-        let class = format!("packet {} {colour}{lost}", packet.kind.name());
-        Pose { class, place: Place::at(position(shape, moment)) }
-    });
-    // A name stands clear of the messages only until they move on.
-    let class = if moment.now <= scene.at { "message-name" } else { "message-name gone" };
-    let name = Pose { class: class.to_string(), place: Place::at(Point::default()) };
-    let stopwatches = scene.stopwatches.iter().flat_map(move |watch| stopwatch_poses(watch, moment.now));
-    stopwatches.chain(timers).chain(packets).chain(std::iter::repeat_n(name, scene.names.len()))
+    Part::ALL.into_iter().flat_map(move |part| part.poses(scene, moment))
 }
 
 /// The [`shapes`] in their poses at the time of the scene.

@@ -4,7 +4,8 @@ use model::frame::Frame;
 use model::ids::ClientId;
 use model::lesson::LessonFocus;
 
-use crate::cluster::layout::{Form, Layout, LessonPictureKind, seated_customers};
+use super::lesson_pictures::PAINTER;
+use crate::cluster::layout::{Form, Layout, seated_customers};
 
 impl Layout {
     /// Arranges the servers or machines of a frame and its customers.
@@ -14,25 +15,20 @@ impl Layout {
 
     /// Like `of`, but with these customers.
     pub fn seating(frame: &Frame, clients: &[ClientId], form: Form) -> Layout {
-        if is_about_balance(frame) && !form.is_comparison() && LessonPictureKind::of(frame).is_none() {
-            return Layout::with_room_for_books(frame, clients, form);
-        }
-        Layout::without_books(frame, clients, form)
+        PAINTER.layout(frame, form).unwrap_or_else(|| Layout::of_ring(frame, clients, form))
     }
 
     /// Like `seating`, for the pages that play the home page's kind of run to tell another story.
     pub fn without_books(frame: &Frame, clients: &[ClientId], form: Form) -> Layout {
-        if let Some(kind) = LessonPictureKind::of(frame)
-            && (kind.can_be_compared() || !form.is_comparison())
-        {
-            return Layout::of_lesson_picture(frame, kind, form);
-        }
-        Layout::without_lesson_picture(frame, clients, form)
+        PAINTER.layout(frame, form).unwrap_or_else(|| Layout::without_lesson_picture(frame, clients, form))
     }
 
-    /// These pictures have fixed places, for a wide screen or for a phone.
-    pub fn of_lesson_picture(frame: &Frame, kind: LessonPictureKind, form: Form) -> Layout {
-        Layout::of_arrangement(kind.arrangement(frame, !form.is_small()), kind, form)
+    /// The ordinary picture, with the leader's books if the run is about them.
+    pub fn of_ring(frame: &Frame, clients: &[ClientId], form: Form) -> Layout {
+        if is_about_balance(frame) && !form.is_comparison() {
+            return Layout::with_room_for_books(frame, clients, form);
+        }
+        Layout::without_lesson_picture(frame, clients, form)
     }
 }
 

@@ -26,12 +26,17 @@ use crate::cluster::{ServerShape, server_shape, twins};
 pub use center::Center;
 pub use description::describe_story;
 use episode_notes::Note;
+use lesson_pictures::{LessonPainter, PAINTER};
 use operation_timeline::OperationTimeline;
 pub use strip::{Cell, Strip};
 
 /// Builds the scene for a frame at which the run rests.
 pub fn draw_at_rest(frame: &Frame, layout: &Layout) -> Scene {
-    let mut scene = draw(frame, layout);
+    at_rest(draw(frame, layout), frame, layout)
+}
+
+/// Takes the routine messages out of a scene, and pulls the others apart.
+pub fn at_rest(mut scene: Scene, frame: &Frame, layout: &Layout) -> Scene {
     scene.packets.retain(|shape| !messages::is_routine(frame, layout, &shape.packet));
     if let Some(picture) = scene.lesson_picture.as_mut().filter(|_| messages::is_at_stop(frame)) {
         picture.come_to_rest();
@@ -46,11 +51,17 @@ pub fn draw_at_rest(frame: &Frame, layout: &Layout) -> Scene {
 
 /// Chooses the picture for a frame, which builds its scene from the shared parts that it needs.
 pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
+    draw_with(Some(&PAINTER), frame, layout)
+}
+
+/// The same for a page that may not have loaded the lessons' pictures.
+pub fn draw_with(painter: Option<&LessonPainter>, frame: &Frame, layout: &Layout) -> Scene {
     if let Some(pair) = frame.operations.clone() {
         let operations = Some(OperationTimeline { pair, area: layout.below_customers() });
         return Scene { operations, clients: customers(frame, layout), ..Scene::empty(frame, layout) };
     }
-    let scene = lesson_pictures::draw(frame, layout).unwrap_or_else(|| ring::draw(frame, layout));
+    let of_lesson = painter.and_then(|painter| (painter.draw)(frame, layout));
+    let scene = of_lesson.unwrap_or_else(|| ring::draw(frame, layout));
     Scene { packets: twins::lined_up(scene.packets), ..scene }
 }
 

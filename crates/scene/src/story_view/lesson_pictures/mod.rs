@@ -7,6 +7,7 @@ pub mod high_water;
 pub(crate) mod lane;
 pub mod machines;
 mod overlap;
+mod painter;
 pub(crate) mod parts;
 mod retry;
 mod rounds;
@@ -37,6 +38,7 @@ pub(crate) use five_rows::election;
 use five_rows::{Balances, Election};
 use high_water::HighWater;
 use overlap::Overlap;
+pub use painter::{LessonPainter, PAINTER};
 use retry::Retry;
 use rounds::Rounds;
 use rows::Rows;
@@ -90,7 +92,7 @@ impl LessonPictureKind {
     }
 
     /// Whether the picture tells a comparison better than the ring does.
-    pub(crate) fn can_be_compared(self) -> bool {
+    fn can_be_compared(self) -> bool {
         matches!(
             self,
             LessonPictureKind::SingleServer
@@ -100,7 +102,7 @@ impl LessonPictureKind {
         )
     }
 
-    pub(crate) fn arrangement(self, frame: &Frame, is_wide: bool) -> Arrangement {
+    fn arrangement(self, frame: &Frame, is_wide: bool) -> Arrangement {
         match self {
             LessonPictureKind::SingleServer => single_server::arrangement(frame, is_wide),
             LessonPictureKind::WebServers => web_servers::arrangement(frame, is_wide),
@@ -143,6 +145,7 @@ pub struct LessonPicture {
     picture: Picture,
     /// The lines from the large server to the others.
     wires: Vec<[Point; 2]>,
+    painter: &'static LessonPainter,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -162,13 +165,17 @@ enum Picture {
 }
 
 impl LessonPicture {
+    fn new(picture: Picture, wires: Vec<[Point; 2]>) -> LessonPicture {
+        LessonPicture { picture, wires, painter: &PAINTER }
+    }
+
     /// Leaves out what cannot be understood without its words or without the followers, for a thumbnail.
     pub fn without_legends(self) -> LessonPicture {
         let picture = match self.picture {
             Picture::SingleServer(picture) => Picture::SingleServer(picture.without_legends()),
             other => other,
         };
-        LessonPicture { picture, wires: Vec::new() }
+        LessonPicture::new(picture, Vec::new())
     }
 
     /// In the five rows, the trails of the deciding messages take the place of those in flight.
@@ -187,7 +194,18 @@ impl LessonPicture {
 
     /// The picture in words, with its servers and machines.
     pub(crate) fn describe(&self, frame: &Frame, words: &Words) -> Vec<String> {
-        let (detail, own) = match &self.picture {
+        (self.painter.describe)(&self.picture, frame, words)
+    }
+
+    pub fn paint(&self, words: &Words) -> Shape {
+        let wires = self.wires.iter().map(|ends| path_shape("trail", &line(ends)));
+        group("shop-picture", wires.chain((self.painter.paint)(&self.picture, words)).collect())
+    }
+}
+
+impl Picture {
+    fn describe(&self, frame: &Frame, words: &Words) -> Vec<String> {
+        let (detail, own) = match self {
             Picture::SingleServer(picture) => (Detail::Roles, picture.describe(words)),
             Picture::WebServers(picture) => (Detail::Roles, picture.describe(words)),
             Picture::SingleDisk(picture) => return picture.describe(words),
@@ -204,9 +222,8 @@ impl LessonPicture {
         [own, describe_servers(frame, detail, words)].concat()
     }
 
-    pub fn paint(&self, words: &Words) -> Shape {
-        let wires = self.wires.iter().map(|ends| path_shape("trail", &line(ends)));
-        let shapes = match &self.picture {
+    fn paint(&self, words: &Words) -> Vec<Shape> {
+        match self {
             Picture::SingleServer(picture) => picture.paint(words),
             Picture::WebServers(picture) => picture.paint(words),
             Picture::SingleDisk(picture) => picture.paint(words),
@@ -219,13 +236,12 @@ impl LessonPicture {
             Picture::Rows(picture) => picture.paint(words),
             Picture::Workers(picture) => picture.paint(words),
             Picture::Rounds(picture) => picture.paint(words),
-        };
-        group("shop-picture", wires.chain(shapes).collect())
+        }
     }
 }
 
 /// `None` if the layout is for the ordinary picture.
-pub(super) fn draw(frame: &Frame, layout: &Layout) -> Option<Scene> {
+fn draw(frame: &Frame, layout: &Layout) -> Option<Scene> {
     let shared = Shared { frame, layout };
     match layout.lesson_picture? {
         LessonPictureKind::SingleServer => SingleServer::draw(shared),

@@ -204,7 +204,7 @@ fn compared_places(packets: &[PacketShape]) -> Vec<(usize, usize)> {
 impl Rows {
     fn into_scene(self, shared: Shared, cheolsu: Option<ClientShape>, packets: Vec<PacketShape>) -> Scene {
         Scene {
-            lesson_picture: Some(LessonPicture { picture: Picture::Rows(self), wires: Vec::new() }),
+            lesson_picture: Some(LessonPicture::new(Picture::Rows(self), Vec::new())),
             servers: shared.row_heads(),
             clients: Vec::from_iter(cheolsu),
             packets,

@@ -95,7 +95,7 @@ impl Shared<'_> {
     pub(super) fn scene(self, picture: Picture, cheolsu: ClientShape, packets: Vec<PacketShape>) -> Scene {
         let speech = if self.layout.form.is_comparison() { None } else { cheolsu.speech };
         Scene {
-            lesson_picture: Some(LessonPicture { picture, wires: self.wires().unwrap_or_default() }),
+            lesson_picture: Some(LessonPicture::new(picture, self.wires().unwrap_or_default())),
             servers: self.servers().collect(),
             links: links(self.frame, self.layout),
             clients: vec![ClientShape { speech, ..cheolsu }],
@@ -113,7 +113,7 @@ impl Shared<'_> {
         packets: Vec<PacketShape>,
     ) -> Scene {
         Scene {
-            lesson_picture: Some(LessonPicture { picture, wires: Vec::new() }),
+            lesson_picture: Some(LessonPicture::new(picture, Vec::new())),
             servers,
             clients: vec![cheolsu],
             packets,

@@ -214,7 +214,8 @@ pub(crate) fn text_args(frame: &Frame) -> Args {
     };
     let columns = columns(frame, load, service);
     let wait_up_to = |users| {
-        let mut waits = columns.iter().filter(|column| column.users <= users).filter_map(|column| column.wait_us);
+        let mut waits =
+            columns.iter().filter(|column| column.users <= users).filter_map(|column| column.wait_us);
         plain(waits.next_back().map_or(0, whole_ms))
     };
     args([

@@ -2,6 +2,7 @@
 //! and the Timeline.
 
 use model::frame::{Episode, EpisodeLine, EventKind, Fact, Orders, Origin, Question, Rank, Reach, Takeaway};
+use model::sort::SortFew;
 use strum::IntoStaticStr;
 
 /// The current line or step comes on top of these.
@@ -60,7 +61,7 @@ impl Trimming {
         let mut others: Vec<_> = episode.lines.iter().filter(is_other).collect();
 
         // The lowest rank goes first, and within a rank the oldest line.
-        others.sort_by_key(|line| line.rank);
+        others.sort_few_by_key(|line| line.rank);
         let (trimmed, kept) =
             others.split_at(episode.lines.len().saturating_sub(KEPT_LINES).min(others.len()));
         let spare = if episode.lines.len() >= KEPT_LINES { kept.first() } else { None };

@@ -17,6 +17,7 @@ use scene::cluster::majority::{Counted, Majority};
 use scene::cluster::{LinkKind, Speech};
 use scene::role_diagram::Orientation;
 use scene::story_view::episode_notes::Note;
+use scene::story_view::lesson_pictures::PAINTER;
 use scene::story_view::{self};
 use scene::text::description::{Detail, describe};
 use strum::EnumString;
@@ -160,7 +161,7 @@ impl Camera {
             Some((_, columns)) => {
                 let counted =
                     LessonPictureKind::Logs { columns, marks_preceding: self.shows(Part::Preceding) };
-                Layout::of_lesson_picture(frame, counted, Form::Narrow)
+                PAINTER.layout_of(frame, counted, Form::Narrow)
             }
             None => Layout::without_books(frame, &seated_customers(frame), Form::Narrow),
         }
