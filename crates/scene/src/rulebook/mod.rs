@@ -74,7 +74,11 @@ impl RulebookState {
             Change::Rule(_) => false,
         };
         for slot in &SLOTS {
-            slot.choices.iter().find(is_set).into_iter().for_each(|choice| book.choose(slot, choice.name));
+            slot.choices
+                .iter()
+                .find(is_set)
+                .into_iter()
+                .for_each(|choice| book.replace_choice(slot, choice.name));
         }
         book
     }
@@ -176,7 +180,7 @@ impl RulebookState {
         self.replace_choice(slot, name);
     }
 
-    /// Leaves user code alone, so that the home page can call it without loading the lexer.
+    /// Leaves user code alone, so that every page can read its URL without loading the lexer.
     fn replace_choice(&mut self, slot: &Slot, name: &str) {
         for choice in slot.choices.iter().filter(|choice| self.is_active(choice)).collect::<Vec<_>>() {
             match choice.change {
