@@ -78,10 +78,13 @@ async function preview() {
   await page.close();
 }
 
-/** A lesson's last screen, as its story shows it. */
+/** A pattern's slide, with its lit line of code. */
 async function lesson() {
-  const page = await open('en/heartbeat/?story=main&motion=reduce&step=3', 1280, 720);
-  await page.locator('.ballot-box').waitFor();
+  const page = await open('en/heartbeat/?story=main&motion=reduce', 1280, 720);
+  while (!await page.locator('.ballot-box').count()) {
+    await page.keyboard.press('PageDown');
+    await page.waitForTimeout(1_500);
+  }
   await save(page, 'docs/lesson.png', 1280);
   await page.close();
 }

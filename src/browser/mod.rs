@@ -16,7 +16,7 @@ pub mod viewport;
 pub mod worker;
 
 use leptos::prelude::*;
-use wasm_bindgen::JsCast;
+use wasm_bindgen::prelude::*;
 use web_sys::{HtmlElement, Storage};
 
 pub fn fresh_seed() -> u32 {
@@ -56,7 +56,9 @@ pub fn toggle_full_screen() {
     }
 }
 
-/// The milliseconds since the page has opened.
-pub fn real_ms() -> f64 {
-    window().performance().map_or(0.0, |performance| performance.now())
+#[wasm_bindgen]
+extern "C" {
+    /// The milliseconds since the page has opened.
+    #[wasm_bindgen(js_namespace = performance, js_name = now)]
+    pub fn real_ms() -> f64;
 }

@@ -14,7 +14,8 @@ use super::form::Form;
 use super::progress::Progress;
 use super::slide_files::file_name;
 use super::slide_frames::{Simulation, open_story, reply, screens};
-use crate::browser::{files, image_export};
+use crate::browser::files;
+use crate::browser::image_export::{Canvas, Series};
 
 const WIDTH: u16 = 1_280;
 const HEIGHT: u16 = 720;
@@ -57,11 +58,12 @@ async fn save(form: Form, progress: Progress) -> Result<(), JsValue> {
         return Ok(());
     };
 
-    let pixels = async |shot: &Shot, progress: Progress| {
+    let canvas = Canvas::new((WIDTH.into(), HEIGHT.into()), 1.0)?;
+    let mut series = Series::new(Some(theme));
+    let mut pixels = async |shot: &Shot, progress: Progress| {
         progress.reach(0.0).await?;
-        let svg = image_export::export_markup(&shot.svg(&story, item.page, &words), Some(theme))?;
-        progress.reach(0.5).await?;
-        Ok::<_, JsValue>(image_export::rasterize(&svg, (WIDTH.into(), HEIGHT.into()), 1.0).await?.data().0)
+        let svg = series.export(&shot.svg(&story, item.page, &words))?;
+        Ok::<_, JsValue>(canvas.pixels(&svg).await?.data().0)
     };
     let moving = shots.iter().step_by(shots.len().div_ceil(MOVING_SAMPLES));
     let samples = Vec::from_iter(shots.iter().filter(|shot| shot.is_at_rest()).chain(moving));

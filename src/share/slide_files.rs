@@ -9,7 +9,8 @@ use wasm_bindgen_futures::JsFuture;
 use super::form::{Form, Work};
 use super::progress::Progress;
 use super::slide_pictures::{Picture, draw_shown};
-use crate::browser::{files, image_export, site};
+use crate::browser::image_export::{Canvas, PNG_SCALE};
+use crate::browser::{files, site};
 use crate::store::Store;
 
 /// The share of the time that drawing takes, before the pictures become PNG files. `www/lecture-export.js` has the same.
@@ -40,9 +41,14 @@ pub(super) async fn save_powerpoint(
     progress: &Progress,
 ) -> Result<(), JsValue> {
     let count = pictures.len();
+    let canvas = Canvas::new(SLIDE_SIZE, PNG_SCALE)?;
     let mut slides = Vec::new();
     for (nth, Picture { svg, text, heading }) in pictures.into_iter().enumerate() {
-        let png = if svg.is_empty() { Vec::new() } else { png(&svg, &progress.nth_part(nth, count)).await? };
+        let png = if svg.is_empty() {
+            Vec::new()
+        } else {
+            png(&canvas, &svg, &progress.nth_part(nth, count)).await?
+        };
         slides.push(pptx::Slide { png, text, heading: heading.unwrap_or_default() });
     }
     let file = pptx::presentation(slides);
@@ -78,10 +84,11 @@ pub(super) async fn save_pictures(store: Store) {
 
 async fn zip_pictures(store: Store, progress: &Progress) -> Result<(), JsValue> {
     let pictures = draw_shown(store, &progress.part(0.0, DRAWN)).await?;
+    let canvas = Canvas::new(SLIDE_SIZE, PNG_SCALE)?;
     let mut all = Vec::new();
     for (press, picture) in pictures.iter().enumerate() {
         let progress = progress.part(DRAWN, 1.0).nth_part(press, pictures.len());
-        all.push((format!("step-{press:03}.png"), png(&picture.svg, &progress).await?));
+        all.push((format!("step-{press:03}.png"), png(&canvas, &picture.svg, &progress).await?));
     }
     progress.download("raft-steps.zip", &files::bytes_blob(&zip::pack(&all))?).await
 }
@@ -103,8 +110,8 @@ pub(super) fn file_name(title: &str, extension: &str) -> String {
 }
 
 /// A PNG with a palette, which keeps a file of many pictures small.
-async fn png(svg: &str, progress: &Progress) -> Result<Vec<u8>, JsValue> {
-    let image = image_export::rasterize(svg, SLIDE_SIZE, image_export::PNG_SCALE).await?;
+async fn png(canvas: &Canvas, svg: &str, progress: &Progress) -> Result<Vec<u8>, JsValue> {
+    let image = canvas.pixels(svg).await?;
     progress.reach(0.4).await?;
     let png = palette_png::encode(&image.data(), image.width(), image.height());
     progress.reach(1.0).await?;

@@ -44,7 +44,7 @@ impl ColorCounts {
     }
 
     /// Adds the color whose pixels are furthest off in total, until the palette is full. So flat areas keep their exact
-    /// color, which the averages of a quantizer for photographs would shift.
+    /// color, which the averages of a quantizer for photographs would shift. `quantette` is also several times slower here.
     pub(crate) fn palette(self) -> Palette {
         let color = |(number, count)| Color {
             pixel: u32::to_be_bytes(number),

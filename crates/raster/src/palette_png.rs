@@ -16,6 +16,8 @@ pub fn encode(rgba: &[u8], width: u32, height: u32) -> Result<Vec<u8>, png::Enco
     encoder.set_palette(palette.colors.as_flattened());
     // A filter subtracts neighboring values, which means nothing for the indices of a palette.
     encoder.set_filter(png::Filter::NoFilter);
+    // The default level takes nearly twice as long, for a file that is 1% smaller.
+    encoder.set_deflate_compression(png::DeflateCompression::Level(4));
     let mut writer = encoder.write_header()?;
     writer.write_image_data(&indices)?;
     writer.finish()?;

@@ -1,5 +1,6 @@
 //! Records a story as the pictures of a GIF: each screen at rest, and the way from one to the next.
 
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 use model::frame::Frame;
@@ -7,6 +8,7 @@ use model::story::{Screen, Story};
 use model::time::Time;
 use model::wire::{FromWorker, ToWorker};
 use model::words::Words;
+use scene::cluster::layout::Layout;
 use scene::story_slide::{self, Still, StoryPage};
 use scene::story_view::draw;
 
@@ -26,9 +28,21 @@ const GLIMPSE_MS: u32 = 20;
 pub struct Shot {
     /// The screen that it shows, or to which the run is playing.
     screen: Rc<Screen>,
-    /// The run's frame and time, unless it rests.
-    on_the_way: Option<(Rc<Frame>, Time)>,
+    /// The run's state and time, unless it rests.
+    on_the_way: Option<(Rc<State>, Time)>,
     pub ms: u32,
+}
+
+/// The shots from one event to the next share it, because a layout is costly.
+struct State {
+    frame: Frame,
+    layout: OnceCell<Layout>,
+}
+
+impl State {
+    fn new(frame: Frame) -> Rc<State> {
+        Rc::new(State { frame, layout: OnceCell::new() })
+    }
 }
 
 impl Shot {
@@ -38,8 +52,9 @@ impl Shot {
 
     /// An inline `<svg>` element, which needs the page's style sheet.
     pub fn svg(&self, story: &Story, page: StoryPage, words: &Words) -> String {
-        let Some((frame, now)) = &self.on_the_way else { return still(story, page, &self.screen, words).svg };
-        let mut scene = draw(frame, &page.layout(frame));
+        let Some((state, now)) = &self.on_the_way else { return still(story, page, &self.screen, words).svg };
+        let frame = &state.frame;
+        let mut scene = draw(frame, state.layout.get_or_init(|| page.layout(frame)));
         // A message's name stands clear of the others only until they move on.
         if *now > scene.at {
             scene.names.clear();
@@ -65,13 +80,13 @@ pub async fn record(
             .await?;
         if let FromWorker::Screen { screen: first, until: Some(until) } = way {
             let mut playback = SteadyPlayback::new(first.frame.at, until, Some(until), TICK_MS);
-            let mut frame = Rc::new(first.frame);
+            let mut state = State::new(first.frame);
             while !playback.is_over() && shots.len() < SHOTS_MAX {
-                let on_the_way = Some((Rc::clone(&frame), playback.now()));
+                let on_the_way = Some((Rc::clone(&state), playback.now()));
                 shots.push(Shot { screen: Rc::clone(screen), on_the_way, ms: TICKS_PER_SHOT * TICK_MS });
                 for _ in 0..TICKS_PER_SHOT {
-                    let reply = ask(playback.tick(&frame), shots.len()).await?;
-                    frame = playback.receive(reply).map_or(frame, Rc::new);
+                    let reply = ask(playback.tick(&state.frame), shots.len()).await?;
+                    state = playback.receive(reply).map_or(state, State::new);
                 }
             }
         }

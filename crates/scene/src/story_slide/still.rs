@@ -131,7 +131,7 @@ fn picture_in(area: Rect, scene: &Scene, words: &Words) -> Shape {
     let left = area.left + (area.width - zoom * scene.width) / 2.0;
     let top = area.top + (area.height - zoom * scene.height) / 2.0;
     let transform = format!("{} scale({zoom:.3})", translate(Point::new(left, top)));
-    group("", paint::picture(scene, words)).with("transform", transform)
+    group("layers", paint::picture(scene, words)).with("transform", transform)
 }
 
 /// The lines of a text in the left column, from `first_y` down.
