@@ -22,7 +22,6 @@ test('one press presents the ten patterns, and an impatient press finishes its s
   await downloaded(page);
   await jumpTo(page, 'All together');
   await expect(slideOf(page).locator('.signpost .name')).toHaveText('All together');
-  await press(page, 'PageDown');
   await expect(slideOf(page).getByText('C takes over, and the sale survives.')).toBeVisible();
   await press(page, 'PageDown', 2);
   await expect(reached(page)).toHaveCount(2);
