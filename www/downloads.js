@@ -6,6 +6,9 @@
 const downloads = (() => {
   const STALL_MS = 15_000;
 
+  /** About what a slow connection carries while the next request is on its way. */
+  const LAST_BYTES = 40_000;
+
   /** @type {Set<(reason: Error) => void>} For each running download, the function that ends it. */
   const running = new Set();
 
@@ -16,6 +19,9 @@ const downloads = (() => {
 
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   let timer;
+
+  /** @type {(url: string) => void} */
+  let onNearlyDone = () => {};
 
   function restartTimer() {
     clearTimeout(timer);
@@ -56,13 +62,36 @@ const downloads = (() => {
     const cache = skipsCache || failedUrls.has(url) ? 'reload' : 'default';
     const response = fetch(url, { cache, signal: controller.signal });
     // Only a copy is read here, because browsers cache compiled wasm only for the original response.
-    const onChunk = new WritableStream({ write: restartTimer });
-    watch(response.then(original => original.clone().body?.pipeTo(onChunk))).catch(reason => {
+    watch(response.then(original => follow(url, original.clone()))).catch(reason => {
       failedUrls.add(url);
       controller.abort(reason);
     });
     return response;
   }
 
-  return { get, watch, stalls: () => stalls };
+  /**
+   * @param {string} url
+   * @param {Response} response
+   */
+  function follow(url, response) {
+    let bytesLeft = Number(response.headers.get('content-length') ?? Infinity);
+    const write = (/** @type {Uint8Array} */ chunk) => {
+      restartTimer();
+      bytesLeft -= chunk.length;
+      if (response.ok && bytesLeft < LAST_BYTES) onNearlyDone(url);
+    };
+    return response.body?.pipeTo(new WritableStream({ write }));
+  }
+
+  /**
+   * A download that should follow this one is requested now, so that the connection is never idle. It never settles
+   * if the server gives no length.
+   * @param {string} name
+   * @returns {Promise<void>}
+   */
+  function nearlyDone(name) {
+    return new Promise(resolve => { onNearlyDone = url => { if (url.includes(name)) resolve(); }; });
+  }
+
+  return { get, watch, nearlyDone, stalls: () => stalls };
 })();

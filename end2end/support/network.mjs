@@ -43,6 +43,7 @@ export async function serveFolder(folder, compresses, stalls = () => false) {
       const content = readFileSync(join(folder, path));
       if (!bodies.has(path)) bodies.set(path, isCompressed ? gzipSync(content) : content);
       if (isCompressed) response.setHeader('content-encoding', 'gzip');
+      response.setHeader('content-length', bodies.get(path)?.length ?? 0);
       response.writeHead(200, { 'content-type': type ?? 'application/octet-stream', 'cache-control': 'max-age=600' });
       if (stalls(path)) response.write(content.subarray(0, content.length / 2));
       else response.end(bodies.get(path));
