@@ -56,7 +56,7 @@ const CELLS: &[(LessonId, System, &str, Mention)] = &[
     (HighWaterMark, Etcd, "commit index", OnLastScreen),
     (HighWaterMark, MongoDb, "majority-commit point", OnLastScreen),
     (UpdateQueue, Kafka, "controller event queue", OnLastScreen),
-    (UpdateQueue, Etcd, "Raft loop", OnLastScreen),
+    (UpdateQueue, Etcd, "event loop", OnLastScreen),
     (IdempotentReceiver, HttpApis, "Idempotency-Key", OnLastScreen),
     (IdempotentReceiver, Kafka, "idempotent producer", OnLastScreen),
     (IdempotentReceiver, MongoDb, "retryable writes", OnLastScreen),
