@@ -1,34 +1,46 @@
-// Measures a story's way back, a lecture's turn, and the exports, each for a small and a large input. An export also
-// reports the longest task that blocked the page, and how soon "Cancel" ends it.
+// Measures a story's way back, a lecture's turn, "Sum it up", and the exports, each for a small and a large input. An
+// export also reports the longest task that blocked the page, and how soon "Cancel" ends it.
 //
-//   cargo xtask dist && node end2end/stories-speed.mjs
+//   cargo xtask dist && node end2end/stories-speed.mjs [URL of another release's site …]
 import { statSync } from 'node:fs';
 import { chromium } from '@playwright/test';
 import { SITE } from './support/addresses.mjs';
 import { serve } from './support/serve.mjs';
 
 const LONG_STORY_ACTIONS = 100;
+const TALK = '#ten-patterns [data-destination]';
+
+/** @type {((site: string) => Promise<void>)[]} */
+const MEASUREMENTS = [
+  site => goBack('home', `${site}en/?story=main`, 3),
+  site => turn(site, '45 minutes'),
+  site => turn(site, 'The ten patterns'),
+  sumUp,
+  site => save(site, 'PowerPoint, home', '[id="story.home"] > a', 'PowerPoint'),
+  site => save(site, 'PowerPoint, the ten patterns', TALK, 'PowerPoint'),
+  site => save(site, 'File, the ten patterns', TALK, 'File'),
+  site => save(site, 'GIF, home', '[id="story.home"] > a', 'Animation'),
+  site => save(site, 'GIF, lesson 9', '[id="story.update-queue"] > a', 'Animation'),
+  async site => {
+    await goBack(`${LONG_STORY_ACTIONS} actions`, await longStory(site), 9);
+    await save(site, `PowerPoint, ${LONG_STORY_ACTIONS} actions`, 'li.own > a', 'PowerPoint');
+  },
+  site => cancel(site, 'PowerPoint, the ten patterns', TALK, 'PowerPoint'),
+];
 
 const stop = await serve();
 const browser = await chromium.launch({ executablePath: process.env.CHROME });
 const context = await browser.newContext({ viewport: { width: 1280, height: 720 } });
 const page = await context.newPage();
 try {
-  await goBack('home', `${SITE}en/?story=main`, 3);
-  await goBack(`${LONG_STORY_ACTIONS} actions`, await longStory(), 9);
-  await save(`PowerPoint, ${LONG_STORY_ACTIONS} actions`, 'li.own > a', 'PowerPoint');
-  await save(`GIF, ${LONG_STORY_ACTIONS} actions`, 'li.own > a', 'Animation');
-  await save(`File, ${LONG_STORY_ACTIONS} actions`, 'li.own > a', 'File');
-  await page.evaluate(() => localStorage.clear());
-  await turn();
-  await page.evaluate(() => localStorage.clear());
-  await save('PowerPoint, home', '[id="story.home"] > a', 'PowerPoint');
-  await save('PowerPoint, the ten patterns', '#ten-patterns [data-destination=powerpoint]', 'PowerPoint');
-  await save('File, the ten patterns', '#ten-patterns [data-destination=file]', 'File');
-  await save('GIF, home', '[id="story.home"] > a', 'Animation');
-  await save('GIF, lesson 9', '[id="story.update-queue"] > a', 'Animation');
-  await cancel('PowerPoint, the ten patterns', '#ten-patterns [data-destination=powerpoint]', 'PowerPoint');
-  await cancel('GIF, home', '[id="story.home"] > a', 'Animation');
+  // In turns, so that a busy minute hits all sites.
+  for (const measure of MEASUREMENTS) {
+    for (const site of [SITE, ...process.argv.slice(2)]) {
+      console.log(site);
+      await measure(site);
+      await page.evaluate(() => localStorage.clear());
+    }
+  }
 } finally {
   await browser.close();
   stop();
@@ -76,14 +88,17 @@ async function goBack(name, url, presses) {
   printMedian(`Back, ${name}`, times);
 }
 
-/** Makes a story of purchases, crashes and restarts in the sandbox, adds it to the lecture, and returns its URL. */
-async function longStory() {
+/**
+ * Makes a story of purchases, crashes and restarts in the sandbox, adds it to the lecture, and returns its URL.
+ * @param {string} site
+ */
+async function longStory(site) {
   const actions = Array.from({ length: LONG_STORY_ACTIONS }, (_, nth) => {
     const [buy, server] = ['buy client=Cheolsu item=magic-shield', 'ABCDE'[Math.floor(nth / 4) % 5]];
     return `(pass ms=5000)\n(${[buy, `crash server=${server}`, buy, `restart server=${server}`][nth % 4]})`;
   });
   const script = ['world seed=1 heartbeat-ms=100 election-ms=1000 latency-ms=1 money=1000000 stock=100', ...actions].join('\n');
-  await page.goto(`${SITE}en/sandbox/?autoplay=0&view=story`);
+  await page.goto(`${site}en/sandbox/?autoplay=0&view=story`);
   await page.locator('html[data-ready]').waitFor();
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   await page.locator('input[type=file]').setInputFiles({ name: 'long.txt', mimeType: 'text/plain', buffer: Buffer.from(script) });
@@ -95,10 +110,33 @@ async function longStory() {
   return url.replace('#', '&');
 }
 
-async function turn() {
-  await page.goto(`${SITE}en/lecturers/`);
-  await page.locator('#raft-paper').getByText('45 minutes').click();
-  await page.goto(await page.locator('#play-lecture[href*="deck="]').evaluate(link => /** @type {HTMLAnchorElement} */ (link).href));
+/** @param {string} site */
+async function sumUp(site) {
+  await page.goto(`${site}en/idempotent-receiver/?motion=reduce`);
+  await page.locator('html[data-ready]').waitFor();
+  while (!await page.locator('#sum-up').count()) {
+    await page.locator('.moves .main').click();
+    await page.waitForTimeout(1_000);
+  }
+  const ms = await page.locator('#sum-up').evaluate(async button => {
+    const start = performance.now();
+    button.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+    while (!document.querySelector('.stage .summary')) await new Promise(requestAnimationFrame);
+    await new Promise(requestAnimationFrame);
+    return performance.now() - start;
+  });
+  printMedian('"Sum it up" in pattern 10', [ms]);
+}
+
+/**
+ * @param {string} site
+ * @param {string} deck
+ */
+async function turn(site, deck) {
+  await page.goto(`${site}en/lecturers/`);
+  if (deck === '45 minutes') await page.locator('#raft-paper').getByText(deck).click();
+  const link = page.locator(`:is(${deck === '45 minutes' ? '#play-lecture' : '#ten-patterns a'})[href*="deck="]`).first();
+  await page.goto(await link.evaluate(link => /** @type {HTMLAnchorElement} */ (link).href));
   await page.locator('html[data-downloaded]').waitFor({ state: 'attached' });
   const slides = new URL(page.url()).searchParams.get('deck')?.split(',') ?? [];
   const times = [];
@@ -110,17 +148,18 @@ async function turn() {
     if (isPlaying) await page.keyboard.press('PageDown');
     times.push(await timePress('PageDown', '#lecture-position'));
   }
-  printMedian('A turn of "45 minutes"', times);
+  printMedian(`A turn of "${deck}"`, times);
 }
 
 /**
  * Opens a card's dialog at a destination, and starts to watch for long tasks.
+ * @param {string} site
  * @param {string} card
  * @param {string} destination
  */
-async function choose(card, destination) {
-  await page.goto(`${SITE}en/lecturers/`);
-  await page.locator(card).click();
+async function choose(site, card, destination) {
+  await page.goto(`${site}en/lecturers/`);
+  await page.locator(card).first().dispatchEvent('click');
   await page.locator('.picks').getByText(destination).first().click();
   await page.evaluate(() => new PerformanceObserver(tasks => {
     const { dataset } = document.documentElement;
@@ -129,19 +168,19 @@ async function choose(card, destination) {
 }
 
 /**
+ * @param {string} site
  * @param {string} name
  * @param {string} card
  * @param {string} destination
  */
-async function save(name, card, destination) {
-  await choose(card, destination);
+async function save(site, name, card, destination) {
+  await choose(site, card, destination);
   const start = performance.now();
   const saving = page.waitForEvent('download', { timeout: 0 });
-  const refusing = page.getByText('too long for a GIF').waitFor({ timeout: 0 });
   await page.locator('.go .main').click();
-  const download = await Promise.any([saving, refusing]);
+  const download = await saving;
   const seconds = (performance.now() - start) / 1_000;
-  const size = download ? `${(statSync(await download.path()).size / 1e6).toFixed(1)} MB` : 'refused';
+  const size = `${(statSync(await download.path()).size / 1e6).toFixed(1)} MB`;
   // The last task is reported after it has ended.
   await page.waitForTimeout(500);
   const longest = await page.locator('html').getAttribute('data-longest-task') ?? 'under 50';
@@ -150,12 +189,13 @@ async function save(name, card, destination) {
 
 /**
  * Times "Cancel" in the middle of an export, until the dialog says that it has ended.
+ * @param {string} site
  * @param {string} name
  * @param {string} card
  * @param {string} destination
  */
-async function cancel(name, card, destination) {
-  await choose(card, destination);
+async function cancel(site, name, card, destination) {
+  await choose(site, card, destination);
   let files = 0;
   page.on('download', () => files++);
   await page.locator('.go .main').click();
