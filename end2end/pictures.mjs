@@ -18,6 +18,7 @@ try {
   await film();
   await preview();
   await lesson();
+  await shop();
   await comparison();
   await shareDialog();
   await rolesSlide();
@@ -86,6 +87,13 @@ async function lesson() {
     await page.waitForTimeout(1_500);
   }
   await save(page, 'docs/lesson.png', 1280);
+  await page.close();
+}
+
+/** The talk's picture of all ten patterns. */
+async function shop() {
+  const page = await open('en/lecture/?deck=principles', 1280, 720);
+  await save(page, 'docs/shop.png', 1280);
   await page.close();
 }
 

@@ -383,7 +383,7 @@ fn a_short_link_has_the_limits_of_a_saved_run() {
 
 #[test]
 #[ignore = "slow; `cargo xtask test --full` runs it"]
-fn a_picture_shows_unknown_roles_and_has_a_limit() {
+fn a_trace_is_drawn_up_to_a_limit() {
     let send = r#"{"event":{"name":"Send","nid":1,"role":"Leader","state":{"term":1},"msg":{"type":"MsgVote","from":1,"to":2,"term":1}}}"#;
     let draw = |count: usize| {
         replay(&[&temporary_file("sends.ndjson", &format!("{send}\n").repeat(count)), "--as", "svg"])
