@@ -394,6 +394,21 @@ fn a_trace_is_drawn_up_to_a_limit() {
     assert!(code == Some(2) && output.contains("a picture holds 200000"), "{output:.300}");
 }
 
+/// A class that `STYLE_RULES` in `scene` lacks would leave its shape solid black.
+#[test]
+fn every_shape_of_a_picture_has_its_own_style() {
+    let scripts = ["lease", "members", "region", "transfer", "truncates"];
+    let scripts = scripts.map(|name| format!("{SAMPLES}/scripts/{name}.txt"));
+    let timelines = scripts.iter().map(|script| replay(&[script, "--as", "svg"]));
+    for (_, picture) in timelines.chain([replay(&["solve", "1 1 2 / 1 1 / 1 3", "--as", "svg"])]) {
+        let tags = picture.split('<').filter_map(|rest| rest.split_once('>')).map(|(tag, _)| tag);
+        let is_shape = |tag: &&str| ["path ", "rect ", "circle "].iter().any(|name| tag.starts_with(name));
+        let shapes: Vec<&str> = tags.filter(is_shape).collect();
+        assert!(shapes.len() > 5, "{picture:.300}");
+        assert_eq!(shapes.iter().find(|shape| !shape.contains(" fill=")), None);
+    }
+}
+
 #[test]
 fn a_file_that_begins_with_the_word_logs_need_not_be_a_script() {
     let share = share::save(&SharedRun { engine: ENGINE, start: Start::default() });
