@@ -89,16 +89,16 @@ test('a ready lecture leaves the stored one alone until it is kept, and keeping 
   await page.evaluate(() => document.body.appendChild(Object.assign(document.createElement('a'), { href: '#questions' })).click());
   await expect(page).toHaveURL(/#draft=opening,/);
   await page.reload();
-  await expect(order(page)).toHaveCount(10);
+  await expect(order(page)).toHaveCount(11);
   expect(await stored(page)).toEqual(OTHER);
 
   await pressInDialog(page, 'Keep as my lecture');
-  expect(JSON.parse((await stored(page))['playground.lecture'])).toHaveLength(12);
+  expect(JSON.parse((await stored(page))['playground.lecture'])).toHaveLength(13);
   await page.reload();
   await button(page, 'Undo').click();
   expect(await stored(page)).toEqual(OTHER);
   await button(page, 'Draft').click();
-  await expect(order(page)).toHaveCount(10);
+  await expect(order(page)).toHaveCount(11);
 });
 
 test('a draft that another has replaced comes back, also in the other language', async ({ page }) => {
