@@ -162,7 +162,9 @@ impl Player {
         if !self.is_animating() || self.passes_screen(now_ms) || self.clock.waits_for_reader(now_ms) {
             return;
         }
-        let may_sleep = !self.visit.settings.is_embedded && !self.clock.is_projected;
+        let has_audience = self.visit.settings.is_embedded || self.clock.is_projected;
+        // A counterexample pauses by itself, once both runs have shown their outcome.
+        let may_sleep = !has_audience && self.counterexample().is_none();
         let (viewer, clock) = (self.viewer(), &mut self.clock);
         clock.now_ms = now_ms;
         clock.idle_since_ms =
