@@ -52,6 +52,24 @@ fn an_action_between_two_events_happens_at_the_time_on_the_screen() {
 }
 
 #[test]
+fn playback_goes_on_after_a_change_that_has_crossed_a_reply() {
+    for action in [Action::SetSpeed(None), Action::ShowView(StageView::Raft)] {
+        for frames in 1..12 {
+            let mut screen = playing("sandbox?speed=0.1");
+            for _ in 0..frames {
+                screen.tick();
+            }
+            screen.now_ms += screen.frame_ms;
+            screen.input(Input::Tick(screen.now_ms));
+            screen.press(action.clone());
+            let before = screen.player.now();
+            pass_seconds(&mut screen, 3);
+            assert!(screen.player.now().since(before).us() > 5_000, "{action:?} after {frames} frames");
+        }
+    }
+}
+
+#[test]
 fn an_untouched_page_with_only_heartbeats_stops_drawing_until_any_input() {
     let animates_after = |url: &str, seconds| {
         let mut screen = playing(url);

@@ -34,6 +34,14 @@ struct Glide {
     started_ms: Option<f64>,
 }
 
+/// Nothing happens before this time, so playback passes it without the worker.
+#[derive(Clone, Copy)]
+pub(crate) struct Quiet {
+    pub until: Time,
+    /// The promise holds only for requests with this stride. `None` stands for a constant speed.
+    pub stride: Option<Stride>,
+}
+
 #[derive(Default)]
 pub(crate) struct Clock {
     pub speed: Option<f64>,
@@ -53,10 +61,10 @@ pub(crate) struct Clock {
     /// How far the run has come, and the playback time, which runs slightly ahead of it.
     reached: Time,
     wanted: Time,
-    /// Nothing happens before this time, so playback passes it without the worker.
-    pub quiet_until: Time,
-    /// The newest request to advance that was not sent for that reason.
-    pub unsent: Option<ToWorker>,
+    /// What the worker's latest reply has promised.
+    pub quiet: Option<Quiet>,
+    /// The newest request to advance that was not sent because of that.
+    unsent: Option<ToWorker>,
     pacer: Pacer,
     glide: Option<Glide>,
     /// The real times of the latest tick, [`Effect::Time`] and refresh.
@@ -195,18 +203,25 @@ impl Player {
             Some(_) => ToWorker::AdvanceToStep { to, stride: self.stride(), stops_at_heartbeats: false },
             None => self.clock.pacer.request(to, &self.frame, self.viewer()),
         };
-        if to < self.clock.quiet_until && self.is_animating() {
-            self.clock.unsent = Some(request);
-            self.pass_time(to, to);
-            self.arrive_at_screen();
-        } else {
-            self.send(request, Purpose::Advance { to });
+        let stride = if let ToWorker::AdvanceToStep { stride, .. } = request { Some(stride) } else { None };
+        match self.clock.quiet.filter(|quiet| quiet.stride == stride) {
+            Some(quiet) if to < quiet.until && self.is_animating() => {
+                self.clock.unsent = Some(request);
+                self.pass_time(to, to);
+                self.arrive_at_screen();
+            }
+            Some(_) => {
+                // This request covers the time of the one that was not sent.
+                self.clock.unsent = None;
+                self.send(request, Purpose::Advance { to, stride });
+            }
+            None => self.send(request, Purpose::Advance { to, stride }),
         }
     }
 
     /// Brings the worker to the time on the screen, which an action or another request is about.
     pub(crate) fn end_quiet_time(&mut self) {
-        self.clock.quiet_until = Time::ZERO;
+        self.clock.quiet = None;
         if let Some(unsent) = self.clock.unsent.take() {
             self.send(unsent, Purpose::CatchUp);
         }
