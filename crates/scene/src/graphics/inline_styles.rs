@@ -19,6 +19,7 @@ const STYLE_RULES: &[(&str, &str)] = &[
     ("band plain", "stroke: var(--line)"),
     ("ground", "fill: var(--page)"),
     ("idle", "fill: var(--soft)"),
+    ("cut-off-lane", "fill: var(--harm); fill-opacity: 0.12"),
     ("outage", "fill: var(--harm); fill-opacity: 0.12"),
     ("ruler", "fill: none; stroke: var(--edge); stroke-width: 1.5"),
     ("way", "fill: none; stroke: var(--ink); stroke-width: 2"),
