@@ -47,7 +47,9 @@ fn an_action_between_two_events_happens_at_the_time_on_the_screen() {
         }
         let shown = screen.player.now();
         screen.press(action.clone());
-        assert_eq!((screen.driver.sim().now(), screen.player.now()), (shown, shown), "{action:?}");
+        // A command gets the next whole millisecond.
+        let expected = if matches!(action, Action::Command(_)) { shown.round_up_to_ms() } else { shown };
+        assert_eq!((screen.driver.sim().now(), screen.player.now()), (expected, expected), "{action:?}");
     }
 }
 
