@@ -267,7 +267,14 @@ const lecture = (() => {
    * @param {string[]} ids
    * @param {string} id
    */
-  const withCard = (ids, id) => ids.includes(id) ? ids : lectureOffer.withLast(ids, id);
+  function withCard(ids, id) {
+    if (ids.includes(id)) return ids;
+    // In a talk, a pattern belongs before the later ones and before the ending. Any other slide is added last.
+    const pattern = lectureTalk.patternOf(id);
+    const isEnding = (/** @type {string} */ other) => other === 'finale' || other === 'principles';
+    if (!pattern || !ids.some(isEnding)) return lectureOffer.withLast(ids, id);
+    return ids.toSpliced(ids.findIndex(other => isEnding(other) || (lectureTalk.patternOf(other) ?? 0) > pattern), 0, id);
+  }
 
   /** @param {string} id */
   function toggle(id) {

@@ -39,6 +39,13 @@ test('a bridge follows the patterns before it, wherever they are moved', { tag: 
   await expect(shown(page).locator('[data-field=address], [data-field=code]')).toHaveCount(0);
 });
 
+test('a pattern that is put back takes its place in the talk', async ({ page }) => {
+  await page.goto('en/lecturers/#draft=story.write-ahead-log,story.update-queue,finale,end');
+  await pressInDialog(page, 'Close');
+  for (const pattern of ['idempotent-receiver', 'heartbeat']) await page.locator(`[id="story.${pattern}"] input`).dispatchEvent('click');
+  await expect(page).toHaveURL(/draft=story.write-ahead-log,story.heartbeat,story.update-queue,story.idempotent-receiver,finale,end$/);
+});
+
 test('the title and the name are kept beside the list of slides, and come back from the link', async ({ page }) => {
   await openDraft(page);
   await pressInDialog(page, 'Keep as my lecture');
