@@ -68,7 +68,8 @@ pub(crate) const LESSON: Lesson = Lesson {
                 option: Some(("snapshot-every", 2)),
                 ..Chapter::fix(&["all-or-nothing"], &[PULL, RESTART])
             }
-            .with(FIX),
+            .with(FIX)
+            .opening_with(order),
         ],
         ending,
         claims: Claims {
