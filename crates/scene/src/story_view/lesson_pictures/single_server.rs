@@ -14,7 +14,7 @@ use crate::cluster::Speech;
 use crate::cluster::customer::ClientShape;
 use crate::cluster::layout::{Arrangement, Layout};
 use crate::graphics::geometry::{Point, Rect};
-use crate::graphics::label::{Anchor, FONT, Label};
+use crate::graphics::label::{Anchor, FONT, Label, bold_width};
 use crate::graphics::shape::{Shape, group, line, path_shape};
 use crate::queries::Mood;
 use crate::text::description::labelled;
@@ -430,8 +430,9 @@ impl SingleServer {
             };
             let height = column.wait_us.map_or(0.0, |us| (area.height * us as f64 / longest as f64).max(3.0));
             let (top, width) = (area.bottom() - height, f64::min(52.0, 0.74 * step));
-            let size = if tone == Tone::Now { 1.6 * font } else { font };
             let wait = column.wait_us.map_or("?".to_string(), |us| grouped(whole_ms(us) as i64));
+            let size_max = (step / bold_width(&wait, 1.0)).max(font);
+            let size = if tone == Tone::Now { size_max.min(1.6 * font) } else { font };
             let wait = toned(wait, top - 0.65 * size, size);
             if wait.rect().left < title(0.0).rect().right() {
                 title_y = title_y.min(wait.rect().top - 0.6 * font);

@@ -153,7 +153,9 @@ impl Balances {
             trails: Trails::default(),
         };
         picture.add_trails(frame, cheolsu, &sales);
-        let packets = frame.packets.iter().filter_map(|packet| message(plan, packet, frame)).collect();
+        // The heartbeats' arcs lead through Cheolsu's speech bubble.
+        let packets = frame.packets.iter().filter(|packet| speech.is_none() || !packet.kind.is_heartbeat());
+        let packets = packets.filter_map(|packet| message(plan, packet, frame)).collect();
         let (servers, cheolsu) = cast(shared)?;
         Some(shared.bare_scene(Picture::Balances(picture), servers, cheolsu, packets))
     }

@@ -25,7 +25,8 @@ pub(super) fn ballot(plan: &Plan, voter: ServerId) -> Shape {
 
 fn votes_for(candidates: &[ServerId], words: &Words) -> String {
     let servers = server_list(candidates, |id| id.to_string(), words);
-    words.fill("shop.votes-for", &args([("servers", plain(servers))]))
+    let key = if candidates.len() > 1 { "shop.votes-twice" } else { "shop.votes-for" };
+    words.fill(key, &args([("servers", plain(servers))]))
 }
 
 impl Election {

@@ -6,7 +6,7 @@ use model::words::{Words, plain};
 use super::grid::SWORD;
 use super::{HighWater, Row, Sword, is_cut_off};
 use crate::story_view::lesson_pictures::parts::counted;
-use crate::text::description::{Detail, describe_server};
+use crate::text::description::{Detail, describe_network, describe_server};
 use crate::text::labels::args;
 
 impl HighWater {
@@ -15,7 +15,7 @@ impl HighWater {
         frame: &Frame,
         words: &Words,
     ) -> Vec<String> {
-        let mut all = Vec::new();
+        let mut all = describe_network(frame, words);
         for (nth, (row, server)) in self.rows.iter().zip(&frame.servers).enumerate() {
             let mut sentences = vec![describe_server(frame, server, Detail::Roles, words)];
             sentences.extend(entries(row, words));

@@ -146,8 +146,13 @@ impl HighWater {
         let servers = shared.row_heads().into_iter().map(head).collect();
 
         let told_rows = mark.map(|mark| told_rows(frame, &grid, mark)).unwrap_or_default();
-        let picture = HighWater { grid, rows, mark, told_rows, sword, speech, is_cheated };
-        let packets = frame.packets.iter().filter_map(|packet| picture.message(packet, frame)).collect();
+        let mut picture = HighWater { grid, rows, mark, told_rows, sword, speech, is_cheated };
+        let packets =
+            Vec::from_iter(frame.packets.iter().filter_map(|packet| picture.message(packet, frame)));
+        // The heart that has carried the mark stands on the lane, so it makes way.
+        if !packets.is_empty() {
+            picture.told_rows.clear();
+        }
         Some(shared.bare_scene(Picture::HighWater(picture), servers, cheolsu, packets))
     }
 }

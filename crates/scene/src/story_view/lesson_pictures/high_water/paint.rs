@@ -96,7 +96,9 @@ impl HighWater {
     pub(super) fn count_text(&self, mark: MarkLine, words: &Words) -> Option<String> {
         let count = self.rows.iter().filter(|row| row.tile(mark.number).is_some()).count();
         let values = args([("count", plain(count)), ("of", plain(self.rows.len()))]);
-        (!mark.is_heard).then(|| words.fill("shop.count-of", &values))
+        // The sword's own note has that number already.
+        let has_note = mark.number == SWORD && self.sword.is_some();
+        (!mark.is_heard && !has_note).then(|| words.fill("shop.count-of", &values))
     }
 
     fn count(&self, mark: MarkLine, words: &Words) -> Option<Vec<Shape>> {
