@@ -234,14 +234,16 @@ fn random_moves_break_no_promise_under_the_right_rule() {
         while decisions < sample_size(200, 1_000) {
             let frame = world.frame();
             let game = frame.game.expect("a game");
+            let moves_may_come = game.ending.is_none() && !game.is_overdue(frame.at);
             let moves = game.moves;
-            if moves.is_empty() && matches!(game.main_button, Some(MainButton::Resume(_))) {
+            if moves.is_empty() && moves_may_come {
                 world.advance(frame.at.ms() + 1 + upto(1_500) as i64);
                 continue;
             }
             if moves.is_empty() {
                 let frame = end(&mut world);
                 assert_eq!(broken(&frame), [], "{} with seed {seed}", lesson.id);
+                assert!(decisions > 0, "{} offers no move", lesson.id);
                 seed += 1;
                 world = begin(lesson.id, is_switched, seed);
                 continue;

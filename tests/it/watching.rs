@@ -11,7 +11,7 @@ use model::time::Time;
 use model::wire::Start;
 use model::words::Words;
 use player::Action;
-use scene::cluster::layout::{Form, Layout};
+use scene::cluster::layout::{Form, Layout, LessonPictureKind};
 use scene::cluster::message;
 use scene::cluster::motion::{self, Moment};
 use scene::graphics::geometry::Point;
@@ -107,7 +107,11 @@ impl Viewing {
             if has_moved(&before, &screen.frame) || sentences(&before) != sentences(&screen.frame) {
                 changed_ms = screen.now_ms;
             } else if screen.now_ms - changed_ms > STILLNESS_MS_MAX {
-                self.faults.push(format!("nothing happens after {:?}", sentences(&before)));
+                self.faults.push(format!(
+                    "nothing happens at {:?} after {:?}",
+                    before.at,
+                    sentences(&before)
+                ));
                 changed_ms = screen.now_ms;
             }
         }
@@ -115,9 +119,10 @@ impl Viewing {
 
     /// Checks the words against the picture.
     fn read(&mut self, frame: &Frame) {
-        let told = sentences(frame)
-            .into_iter()
-            .chain(headline(frame, &WORDS).into_iter().flat_map(Wording::into_texts));
+        // Lesson 8's own picture numbers its entries, and its words use those numbers.
+        let has_numbers = LessonPictureKind::of(frame) == Some(LessonPictureKind::HighWater);
+        let told = if has_numbers { lines(frame) } else { sentences(frame) };
+        let told = told.into_iter().chain(headline(frame, &WORDS).into_iter().flat_map(Wording::into_texts));
         self.faults
             .extend(told.filter(|it| names_index(it)).map(|it| format!("the picture has no index: {it}")));
         let Some(game) = &frame.game else { return };

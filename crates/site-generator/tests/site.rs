@@ -97,8 +97,9 @@ fn every_page_is_complete() {
 
 /// Checks that no text still has a placeholder such as `{rate}`. Only code may contain braces.
 fn check_placeholders(name: &str, page: &str) {
-    let is_code =
-        |tag: &str| ["script", "style", "pre", "code", "mark", "textarea"].iter().any(|it| tag.starts_with(it));
+    let is_code = |tag: &str| {
+        ["script", "style", "pre", "code", "mark", "textarea"].iter().any(|it| tag.starts_with(it))
+    };
     for (tag, text) in page.split('<').filter_map(|part| part.split_once('>')) {
         assert!(is_code(tag) || placeholders(text).is_empty(), "{name}: {text}");
     }
