@@ -241,7 +241,7 @@ fn each_candidate_of_a_split_vote_has_its_own_tally() {
     let picture = Picture::of(&play(LessonId::Heartbeat, "crash 2000 together").frame());
     assert_eq!((picture.parts("ballot-box").len(), picture.parts("socket full").len()), (3, 4));
     Picture::of(&play(LessonId::Heartbeat, "switch crash 2000 together").frame())
-        .assert_says(&["sends its vote to B and C"]);
+        .assert_says(&["votes for B and C"]);
 }
 
 #[test]

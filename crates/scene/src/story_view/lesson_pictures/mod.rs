@@ -178,11 +178,12 @@ impl LessonPicture {
         LessonPicture::new(picture, Vec::new())
     }
 
-    /// In the five rows, the trails of the deciding messages take the place of those in flight.
+    /// The trails of the deciding messages take the place of those in flight.
     pub(super) fn come_to_rest(&mut self) {
         match &mut self.picture {
             Picture::Balances(picture) => picture.trails.are_shown = true,
             Picture::Election(picture) => picture.trails.are_shown = true,
+            Picture::HighWater(picture) => picture.has_heart = true,
             _ => {}
         }
     }

@@ -26,7 +26,9 @@ impl HighWater {
         };
         let mut shapes = Vec::from_iter(self.told_rows.iter().map(arrow));
         let between = self.told_rows.first().map(|row| from_leader[1].middle(plan.row_to_lane(*row)[1]));
-        shapes.extend(between.map(|at| heart(mark.number, plan).at(at)));
+        if self.has_heart {
+            shapes.extend(between.map(|at| heart(mark.number, plan).at(at)));
+        }
         group(&format!("announcement {}", term_class(mark.term)), shapes)
     }
 

@@ -33,6 +33,7 @@ pub(super) struct HighWater {
     mark: Option<MarkLine>,
     /// The followers that the heartbeat has told of the mark, while the leader has entries beyond it.
     told_rows: Vec<usize>,
+    pub has_heart: bool,
     /// Present while too few servers have the sword.
     sword: Option<Sword>,
     speech: Option<Speech>,
@@ -146,13 +147,12 @@ impl HighWater {
         let servers = shared.row_heads().into_iter().map(head).collect();
 
         let told_rows = mark.map(|mark| told_rows(frame, &grid, mark)).unwrap_or_default();
-        let mut picture = HighWater { grid, rows, mark, told_rows, sword, speech, is_cheated };
+        let mut picture =
+            HighWater { grid, rows, mark, told_rows, has_heart: true, sword, speech, is_cheated };
         let packets =
             Vec::from_iter(frame.packets.iter().filter_map(|packet| picture.message(packet, frame)));
-        // The heart that has carried the mark stands on the lane, so it makes way.
-        if !packets.is_empty() {
-            picture.told_rows.clear();
-        }
+        // The heart that has carried the mark stands on the lane, so it makes way until the next stop.
+        picture.has_heart = packets.is_empty();
         Some(shared.bare_scene(Picture::HighWater(picture), servers, cheolsu, packets))
     }
 }
