@@ -85,6 +85,6 @@ test("a page that is no lesson loads a lesson's picture when its run needs it", 
   page.on('request', request => loaded.push(request.url()));
   await Playground.open(page, 'en/');
   expect(loaded.join()).not.toContain('split_lessons');
-  await Playground.open(page, 'en/sandbox/', { servers: 1, embed: 1, at: 6000 });
+  await Playground.open(page, 'en/sandbox/', { s: 'v4EgEPd3JpdGUtYWhlYWQtbG9nAAUAAAABvAUQewAAAODengHyuQ', embed: 1 });
   await expect(page.locator('.picture .shop-picture')).toBeVisible();
 });

@@ -22,7 +22,7 @@ test('one press presents the ten patterns, and an impatient press finishes its s
   await downloaded(page);
   await jumpTo(page, 'All together');
   await expect(slideOf(page).locator('.signpost .name')).toHaveText('All together');
-  await expect(slideOf(page).getByText('C takes over, and the sale survives.')).toBeVisible();
+  await expect(slideOf(page).locator('.story-heading p')).toContainText('C takes over, and the sale survives.');
   await press(page, 'PageDown', 2);
   await expect(reached(page)).toHaveCount(2);
   await page.reload();
