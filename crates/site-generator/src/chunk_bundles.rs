@@ -17,9 +17,10 @@ const TINY_BYTES_MAX: usize = 16_000;
 /// A lesson waits for this part of `src/lazy.rs` before it starts, so its chunks have a bundle of their own.
 const FIRST_PART: &str = "lessons";
 
+/// It compiles at once, so that a part whose files have loaded is there before the browser paints.
 pub(crate) const COMPILE_BUNDLED: &str = "\
 async function compileBundled(bundle, chunk) {
-    return WebAssembly.compile(WebAssembly.Module.customSections(await loader.compilePart(bundle), chunk)[0]);
+    return new WebAssembly.Module(WebAssembly.Module.customSections(await loader.compilePart(bundle), chunk)[0]);
 }
 ";
 
