@@ -172,7 +172,7 @@ async function rolesSlide() {
 async function open(path, width, height) {
   const page = await browser.newPage({ viewport: { width, height } });
   await page.goto(`${SITE}${path}`);
-  await page.locator('html[data-ready]').waitFor();
+  await page.locator('html[data-ready]').waitFor({ state: 'attached' });
   return page;
 }
 
