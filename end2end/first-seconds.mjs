@@ -2,14 +2,14 @@
 //
 //   cargo xtask dist && node end2end/first-seconds.mjs [dist of another release …]
 //
-// Prints the medians of five visits: the first paint, the recorded answer to a press that is made as soon as possible, the
+// Prints the medians of three visits: the first paint, the recorded answer to a press that is made as soon as possible, the
 // live simulation's first answer, the bytes loaded until then, and the layout shift. With PLAIN=1, the server compresses nothing.
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { chromium } from '@playwright/test';
 import { serveFolder } from './support/network.mjs';
 
-const VISITS = 5;
+const VISITS = 3;
 /** How long to watch for layout shifts after the first answer. */
 const SETTLE_MS = 1_000;
 /** How long a reader stays in the article after using a figure. */
