@@ -141,6 +141,8 @@ async function turn(site, deck) {
   const slides = new URL(page.url()).searchParams.get('deck')?.split(',') ?? [];
   const times = [];
   for (let position = 0; position < slides.length - 1; position++) {
+    // A bridge has the number of the pattern that follows it.
+    if (slides[position].startsWith('bridge.')) continue;
     await page.evaluate(position => { location.hash = `position=${position}&press=last`; }, position);
     await page.waitForTimeout(1_000);
     // While a question's answer plays, a press only finishes it.
