@@ -144,7 +144,8 @@ async function parts() {
 async function shareDialog() {
   const page = await open('en/', 1280, 680);
   await page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name: 'Teach', exact: true }).click();
-  await page.getByRole('link', { name: 'An election' }).click();
+  await page.locator('#animation > summary').click();
+  await page.locator('#election > a').click();
   await page.locator('.preview img').waitFor();
   await save(page, 'docs/share.png', 1280);
   await page.close();
