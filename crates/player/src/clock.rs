@@ -61,7 +61,7 @@ pub(crate) struct Clock {
     /// How far the run has come, and the playback time, which runs slightly ahead of it.
     reached: Time,
     wanted: Time,
-    /// What the worker's latest reply has promised.
+    /// The quiet time that the worker's latest reply has announced.
     pub quiet: Option<Quiet>,
     /// The newest request to advance that was not sent because of that.
     unsent: Option<ToWorker>,
