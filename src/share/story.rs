@@ -81,7 +81,9 @@ pub fn StoryTab(
         store.player.read_value().story().zip(edited_item().and_then(|item| StoryItem::parse(&item)));
     if let Some((story, item)) = edited {
         make(story, item.share);
-    } else if let Some(make_whole) = whole_lesson.filter(|_| store.situation.get_untracked().shows_summary) {
+    } else if let Some(make_whole) = whole_lesson
+        && store.situation.get_untracked().shows_summary
+    {
         make_whole.run(());
     } else {
         let opened_at = store.player.read_value().beginning();
@@ -112,14 +114,16 @@ fn NewStory(
     other_kind: ViewFn,
 ) -> impl IntoView {
     let (count, is_own) = (made.screens.len(), made.story.path.is_own());
-    let whole_lesson = whole_lesson.filter(|_| is_own).map(|make| {
+    let whole_lesson = if is_own { whole_lesson } else { None };
+    let whole_lesson = whole_lesson.map(|make| {
         view! { <button type="button" class="btn" on:click=move |_| make.run(())>{store.text("story.whole-lesson")}</button> }
     });
     // A user's own run ends on the picture that they have just seen.
     let shown = RwSignal::new(if is_own { count - 1 } else { 0 });
 
     let first_title = story::title(&made.story, &made.screens, &store.words());
-    let typed = RwSignal::new(kept_edits::read(OF_STORY, run).filter(|_| is_own).unwrap_or(first_title));
+    let kept_title = if is_own { kept_edits::read(OF_STORY, run) } else { None };
+    let typed = RwSignal::new(kept_title.unwrap_or(first_title));
     kept_edits::follow(OF_STORY, run, typed);
     let made = StoredValue::new(made);
     let story = Memo::new(move |_| titled(&made.read_value(), &typed.read(), &store.words()));

@@ -11,7 +11,8 @@ use crate::widgets::shapes::ShapeGroup;
 /// The pane of the run on the stage, where it has one.
 #[component]
 pub fn LivePane(store: Store) -> impl IntoView {
-    let pane = frame_memo(store, move |frame| Pane::of(frame).filter(|_| store.situation.get().shows_code));
+    let pane =
+        frame_memo(store, move |frame| if store.situation.get().shows_code { Pane::of(frame) } else { None });
     let is_shown = Memo::new(move |_| pane.with(Option::is_some));
     state_on_screen("data-code", move || is_shown.get().then_some(""));
     view! { <Show when=move || is_shown.get()><CodePane store pane=pane.into() small=PaneForm::Excerpt/></Show> }

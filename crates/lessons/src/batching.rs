@@ -106,7 +106,9 @@ fn ran(noted: &Noted) -> Option<Ran> {
         }
         Note::Applies { entry, .. } if waits(noted.rules) => {
             // A new leader has not waited for the entries of its predecessor.
-            trade_of(entry.payload).filter(|_| entry.id.term == noted.node.term())?;
+            if trade_of(entry.payload).is_none() || entry.id.term != noted.node.term() {
+                return None;
+            }
             let waited = noted.event.at.since(entry.stamp);
             Some(noted.one_more(Ran::lines(6..7), "wait_for_commit()", counted("ms", waited.ms())))
         }

@@ -147,7 +147,10 @@ impl Lesson {
 
     /// The program that the code pane shows during a run.
     pub fn program_of(&'static self, start: &Start) -> Option<&'static Program> {
-        let game = self.game_of(start.part).filter(|_| start.part == Part::main_of(self.id))?;
+        if start.part != Part::main_of(self.id) {
+            return None;
+        }
+        let game = self.game_of(start.part)?;
         let of_link =
             || game.chapters.iter().find(|it| it.rule.is_some_and(|rule| start.rules.contains(&rule)));
         let chapter = game.started_chapter(start).map(|index| &game.chapters[index]).or_else(of_link);

@@ -94,7 +94,8 @@ impl fmt::Display for Path {
             Path::Main => vec!["main".to_string()],
             Path::Finale(patterns) => {
                 let has_all = patterns.iter().copied().eq(LessonId::patterns());
-                let numbers = patterns.iter().filter(|_| !has_all).map(|it| it.number().to_string());
+                let listed = if has_all { &[] } else { &patterns[..] };
+                let numbers = listed.iter().map(|it| it.number().to_string());
                 std::iter::once("finale".to_string()).chain(numbers).collect()
             }
             Path::Own(stops) => {

@@ -46,7 +46,8 @@ impl Player {
 
     /// `None` unless the page shows a slide of steps, with its own run and without a "what if".
     pub fn presses_of_untouched_slide(&self) -> Option<Presses> {
-        self.presses().filter(|_| self.source == self.visit.source() && !self.is_what_if)
+        let is_untouched = self.source == self.visit.source() && !self.is_what_if;
+        if is_untouched { self.presses() } else { None }
     }
 
     /// The slide's title, remarks and point belong to its own run.

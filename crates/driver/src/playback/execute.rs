@@ -154,8 +154,9 @@ impl Driver {
             // A checkpoint has neither of these.
             run.finale.clone_from(&self.run.finale);
             // A lone server has no verdict but its lesson's.
-            let episodes = run.episodes.as_ref().filter(|_| run.sim.members().count() > 1);
-            run.what_if = run.what_if.take().or_else(|| episodes.map(Episodes::as_free_play));
+            if run.what_if.is_none() && run.sim.members().count() > 1 {
+                run.what_if = run.episodes.as_ref().map(Episodes::as_free_play);
+            }
         }
         let event = run.sim.execute(&command)?;
         outputs.push(run.see(&event));

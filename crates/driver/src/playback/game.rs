@@ -147,10 +147,10 @@ impl Driver {
 
     /// A slide of steps has words of its own for each of them.
     pub(super) fn code(&self) -> Option<Code> {
-        let program = self.run.program.as_ref().filter(|_| !self.is_slide)?;
+        let program = self.run.program.as_ref()?;
         let is_manual = self.started_chapter().is_some_and(|chapter| chapter.is_manual)
             || self.chapter().is_some_and(|(_, chapter)| chapter.is_manual);
-        program.code(&self.situation()).filter(|_| !is_manual)
+        if self.is_slide || is_manual { None } else { program.code(&self.situation()) }
     }
 
     /// Makes the named move. Its commands replace all later commands of the run, and a single undo

@@ -138,10 +138,11 @@ impl Driver {
 
     /// A link does not store its chapter, so its opening is the one that has the most commands in common with it.
     fn likeliest_opening(&self) -> Vec<Timed> {
+        let game = if self.start.chapter == 0 { self.game() } else { None };
         let others =
-            self.game().into_iter().flat_map(|game| (0..game.chapters.len()).map(|nth| game.number_of(nth)));
+            game.into_iter().flat_map(|game| (0..game.chapters.len()).map(|nth| game.number_of(nth)));
         let opening = |chapter| Driver::of(&Start { chapter, ..self.start.clone() }).opening;
-        let openings = others.filter(|_| self.start.chapter == 0).chain([self.start.chapter]).map(opening);
+        let openings = others.chain([self.start.chapter]).map(opening);
         openings.max_by_key(|opening| common_length(&self.commands, opening)).unwrap_or_default()
     }
 

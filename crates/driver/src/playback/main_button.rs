@@ -46,7 +46,10 @@ impl Driver {
 
     /// The start of the game's extra, once a last chapter is over.
     pub(super) fn extra(&self, main_button: Option<&MainButton>) -> Option<Box<Start>> {
-        let game = &Lesson::of(self.start.lesson.filter(|_| main_button == Some(&MainButton::Summary))?).game;
+        if main_button != Some(&MainButton::Summary) {
+            return None;
+        }
+        let game = &Lesson::of(self.start.lesson?).game;
         let start = self.start_of_chapter(game, game.chapters.iter().position(Chapter::is_extra)?);
         Some(Box::new(Start { part: Part::Game, ..*start }))
     }

@@ -22,8 +22,9 @@ impl Driver {
             _ => (set_up, walkthrough),
         };
         let switched = walkthrough.strip_prefix("switch");
-        let switch = Lesson::of(lesson).game_of(start.part).and_then(|game| game.switch);
-        start.rules.extend(switch.filter(|_| switched.is_some()));
+        if switched.is_some() {
+            start.rules.extend(Lesson::of(lesson).game_of(start.part).and_then(|game| game.switch));
+        }
         let mut driver = Driver::new();
         driver.receive(ToWorker::Load(Start { seed, ..start }));
         driver.follow_walkthrough(switched.unwrap_or(walkthrough));

@@ -102,7 +102,7 @@ impl Reader<'_> {
             return None;
         }
         let path = Path::parse(self.values("story").next()?);
-        let title = self.values("title").next().filter(|_| path.is_own()).unwrap_or_default();
+        let title = if path.is_own() { self.values("title").next().unwrap_or_default() } else { "" };
         Some(StorySettings {
             title: title.trim().to_string(),
             path,

@@ -20,7 +20,7 @@ use crate::{Situation, lesson_buttons};
 /// The words at rest.
 pub fn caption(story: &Story, place: &Place, frame: &Frame, is_summary: bool, words: &Words) -> Caption {
     let passing = caption_on_the_way(story, place, frame, words);
-    if let Some(summary) = Summary::of(frame, words).filter(|_| is_summary) {
+    if is_summary && let Some(summary) = Summary::of(frame, words) {
         return Caption { headline: summary.name, sentence: summary.sentence, note: None, ..passing };
     }
     if let Some((headline, sentence)) = frame.finale.as_ref().and_then(|it| words_of_finale(it, words)) {
@@ -78,7 +78,7 @@ pub fn caption_on_the_way(story: &Story, place: &Place, frame: &Frame, words: &W
     };
     let question = lesson_prompt::question(frame, words).or(episode.question);
     // The way to a first screen has the words of that screen.
-    let lead_in = lesson_prompt::prompt(frame, words).filter(|_| place.nth == 0);
+    let lead_in = if place.nth == 0 { lesson_prompt::prompt(frame, words) } else { None };
     let (headline, sentence) = match lesson_prompt::incident_opening(frame, words).or(lead_in) {
         Some(opening) => (opening.sentence, opening.explanation),
         None if frame.finale.is_some() && place.nth == 0 => {
@@ -145,15 +145,17 @@ pub fn notes(story: &Story, caption: &Caption, screen: &Screen, words: &Words) -
     let Screen { place, frame, is_summary } = screen;
     let mut notes = vec![caption.headline.clone(), caption.sentence.clone()];
     notes.extend(aside(screen, words).map(str::to_string));
-    if let Some(summary) = Summary::of(frame, words).filter(|_| *is_summary) {
+    if *is_summary && let Some(summary) = Summary::of(frame, words) {
         notes.extend(summary.pane.iter().flat_map(|pane| pane.describe(words)));
         notes.extend(summary.describe(words));
     } else {
         notes.extend(Pane::of(frame).iter().flat_map(|pane| pane.describe_briefly(words)));
         // The finale's pane has told them.
-        let lines =
-            EpisodeView::of(frame, words).filter(|_| frame.finale.is_none()).unwrap_or_default().lines;
-        notes.extend(lines.iter().map(|line| format!("· {}", line.text())));
+        if frame.finale.is_none()
+            && let Some(episode) = EpisodeView::of(frame, words)
+        {
+            notes.extend(episode.lines.iter().map(|line| format!("· {}", line.text())));
+        }
     }
     let of_lesson = |part: &str| Some(words.get(&format!("{}.{part}", frame.lesson?))?.to_string());
     if place.nth == 0 {
@@ -185,7 +187,7 @@ pub fn still(story: &Story, page: StoryPage, screen: &Screen, words: &Words) -> 
     let Screen { place, frame, is_summary } = screen;
     let caption = caption(story, place, frame, *is_summary, words);
     let scene = draw_at_rest(frame, &page.layout(frame));
-    let summary = Summary::of(frame, words).filter(|_| *is_summary);
+    let summary = if *is_summary { Summary::of(frame, words) } else { None };
     let picture = summary.as_ref().map_or(Still::Run(frame, &scene), Still::Summary);
     StillScreen {
         svg: story_slide::still(&picture, &caption, words),

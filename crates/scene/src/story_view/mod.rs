@@ -38,7 +38,9 @@ pub fn draw_at_rest(frame: &Frame, layout: &Layout) -> Scene {
 /// Takes the routine messages out of a scene, and pulls the others apart.
 pub fn at_rest(mut scene: Scene, frame: &Frame, layout: &Layout) -> Scene {
     scene.packets.retain(|shape| !messages::is_routine(frame, layout, &shape.packet));
-    if let Some(picture) = scene.lesson_picture.as_mut().filter(|_| messages::is_at_stop(frame)) {
+    if messages::is_at_stop(frame)
+        && let Some(picture) = &mut scene.lesson_picture
+    {
         picture.come_to_rest();
     }
     for note in &mut scene.notes {

@@ -98,7 +98,7 @@ pub fn rule_line(frame: &Frame, words: &Words) -> Option<RuleLine> {
 fn of_current_step(frame: &Frame, words: &Words) -> Option<RuleLine> {
     let line = &frame.step.as_ref()?.line;
     let Some(Explanation { decision, grounds, args, section, .. }) = frame.explanation() else {
-        let told = headline(frame, words).filter(|_| line.stride <= Stride::StoryView);
+        let told = if line.stride <= Stride::StoryView { headline(frame, words) } else { None };
         let wording = told.unwrap_or_else(|| of_line(line, words));
         let mut plain = RuleLine::plain(wording.sentence, wording.explanation);
         if let Some((crash @ Fact::Crashes { .. }, _)) = &frame.headline

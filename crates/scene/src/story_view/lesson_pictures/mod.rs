@@ -59,7 +59,9 @@ impl LessonPictureKind {
                 LessonPictureKind::WebServers
             });
         }
-        if let Some(game) = frame.game.as_ref().filter(|_| frame.servers.len() == 5) {
+        if frame.servers.len() == 5
+            && let Some(game) = &frame.game
+        {
             let is_simple = frame.clients.len() == 1 && has_simple_faults(frame);
             let is_one_order =
                 is_simple && game.current_part != LessonPart::Extra && frame.clients[0].requests.len() <= 1;

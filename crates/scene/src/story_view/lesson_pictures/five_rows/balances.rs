@@ -68,7 +68,7 @@ fn lone_sales(frame: &Frame, cheolsu: &Client) -> Vec<(ServerId, Item)> {
         let Fact::Tells { server, number, answer: Answer::Done, .. } = *fact else { return None };
         Some((server, cheolsu.requests.iter().find(|request| request.number == number)?.item))
     };
-    facts(frame).filter_map(sale).filter(|_| all_accept_writes(frame)).collect()
+    if all_accept_writes(frame) { facts(frame).filter_map(sale).collect() } else { Vec::new() }
 }
 
 /// The leader to which a server has sent Cheolsu, until that leader has his order.
@@ -138,12 +138,12 @@ impl Balances {
             plan,
             rows: frame.servers.iter().map(row).collect(),
             refused: (0..COLUMNS).rfind(is_refused_in),
-            sequence_of: frame
-                .leader()
-                .filter(is_copied)
-                .filter(|_| !all_accept_writes(frame))
-                .map(|it| it.id),
-            read_at: cheolsu.last_view.as_ref().filter(|_| !has_ordered).map(|view| view.server),
+            sequence_of: if all_accept_writes(frame) {
+                None
+            } else {
+                frame.leader().filter(is_copied).map(|it| it.id)
+            },
+            read_at: if has_ordered { None } else { cheolsu.last_view.as_ref().map(|view| view.server) },
             items: if has_ordered {
                 bought
             } else {
@@ -249,7 +249,8 @@ impl Balances {
             Some(column) => heading("refused", columns[column]).class("alarm"),
             None => heading("log", columns[0].midpoint(columns[1])),
         });
-        let read = self.read_at.filter(|_| self.trails.are_shown).map(|server| {
+        let read_at = if self.trails.are_shown { self.read_at } else { None };
+        let read = read_at.map(|server| {
             let way = plan.way(Endpoint::Server(server), Endpoint::Client(ClientId::of_customer(1)));
             let at = along(&way, 0.45);
             Label::new(text("read", words), at.x, at.y - plan.note_font).size(plan.note_font).bold()

@@ -130,7 +130,8 @@ impl Election {
 
         let request = frame.clients.first()?.requests.first();
         let has_sword = request.is_some_and(|request| request.answer == Some(Answer::Done));
-        let ordered_at = frame.game.as_ref()?.ordered_at.filter(|_| request.is_some_and(|it| it.waiting));
+        let game = frame.game.as_ref()?;
+        let ordered_at = if request.is_some_and(|it| it.waiting) { game.ordered_at } else { None };
         let at = plan.below_figure(1.05);
         let wait = ordered_at.map(|start| Stopwatch {
             counts: Counts::UpFrom(start),
@@ -271,7 +272,10 @@ fn ballot_of(frame: &Frame, voter: &Server) -> Option<Content> {
         let stands = matches!(it.role, Role::Candidate | Role::Leader) && it.term == voter.term;
         stands && (voter.voted_for == Some(it.id) || is_counted_by(it))
     };
-    let candidates = Vec::from_iter(frame.servers.iter().filter(has_vote).filter(|_| voter.leader.is_none()));
+    if voter.leader.is_some() {
+        return None;
+    }
+    let candidates = Vec::from_iter(frame.servers.iter().filter(has_vote));
     Some(match candidates[..] {
         [] => return None,
         [winner] if winner.role == Role::Leader && is_counted_by(winner) => Content::Nothing,

@@ -172,10 +172,11 @@ impl Trails {
         let place = |(nth, symbol)| group("", vec![symbol]).at(along(&path, first - 0.36 * nth as f64));
         let mut shapes = Vec::from_iter(symbols.into_iter().enumerate().map(place));
         shapes.insert(0, Arrow { kind, path }.shape());
-        let colour = term
-            .filter(|_| kind == ArrowKind::Solid)
-            .map(|term| format!("announcement {}", term_class(term)));
-        self.all.push(group(&colour.unwrap_or_default(), shapes));
+        let colour = match (kind, term) {
+            (ArrowKind::Solid, Some(term)) => format!("announcement {}", term_class(term)),
+            _ => String::new(),
+        };
+        self.all.push(group(&colour, shapes));
     }
 
     fn shape(&self) -> Shape {

@@ -234,5 +234,5 @@ fn told_rows(frame: &Frame, grid: &Grid, mark: MarkLine) -> Vec<usize> {
             && !frame.is_cut(leader.id, server.id)
     };
     let has_more = last_purchase(leader, leader.last_index, grid) > mark.number;
-    (0..frame.servers.len()).filter(|_| mark.is_heard && has_more).filter(is_told).collect()
+    if mark.is_heard && has_more { (0..frame.servers.len()).filter(is_told).collect() } else { Vec::new() }
 }

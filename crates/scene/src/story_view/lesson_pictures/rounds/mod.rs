@@ -173,7 +173,11 @@ impl Order {
             tile,
             is_cheolsus: entry.client == Some(CHEOLSU),
             has_failed: is_refused(frame, server, entry),
-            committed_at: request.and_then(|it| it.timeline.committed_at).filter(|_| tile.is_committed),
+            committed_at: if tile.is_committed {
+                request.and_then(|it| it.timeline.committed_at)
+            } else {
+                None
+            },
         }
     }
 

@@ -216,7 +216,7 @@ impl SingleDisk {
         let memory = frame.accounts.iter().find(|account| account.owner == client.name);
         let memory = memory.map(|account| Values::new(account.money, &account.items));
         let has_log = frame.rules.log != LogRule::InPlace;
-        let logged = Logged::of(frame, server, disk).filter(|_| has_log);
+        let logged = if has_log { Logged::of(frame, server, disk) } else { None };
 
         let is_half = frame
             .promises

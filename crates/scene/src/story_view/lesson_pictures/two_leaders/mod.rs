@@ -90,11 +90,11 @@ impl TwoLeaders {
             floors: floors(frame),
             is_a_cut_off: is_isolated(frame, A) && !frame.is_down(A),
             terms: running.map(|server| (server.id, server.term)).collect(),
-            balances: [A, B]
-                .into_iter()
-                .filter(|_| has_ordered && !is_refused)
-                .filter_map(|id| balance(frame, id))
-                .collect(),
+            balances: if has_ordered && !is_refused {
+                [A, B].into_iter().filter_map(|id| balance(frame, id)).collect()
+            } else {
+                Vec::new()
+            },
             have_diverged: frame
                 .promises
                 .iter()
