@@ -241,6 +241,15 @@ fn a_screen_without_a_sentence_has_only_numbers_as_coordinates() {
 }
 
 #[test]
+fn an_own_story_opens_with_its_number_of_servers() {
+    let mut screen = Screen::at("sandbox?seed=1&servers=3");
+    screen.press(Action::Seek(Time::from_ms(10_000)));
+    let (story, _) = made(&mut screen, StoryPage::Sandbox);
+    let first = still(&story, StoryPage::Sandbox, &screen.driver.screens(story.clone())[0], &WORDS);
+    assert_eq!(first.caption.headline, "One shop runs on 3 servers.");
+}
+
+#[test]
 fn a_run_that_is_too_long_says_how_many_actions_fit() {
     let story_of = |purchases: usize| {
         let mut screen = Screen::at("sandbox");

@@ -77,14 +77,15 @@ pub fn caption_on_the_way(story: &Story, place: &Place, frame: &Frame, words: &W
         newest
     };
     let question = lesson_prompt::question(frame, words).or(episode.question);
+    let opening = || words.fill("story.opening", &args([("count", plain(frame.servers.len()))]));
     // The way to a first screen has the words of that screen.
     let lead_in = if place.nth == 0 { lesson_prompt::prompt(frame, words) } else { None };
     let (headline, sentence) = match lesson_prompt::incident_opening(frame, words).or(lead_in) {
-        Some(opening) => (opening.sentence, opening.explanation),
+        Some(first) => (first.sentence, first.explanation),
         None if frame.finale.is_some() && place.nth == 0 => {
             (words.text("finale.crash").to_string(), sentence)
         }
-        None => (question.unwrap_or_else(|| words.text("story.opening").to_string()), sentence),
+        None => (question.unwrap_or_else(opening), sentence),
     };
     Caption {
         headline,
