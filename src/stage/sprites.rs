@@ -51,6 +51,9 @@ extern "C" {
     #[wasm_bindgen(method)]
     fn cancel(this: &Animation);
 
+    #[wasm_bindgen(method, setter = playbackRate)]
+    fn set_playback_rate(this: &Animation, rate: f64);
+
     #[wasm_bindgen(method, setter = currentTime)]
     fn set_current_time(this: &Animation, ms: f64);
 }
@@ -106,7 +109,11 @@ impl Sprite {
         let axes = KEYFRAMES
             .each_ref()
             .map(|keyframes| element.unchecked_ref::<Animated>().animate(&to_js(keyframes), &timing));
-        axes.iter().for_each(Animation::pause);
+        for axis in &axes {
+            axis.pause();
+            // Otherwise a tool that finishes all animations for a screenshot would move the message out of the picture.
+            axis.set_playback_rate(0.0);
+        }
         Sprite { element, axes, pose: None }
     }
 
