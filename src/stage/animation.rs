@@ -11,7 +11,7 @@ use leptos::{html, svg};
 use super::sprites::Sprites;
 use crate::browser::real_ms;
 use crate::store::Store;
-use crate::widgets::shapes::repaint;
+use crate::widgets::shapes::{change_text, repaint};
 use model::time::Time;
 use model::words::Words;
 use scene::Scene;
@@ -146,7 +146,7 @@ impl Group {
             }
             match pose.place.setting() {
                 Setting::Attribute(name, value) => drop(element.set_attribute(name, &value)),
-                Setting::Text(text) => element.set_text_content(Some(&text)),
+                Setting::Text(text) => change_text(&element, &text),
             }
         }
         self.poses = poses;

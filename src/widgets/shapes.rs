@@ -95,14 +95,20 @@ fn patch_element(element: &Element, old: &Shape, new: &Shape) {
     match (&old.content, &new.content) {
         (old, new) if old == new => {}
         (Content::Shapes(old), Content::Shapes(new)) => patch_children(element, old, new),
-        // Replacing the text node would make the browser match every `:has()` rule of the page again.
-        (Content::Text(_), Content::Text(text)) if let Some(node) = element.first_child() => {
-            node.set_node_value(Some(text))
-        }
+        (Content::Text(_), Content::Text(text)) => change_text(element, text),
         (_, Content::Text(text)) => Node::set_text_content(element, Some(text)),
         (Content::Text(_), Content::Shapes(new)) => {
             Node::set_text_content(element, None);
             patch_children(element, &[], new);
         }
+    }
+}
+
+/// For an element that holds only text. Replacing its text node, as `textContent` does, would make the browser match every
+/// `:has()` rule of the page again.
+pub fn change_text(element: &Element, text: &str) {
+    match element.first_child() {
+        Some(node) => node.set_node_value(Some(text)),
+        None => element.set_text_content(Some(text)),
     }
 }
