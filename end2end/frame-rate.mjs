@@ -15,7 +15,7 @@ const PATTERNS = [
 ];
 const PAGES = ['', '?view=raft', 'sandbox/?view=raft&paper=1', ...PATTERNS.map(name => `${name}/`)];
 const VISITS = 3;
-const VISIT_MS = 6_000;
+const VISIT_MS = 10_000;
 
 const { RAFTSCOPE } = process.env;
 const RAFTSCOPE_LEADER = "state.current.servers.find(server => server.state === 'leader')";
