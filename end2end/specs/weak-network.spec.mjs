@@ -81,11 +81,13 @@ for (const saveData of [false, true]) {
       window.sent = [];
       window.fetch = (url, options) => sent.push(url) && fetch(url, options);
     }, saveData);
-    const modules = () => page.evaluate(() => sent.filter(url => url.includes('.wasm')).length);
+    const modules = () => page.evaluate(() => sent.filter(url => url.includes('.wasm')));
     await page.goto('en/how-raft-works/');
-    expect(await modules()).toBe(0);
+    expect(await modules()).toEqual([]);
     await page.locator('figure .forward').first().click();
-    expect(await modules()).toBe(saveData ? 0 : 2);
+    // The lessons' part is asked for once the page's script has named its files.
+    const needed = ['page_bg', 'worker_bg', 'lessons'].map(name => expect.stringContaining(name));
+    await expect.poll(modules).toEqual(saveData ? [] : expect.arrayContaining(needed));
   });
 }
 
