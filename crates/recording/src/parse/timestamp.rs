@@ -244,6 +244,10 @@ impl Cursor<'_> {
         self.skip(&[':'])?;
         let minute = self.number(2).filter(|minute| *minute < 60)?;
         self.skip(&[':'])?;
+        // A line that ends after one digit of its seconds has lost the other.
+        if self.0.len() == 1 {
+            return None;
+        }
         let second = self.number(2).filter(|second| *second <= 60)?;
         let digits = match self.skip(&['.', ',']) {
             Some(()) => self.0.bytes().take_while(u8::is_ascii_digit).count(),
@@ -299,7 +303,7 @@ mod tests {
         assert_eq!(timestamp("2024-04-05 15:08:49"), Some(1_712_329_729_000_000));
         assert_eq!(timestamp("1712329729602"), Some(1_712_329_729_602_000));
         assert_eq!(timestamp("1712329729602.5"), Some(1_712_329_729_602_500));
-        assert_eq!(["yesterday", "1e300", "NaN"].map(timestamp), [None; 3]);
+        assert_eq!(["yesterday", "1e300", "NaN", "2024-04-05 15:08:4"].map(timestamp), [None; 4]);
     }
 
     #[test]
