@@ -55,6 +55,7 @@ pub(crate) const SCRIPTS: [Script; 12] = [
             "lecture-keys.js",
             "lecture-pointer.js",
             "lecture-frame.js",
+            "sliders.js",
         ],
         loaded_by: LoadedBy::EveryPage,
     },
