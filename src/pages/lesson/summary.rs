@@ -78,7 +78,13 @@ fn next_page(store: Store, lesson: LessonId) -> impl IntoView {
 
 #[component]
 fn Links(store: Store, lesson: LessonId) -> impl IntoView {
-    let load = move |start: Start| move |_| store.dispatch(Action::LoadChapter(Box::new(start.clone())));
+    let load = move |start: Start| {
+        move |_| {
+            store.dispatch(Action::LoadChapter(Box::new(start.clone())));
+            // On a short phone, these links are below the first screen.
+            window().scroll_to_with_x_and_y(0.0, 0.0);
+        }
+    };
     let extra = store.frame.read_untracked().game.as_ref().and_then(|game| game.extra.clone()).map(|start| {
         let label = store.text(&format!("{lesson}.game.to-extra"));
         view! { <button type="button" id="extra" on:click=load(*start)>{label}</button> }
