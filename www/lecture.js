@@ -1,6 +1,6 @@
 // The two lectures on the lecturers' page, each an ordered list of cards. The browser stores "My lecture". A draft lives in
 // the URL, and nothing that is done to it touches the storage until it is kept.
-/* global deckItem, lectureCards, lectureOffer, lectureOutline, lectureStorage, lectureTalk */
+/* global deckItem, lectureCards, lectureLink, lectureOffer, lectureOutline, lectureStorage, lectureTalk */
 /* exported lecture */
 
 /**
@@ -103,6 +103,7 @@ const lecture = (() => {
     else if (url.hash.startsWith('#draft=')) url.hash = '';
     const language = document.querySelector('a.language');
     language?.setAttribute('href', `${language.getAttribute('href')?.split('#')[0]}${draft ? url.hash : ''}`);
+    lectureLink.rememberDraft(draft ? url.hash : '');
     try {
       history.replaceState({ ...history.state, changes }, '', url);
     } catch {

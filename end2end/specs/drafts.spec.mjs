@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { accessibilityFaults } from '../support/axe.mjs';
 import { Playground } from '../support/page.mjs';
 import { download, downloadLecture, makeSlide, pressInDialog } from '../support/slides.mjs';
-import { jumpTo } from '../support/lecture.mjs';
+import { downloaded, jumpTo } from '../support/lecture.mjs';
 import { test, expect } from '../support/test.mjs';
 
 const STEPS = '2.v4EAAABwAAAAMABQDQDxB7AAAA0A8C_qPoA0kG.raft..ring-logs..Mine';
@@ -109,6 +109,23 @@ test('a draft that another has replaced comes back, also in the other language',
   await page.getByRole('link', { name: '한국어' }).click();
   await expect(order(page)).toHaveText(['다음 리더는 누구일까요?', 'Mine']);
   await expect(page.locator('#dialog-title')).toHaveText('초안');
+});
+
+test('"Leave" returns to the draft that was presented, until it is kept', async ({ page }) => {
+  const presentAndLeave = async () => {
+    await page.getByRole('dialog').getByText('Start', { exact: true }).click();
+    await downloaded(page);
+    await page.getByRole('link', { name: 'Leave' }).press('Enter');
+  };
+  await teachWith(page, OTHER, '#draft=heartbeat,majority-quorum');
+  await pressInDialog(page, 'Take out');
+  await presentAndLeave();
+  await expect(order(page)).toHaveText(['How many copies?']);
+
+  await pressInDialog(page, 'Keep as my lecture');
+  await presentAndLeave();
+  await expect(button(page, 'My lecture')).toBeVisible();
+  await expect(button(page, 'Draft')).toBeHidden();
 });
 
 test('a cut link and a file that is no lecture are named', async ({ page }, testInfo) => {
