@@ -200,7 +200,7 @@ fn lesson_texts_are_complete_and_short() {
             for part in ["why", "how"] {
                 assert!(length(lang, &text(part)) <= paragraph, "{lang} {} {part}", lesson.id);
             }
-            let name = words.text(&format!("pattern.{}", lesson.id)).to_string();
+            let name = scene::lesson_summary::name(lesson.id, &words);
             assert!(text("link").ends_with(&format!(" · {name}")), "{lang} {}: one name", lesson.id);
         }
     }

@@ -95,7 +95,7 @@ pub fn caption_on_the_way(story: &Story, place: &Place, frame: &Frame, words: &W
         // A correct variant is no news to a class.
         note: note(frame, words).filter(|note| !matches!(note.tone, Tone::Variant | Tone::Paper)),
         name: match story.start.lesson {
-            Some(lesson) if story.title.is_empty() => lesson_summary::short_title(lesson, words).to_string(),
+            Some(lesson) if story.title.is_empty() => lesson_summary::short_title(lesson, words),
             _ => name(story, words),
         },
         nth: place.nth,
@@ -107,7 +107,7 @@ pub fn caption_on_the_way(story: &Story, place: &Place, frame: &Frame, words: &W
 pub fn name(story: &Story, words: &Words) -> String {
     match (story.start.lesson, &story.path) {
         _ if !story.title.is_empty() => story.title.clone(),
-        (Some(lesson), _) => lesson_summary::name(lesson, words).to_string(),
+        (Some(lesson), _) => lesson_summary::name(lesson, words),
         (None, Path::Main) => words.text("story.home").to_string(),
         (None, Path::Finale(_)) => words.text("finale.name").to_string(),
         (None, Path::Own(_)) => words.text("story.own").to_string(),

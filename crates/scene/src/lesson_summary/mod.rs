@@ -14,7 +14,7 @@ pub use paint::SummaryForm;
 
 use crate::code_pane::Pane;
 use crate::lesson_prompt;
-use crate::text::labels::without_gloss;
+use crate::text::labels::{pattern_alias, pattern_name};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Summary {
@@ -56,7 +56,7 @@ impl Summary {
             words.get(&format!("{lesson}.game.outcome-second")).map(|_| outcome("second", &stops.failure));
         let fix = stops.fix.as_ref().map(|stop| outcome("fix", stop));
         Some(Summary {
-            name: name(lesson, words).to_string(),
+            name: name(lesson, words),
             sentence: words.text(&format!("{lesson}.game.summary")).to_string(),
             outcomes: [outcome("failure", &stops.failure)].into_iter().chain(fix.or(second)).collect(),
             used_in: systems::used_in(lesson, words),
@@ -123,15 +123,22 @@ pub fn link_key(next: LessonId) -> &'static str {
     if next.is_pattern() { "goal.next-pattern" } else { "goal.next" }
 }
 
-/// The name of a pattern, or the place of an incident.
-pub fn name(lesson: LessonId, words: &Words) -> &str {
-    words.get(&format!("pattern.{lesson}")).unwrap_or_else(|| words.text(&format!("{lesson}.where")))
+/// The name of a pattern with its alias, or the place of an incident.
+pub fn name(lesson: LessonId, words: &Words) -> String {
+    if LessonId::INCIDENTS.contains(&lesson) {
+        words.text(&format!("{lesson}.where")).to_string()
+    } else {
+        format!("{}{}", pattern_name(lesson, words), pattern_alias(lesson, words))
+    }
 }
 
 /// A lesson's number and name, such as "6 · Generation clock", or the place of an incident.
-pub fn short_title(lesson: LessonId, words: &Words) -> &str {
+pub fn short_title(lesson: LessonId, words: &Words) -> String {
     if LessonId::INCIDENTS.contains(&lesson) {
-        return name(lesson, words);
+        name(lesson, words)
+    } else if lesson.is_pattern() {
+        format!("{} · {}", lesson.number(), pattern_name(lesson, words))
+    } else {
+        words.text(&format!("{lesson}.link")).to_string()
     }
-    without_gloss(words.text(&format!("{lesson}.link")))
 }

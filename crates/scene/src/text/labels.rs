@@ -179,13 +179,13 @@ pub fn money(won: i64, words: &Words) -> String {
     format!("{sign}{}", words.fill("money.won", &args([("amount", plain(grouped(won.saturating_abs())))])))
 }
 
-/// A name without Raft's word for it, which follows in parentheses.
-pub(crate) fn without_gloss(name: &str) -> &str {
-    name.split_once('(').map_or(name, |(own, _)| own.trim_end())
+pub fn pattern_name(pattern: LessonId, words: &Words) -> &str {
+    words.text(&format!("pattern.{pattern}"))
 }
 
-pub(crate) fn pattern_name(pattern: LessonId, words: &Words) -> &str {
-    without_gloss(words.text(&format!("pattern.{pattern}")))
+/// What may follow a pattern's name, such as " (term)". It is empty for most patterns.
+pub fn pattern_alias(pattern: LessonId, words: &Words) -> &str {
+    words.get(&format!("pattern.alias.{pattern}")).unwrap_or_default()
 }
 
 /// Builds the arguments of a text template.

@@ -4,6 +4,7 @@ use anyhow::Result;
 use maud::{Html, html};
 use model::lesson::LessonId;
 use model::words::Words;
+use scene::text::labels::{pattern_alias, pattern_name};
 
 use lessons::Lesson;
 use scene::editor::tasks::Task;
@@ -42,12 +43,11 @@ fn item(lesson: LessonId, words: &Words, home: &str) -> Result<Html> {
 /// The lesson's number and the name of its pattern, with Raft's name for it set apart. The boss level and
 /// the bonus levels have no number.
 fn title(lesson: LessonId, words: &Words) -> Html {
-    let pattern = words.text(&format!("pattern.{lesson}"));
-    let (name, alias) = pattern.split_at(pattern.find('(').unwrap_or(pattern.len()));
+    let alias = pattern_alias(lesson, words).trim_start();
     html! {
         strong {
             @if lesson.number() < LessonId::Boss.number() { small { (lesson.number()) } }
-            " " (name.trim_end()) " "
+            " " (pattern_name(lesson, words)) " "
             @if !alias.is_empty() { small { (alias) } }
         }
     }

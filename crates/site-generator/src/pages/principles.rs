@@ -3,6 +3,7 @@
 use maud::{Html, html};
 use model::lesson::LessonId;
 use model::words::Words;
+use scene::lesson_summary;
 use scene::talk::principles;
 
 /// `home` is the relative URL of the home page in this language.
@@ -16,7 +17,7 @@ pub(super) fn section(words: &Words, home: &str) -> Html {
                     li {
                         strong { (name) }
                         span.line { (why) }
-                        a href={ (home) (lesson) "/" } { (words.text(&format!("pattern.{lesson}"))) }
+                        a href={ (home) (lesson) "/" } { (lesson_summary::name(lesson, words)) }
                     }
                 }
             }
