@@ -358,6 +358,16 @@ fn only_a_majority_of_copies_overlaps_with_the_voters() {
 }
 
 #[test]
+fn cheolsu_does_not_cheer_again_when_the_new_leader_crashes() {
+    let mut screen = Screen::at_stop(LessonId::MajorityQuorum, 4).expect("the stop after the election");
+    screen.press(Action::Commands(vec![Command::Crash { server: id('C') }]));
+    assert!(screen.frame.leader().is_none());
+    let picture = Picture::of(&screen.frame);
+    assert_eq!(picture.parts("server").len(), 5);
+    assert!(!picture.texts().contains(&"Bought!".to_string()));
+}
+
+#[test]
 fn the_leader_charges_twice_without_a_cache_and_finds_the_reply_with_it() {
     let screens = main_path(LessonId::IdempotentReceiver);
     let count = |text: &str| {

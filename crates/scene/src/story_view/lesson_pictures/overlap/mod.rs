@@ -173,9 +173,10 @@ impl Overlap {
                 frame.episode.iter().any(|episode| vote.is_some_and(|vote| episode.votes.contains(&vote)));
             Column { server: server.id, slot, is_down, is_voter: is_winner || has_voted }
         };
+        let has_election_begun = frame.servers.iter().any(|server| server.term > copies_term);
         let speech = match request {
             _ if is_sword_lost => Some(Speech::Slogan("say.where-is-my-sword")),
-            _ if is_confirmed => winner.is_none().then_some(Speech::Slogan("say.answer-done")),
+            _ if is_confirmed => (!has_election_begun).then_some(Speech::Slogan("say.answer-done")),
             request => request.and_then(|request| seconds_waited(frame, request)).map(Speech::GivesUp),
         };
         let columns = frame.servers.iter().map(column).collect();
