@@ -28,7 +28,8 @@ pub(crate) fn paint(server: &ServerShape, scale: f64, right_limit: Option<f64>, 
     });
     let x = right_limit.map_or(0.0, |limit| (limit - scale * LEASE_WIDTH / 2.0).min(0.0));
     // Without eyes, the letter is in their place, so the badges hang at the upper edge.
-    let top = if matches!(server.face, Face::Eyes(_)) { EYES_Y } else { -24.0 - scale * HEIGHT / 2.0 };
+    let above_letter = -24.0 * server.head_scale - scale * HEIGHT / 2.0;
+    let top = if matches!(server.face, Face::Eyes(_)) { EYES_Y } else { above_letter };
     let place = |(row, badge): (usize, Shape)| {
         let offset = scale * (HEIGHT + 1.0) * row as f64;
         let at = match server.has_room_below {

@@ -73,7 +73,9 @@ pub(crate) fn corner_radius(paper: Rect) -> f64 {
 /// The tick in the lower right corner of a committed entry, for those who cannot tell pale from solid.
 fn seal(paper: Rect) -> Shape {
     let size = (0.075 * paper.width.min(paper.height)).clamp(1.9, 3.4);
-    let [x, y] = [paper.right() - 4.4 * size, paper.bottom() - 2.2 * size].map(units);
+    // The tick stops growing before the tile's rounded corner does, so in a large tile it moves inward.
+    let inset = (0.5 * corner_radius(paper) - 1.6 * size).max(0.0);
+    let [x, y] = [paper.right() - 4.4 * size - inset, paper.bottom() - 2.2 * size - inset].map(units);
     let [short, long] = [size, 2.0 * size].map(units);
     path_shape("seal", &format!("M{x} {y} l{short} {short} l{long} -{long}"))
 }

@@ -71,9 +71,9 @@ const WIDE: Plan = Plan {
     round: Rect { left: 110.0, top: 162.0, width: 486.0, height: 94.0 },
     frame: Rect { left: 108.0, top: 158.0, width: 490.0, height: 150.0 },
     phases: [
-        Rect { left: 116.0, top: 260.0, width: 108.0, height: 40.0 },
-        Rect { left: 228.0, top: 260.0, width: 250.0, height: 40.0 },
-        Rect { left: 482.0, top: 260.0, width: 108.0, height: 40.0 },
+        Rect { left: 116.0, top: 260.0, width: 106.0, height: 40.0 },
+        Rect { left: 224.0, top: 260.0, width: 258.0, height: 40.0 },
+        Rect { left: 484.0, top: 260.0, width: 106.0, height: 40.0 },
     ],
     time: Rect { left: 108.0, top: 382.0, width: 490.0, height: 38.0 },
     font: 20.0,
