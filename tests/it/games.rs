@@ -147,6 +147,17 @@ fn the_main_button_leads_back_from_another_ending() {
     assert_eq!(button(LessonId::HighWaterMark, "final-5"), Some(MainButton::Again));
 }
 
+#[test]
+fn the_main_button_goes_on_after_a_purchase_that_was_left_alone() {
+    for is_switched in [false, true] {
+        let mut world = begin(LessonId::WriteAheadLog, is_switched, LessonId::SEED);
+        go(&mut world, "5000");
+        let game = world.frame().game.expect("a game");
+        assert_eq!(game.main_button, Some(MainButton::Move("pull".to_string())));
+        assert_eq!(game.variant.as_deref(), Some("sold"));
+    }
+}
+
 /// Otherwise the page would consider the game stuck, and offer to leave it just before the ending.
 #[test]
 fn no_ending_of_a_lesson_is_overdue() {

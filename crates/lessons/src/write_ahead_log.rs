@@ -60,13 +60,13 @@ pub(crate) const LESSON: Lesson = Lesson {
             good_ending("all-or-nothing", "switch 1200 pull"),
         ],
         chapters: &[
-            Chapter::failure(&["half"], &[PULL])
+            Chapter::failure(&["half"], &[PULL, PULL_LATE])
                 .numbered(2)
                 .opening_with(|| [order(), vec![LessonStep::At(FIRST_WRITE_DURABLE_MS)]].concat()),
             // A snapshot is what the picture calls the tables.
             Chapter {
                 option: Some(("snapshot-every", 2)),
-                ..Chapter::fix(&["all-or-nothing"], &[PULL, RESTART])
+                ..Chapter::fix(&["all-or-nothing"], &[PULL, PULL_LATE, RESTART])
             }
             .with(FIX)
             .opening_with(order),
@@ -74,7 +74,11 @@ pub(crate) const LESSON: Lesson = Lesson {
         ending,
         claims: Claims {
             check: |_, now, _| (now.requests(CHEOLSU).len() == 1).then(Names::new),
-            variant: |stop, now, _| (stop == "all-or-nothing" && has_replayed(now)).then_some("replayed"),
+            variant: |stop, now, _| match stop {
+                "all-or-nothing" => has_replayed(now).then_some("replayed"),
+                "pull" => is_sold_undisturbed(now).then_some("sold"),
+                _ => None,
+            },
             ..Claims::NONE
         },
         narration: Narration::of(&[
@@ -210,6 +214,9 @@ fn order() -> Vec<LessonStep> {
 /// Both chapters cut the power at the same moment.
 const PULL: Cue = Cue::press("pull", is_first_write_durable);
 
+/// After "Keep waiting", nothing more happens by itself.
+const PULL_LATE: Cue = Cue::press("pull", is_sold_undisturbed);
+
 const RESTART: Cue = Cue::resume("restart", |now| {
     let is_only_logged =
         holders(now, ORDER) == [A] && now.ledger.timeline(CHEOLSU, ORDER).committed_at.is_none();
@@ -263,6 +270,10 @@ fn is_first_write_durable(now: &Situation) -> bool {
     };
     let durable = order.at + options.latency + options.sync;
     !has_crashed(now) && (durable..durable + options.sync_report).contains(&now.sim.now())
+}
+
+fn is_sold_undisturbed(now: &Situation) -> bool {
+    now.bought(CHEOLSU) == Some(1) && !has_crashed(now)
 }
 
 fn has_crashed(now: &Situation) -> bool {
