@@ -100,7 +100,7 @@ fn true_phrases(part: &str, server: &Server, after: &Frame) -> Vec<String> {
 fn is_true(line: &str, part: &str, value: &CodeValue, server: &Server, [before, after]: [&Frame; 2]) -> bool {
     let mut arrived = before.packets.iter().filter(|packet| packet.to == Endpoint::Server(server.id));
     let is = |expected: &dyn ToString| *value == CodeValue::Text(expected.to_string());
-    let newest_order = server.log.iter().rfind(|entry| entry.item.is_some() && entry.term == server.term);
+    let mut own_orders = server.log.iter().filter(|entry| entry.item.is_some() && entry.term == server.term);
     let mut saved = after.answers.iter().filter(|saved| saved.server == server.id);
     match (part, value) {
         (_, CodeValue::Operator) => true,
@@ -127,8 +127,11 @@ fn is_true(line: &str, part: &str, value: &CodeValue, server: &Server, [before, 
         ("message", CodeValue::Term(term)) => {
             arrived.any(|packet| packet.term == Some(*term)) && *term < server.term
         }
-        ("len(copies)", _) => newest_order
-            .is_some_and(|order| is(&stored(server).iter().filter(|it| **it >= order.index).count())),
+        // The loop runs once for each order that waits for its copies.
+        ("len(copies)", _) => own_orders.any(|order| {
+            let was_waiting = before.server(server.id).is_some_and(|it| order.index > it.commit_index);
+            was_waiting && is(&stored(server).iter().filter(|it| **it >= order.index).count())
+        }),
         ("quorum", _) => after.quorum.as_ref().is_some_and(|quorum| is(&quorum.copies)),
         ("n", _) if line.contains("majority") => is(&number(server, stored(server)[2])),
         ("n", _) => is(&number(server, server.applied)),
@@ -243,7 +246,12 @@ fn a_main_path_lights_the_deciding_lines_with_the_values_of_the_run() {
 #[test]
 fn no_action_of_a_menu_lights_a_missing_line_or_a_false_value_or_spoils_the_picture() {
     let (lessons, findings) = (with_programs(), Findings::default());
-    parallel_for_each(0..sample_size(12, 300) * lessons.len() as u32, |seed| {
+    // Two acknowledgments at one instant, two orders that wait together, two votes at one instant, a long order on
+    // its card, a leader whose arcs reach Cheolsu's bubble, and a batch.
+    let rare = [260, 356, 370, 691, 1_130, 1_305];
+    let seeds = Vec::from_iter((0..sample_size(12, 300) * lessons.len() as u32).chain(rare));
+    parallel_for_each(0..seeds.len() as u32, |nth| {
+        let seed = seeds[nth as usize];
         let lesson = lessons[seed as usize % lessons.len()];
         let case = format!("{lesson}, seed {seed}");
         let mut rng = Rng::new(seed, 202);

@@ -138,8 +138,9 @@ fn ran(noted: &Noted) -> Option<Ran> {
             Some(ran.with_operator("!=").with_text("leader", leader))
         }
         Note::Appends { first, last } if !is_copy => {
-            let item = CodeValue::phrase("item", &[item_arg(noted.trades(first, last).next()?)]);
-            Some(noted.one_more(Ran::lines(3..5), "order", item))
+            let item = |trade| (noted.server, CodeValue::phrase("item", &[item_arg(trade)]));
+            let items = Vec::from_iter(noted.trades(first, last).map(item));
+            (!items.is_empty()).then(|| Ran::lines(3..5).with("order", CodeValue::Series(items)))
         }
         // Without a leader, nothing is committed. Of several entries at once, the last one stays lit.
         Note::Applies { entry, outcome: Some(outcome), .. }

@@ -161,6 +161,8 @@ pub struct ProgramTracker {
     code: Code,
     /// When a server last ran the lit line.
     lit_at: Time,
+    /// Whether that was in the event that is being read.
+    is_lit_by_this_event: bool,
     /// Whether a server has run a [`Line::unreached`].
     is_reached: bool,
 }
@@ -168,7 +170,7 @@ pub struct ProgramTracker {
 impl ProgramTracker {
     pub fn new(program: &'static Program, sim: &Sim) -> ProgramTracker {
         let code = Code { lines: program.under(sim.rules(), false), ..Code::default() };
-        ProgramTracker { program, code, lit_at: sim.now(), is_reached: false }
+        ProgramTracker { program, code, lit_at: sim.now(), is_lit_by_this_event: false, is_reached: false }
     }
 
     pub fn code(&self, now: &Situation) -> Option<Code> {
@@ -177,6 +179,7 @@ impl ProgramTracker {
 
     /// Call this after every event, before `changes` sees it.
     pub fn see(&mut self, sim: &Sim, event: &TraceEvent, changes: &ChangeTracker) {
+        self.is_lit_by_this_event = false;
         if let Cause::Command(command) = &event.cause {
             let lines = self.program.under(sim.rules(), self.is_reached);
             // An earlier decision says nothing about another order, or about another program.
@@ -198,7 +201,8 @@ impl ProgramTracker {
         }
     }
 
-    /// Of several different decisions at one instant, the first stays lit.
+    /// Of several different decisions at one instant, the first stays lit, unless its server goes on to another message.
+    /// Two votes may arrive together, and the count must not stay at the first.
     fn light(&mut self, ran: Ran, server: ServerId, sim: &Sim) {
         let code = &mut self.code;
         match code.lines[ran.lines.start].kind {
@@ -209,14 +213,16 @@ impl ProgramTracker {
             }
             _ => {}
         }
+        let goes_on = code.servers == [server] && !self.is_lit_by_this_event;
         match &mut code.ran {
             Some(lit) if lit.is_like(&ran) => lit.join(ran),
-            Some(_) if self.lit_at == sim.now() => return,
+            Some(_) if self.lit_at == sim.now() && !goes_on => return,
             _ => (code.ran, code.servers) = (Some(ran), Vec::new()),
         }
         if let Err(place) = code.servers.binary_search(&server) {
             code.servers.insert(place, server);
         }
         self.lit_at = sim.now();
+        self.is_lit_by_this_event = true;
     }
 }
