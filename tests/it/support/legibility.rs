@@ -306,7 +306,7 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
         // A name is gone as soon as the messages move.
         let is_name = text.is("message-name");
         // A customer's message may brush what is opaque and in front of it, as long as its middle stays in sight.
-        let is_opaque = text.is("books") || (text.is("term-tag") && has_books);
+        let is_opaque = text.is("books") || text.is("in-front") || (text.is("term-tag") && has_books);
         let crosses = |(shape, route): &&(&PacketShape, Vec<Point>)| match is_name {
             true => is_on(
                 text,

@@ -19,7 +19,8 @@ pub fn floors(scene: &Scene, words: &Words) -> Vec<Shape> {
     scene.floors.iter().flat_map(|shape| floor::paint(shape, words)).chain(scene.bands.clone()).collect()
 }
 
-/// The term or the books in the centre of the ring, the counts, the names of parts, and the scissors.
+/// The term or the books in the centre of the ring, the counts, the names of parts, the front of a lesson's picture,
+/// and the scissors.
 pub fn counts(scene: &Scene, words: &Words) -> Vec<Shape> {
     let notes = scene.notes.iter().map(|note| note.paint(words));
     let crosses = scene.dropped.iter().map(|(_, at)| path_shape("cross", "M-8 -8 L8 8 M8 -8 L-8 8").at(*at));
@@ -30,6 +31,7 @@ pub fn counts(scene: &Scene, words: &Words) -> Vec<Shape> {
         .map(|shape| center::paint(shape, words))
         .chain(notes)
         .chain(scene.books.iter().map(|card| card.paint(words)))
+        .chain(scene.lesson_picture.iter().filter_map(|picture| picture.paint_front(words)))
         .chain(crosses)
         .chain(scissors)
         .collect()

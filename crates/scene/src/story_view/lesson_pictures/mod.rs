@@ -204,6 +204,16 @@ impl LessonPicture {
         let wires = self.wires.iter().map(|ends| path_shape("trail", &line(ends)));
         group("shop-picture", wires.chain((self.painter.paint)(&self.picture, words)).collect())
     }
+
+    /// What stands in front of the messages: the arcs between five rows lead through Cheolsu's speech bubble.
+    pub(crate) fn paint_front(&self, words: &Words) -> Option<Shape> {
+        let bubble = match &self.picture {
+            Picture::Balances(picture) => picture.paint_speech(words),
+            Picture::Election(picture) => picture.paint_speech(words),
+            _ => None,
+        };
+        Some(group("in-front", vec![bubble?]))
+    }
 }
 
 impl Picture {

@@ -153,9 +153,7 @@ impl Balances {
             trails: Trails::default(),
         };
         picture.add_trails(frame, cheolsu, &sales);
-        // The heartbeats' arcs lead through Cheolsu's speech bubble.
-        let packets = frame.packets.iter().filter(|packet| speech.is_none() || !packet.kind.is_heartbeat());
-        let packets = packets.filter_map(|packet| message(plan, packet, frame)).collect();
+        let packets = frame.packets.iter().filter_map(|packet| message(plan, packet, frame)).collect();
         let (servers, cheolsu) = cast(shared)?;
         Some(shared.bare_scene(Picture::Balances(picture), servers, cheolsu, packets))
     }
@@ -199,9 +197,12 @@ impl Balances {
             group("", self.headings(words).into_iter().map(Label::shape).collect()),
             group("", self.sequence_of.map(|leader| self.sequence(leader)).unwrap_or_default()),
             group("", self.items(words)),
-            self.plan.speech(self.speech, false, words),
         ];
         vec![group("rows", shapes)]
+    }
+
+    pub(in crate::story_view::lesson_pictures) fn paint_speech(&self, words: &Words) -> Option<Shape> {
+        Some(self.plan.speech(self.speech?, false, words))
     }
 
     fn row(&self, row: &Row, words: &Words) -> Vec<Shape> {

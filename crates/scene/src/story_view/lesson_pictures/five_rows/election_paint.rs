@@ -43,9 +43,12 @@ impl Election {
             group("", rows.collect()),
             group("", self.heading(words).into_iter().chain(wait).map(Label::shape).chain(sword).collect()),
             group("", self.stopwatches().map(|watch| watch.unit(words)).collect()),
-            plan.speech(self.speech, !self.has_sword, words),
         ];
         vec![group("rows", shapes)]
+    }
+
+    pub(in crate::story_view::lesson_pictures) fn paint_speech(&self, words: &Words) -> Option<Shape> {
+        Some(self.plan.speech(self.speech?, !self.has_sword, words))
     }
 
     /// It stands above the first countdown that has room for it.

@@ -119,17 +119,9 @@ impl Plan {
     }
 
     /// Cheolsu's speech bubble, from the text `say.<name>`.
-    fn speech(&self, speech: Option<&str>, is_alarmed: bool, words: &Words) -> Shape {
-        let bubble = |name| {
-            saying_at(
-                words.text(&format!("say.{name}")),
-                self.figure().at(0.5, 0.0),
-                -1.0,
-                self.note_font,
-                is_alarmed,
-            )
-        };
-        group("", speech.into_iter().map(bubble).collect())
+    fn speech(&self, name: &str, is_alarmed: bool, words: &Words) -> Shape {
+        let head = self.figure().at(0.5, 0.0);
+        saying_at(words.text(&format!("say.{name}")), head, -1.0, self.note_font, is_alarmed)
     }
 }
 

@@ -148,7 +148,9 @@ impl Plan {
     pub(super) fn way(&self, from: ServerId, to: ServerId, has_card: bool) -> Vec<Point> {
         match (from, to) {
             (A, other) => {
-                let [card, end] = self.way_from_card(other);
+                let [edge, end] = self.way_from_card(other);
+                // A long order fills the card up to its edge.
+                let card = edge.plus(edge.direction_to(end), CLEARANCE);
                 // A message is wider than an arrow, and must pass below the tag of B.
                 let below_tag = Point::new(self.port(B).x, self.lower_port(B).y);
                 let detour = (end.x > below_tag.x).then_some(below_tag);
