@@ -116,9 +116,12 @@ fn claims(frame: &Frame) -> Vec<(String, bool)> {
         ] {
             claims.push((format!("{id} {state}"), is_up));
         }
-        for button in ["Pick", "Crash", "swords from", "asks", "Retry with", "Cut"] {
+        for button in ["Pick", "Crash", "swords from", "Retry with", "Cut"] {
             claims.push((format!("{button} {id}"), is_up));
         }
+        // No button may offer to ask a crashed server, but the user can do so from its menu.
+        let is_asked = frame.packets.iter().any(|it| it.term.is_none() && it.to == Endpoint::Server(id));
+        claims.push((format!("asks {id}"), is_up || is_asked));
     }
     claims
 }
