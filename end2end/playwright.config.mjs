@@ -31,6 +31,9 @@ const firefox = {
         'browser.sessionhistory.max_total_viewers': 0,
         // As on a phone, scrollbars take no room.
         'ui.useOverlayScrollbars': 1,
+        // Without a window, Firefox reports no mouse. These two bits stand for a fine pointer that can hover.
+        'ui.primaryPointerCapabilities': 2 | 4,
+        'ui.allPointerCapabilities': 2 | 4,
       },
     },
   },
