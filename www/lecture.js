@@ -1,5 +1,5 @@
 // The two lectures on the lecturers' page, each an ordered list of cards. The browser stores "My lecture". A draft lives in
-// the URL, and nothing that is done to it touches the storage until it is kept.
+// the URL, and nothing that is done to it changes the stored lecture until it is kept.
 /* global deckItem, lectureCards, lectureLink, lectureOffer, lectureOutline, lectureStorage, lectureTalk */
 /* exported lecture */
 

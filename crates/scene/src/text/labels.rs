@@ -183,7 +183,7 @@ pub fn pattern_name(pattern: LessonId, words: &Words) -> &str {
     words.text(&format!("pattern.{pattern}"))
 }
 
-/// What may follow a pattern's name, such as " (term)". It is empty for most patterns.
+/// Returns the suffix of a pattern's name, such as " (term)", or an empty string if it has none.
 pub fn pattern_alias(pattern: LessonId, words: &Words) -> &str {
     words.get(&format!("pattern.alias.{pattern}")).unwrap_or_default()
 }

@@ -205,7 +205,7 @@ impl LessonPicture {
         group("shop-picture", wires.chain((self.painter.paint)(&self.picture, words)).collect())
     }
 
-    /// What stands in front of the messages: the arcs between five rows lead through Cheolsu's speech bubble.
+    /// Paints Cheolsu's speech bubble in patterns 4 and 5. It is drawn after the messages, because their paths cross it.
     pub(crate) fn paint_front(&self, words: &Words) -> Option<Shape> {
         let bubble = match &self.picture {
             Picture::Balances(picture) => picture.paint_speech(words),
