@@ -58,12 +58,17 @@ pub fn for_each_step(check: impl Fn(u32, &Frame, &Frame) + Sync) {
             Some(nth) => (Start { at: Time::ZERO, ..Script::read(RARE[nth as usize]).unwrap().run() }, 150),
             None => (sampled_run(seed), sample_size(50, 400)),
         };
+        let last_command = start.commands.last().map_or(Time::ZERO, |timed| timed.at);
         let mut driver = Driver::new();
         let mut ask = |request| driver.receive(request).into_done().frame;
         let mut before = ask(ToWorker::Load(start));
         for _ in 0..presses {
             let after = ask(ToWorker::Step(Stride::Line));
             check(seed, &before, &after);
+            // From here on, each press would only play ten more seconds of heartbeats.
+            if before.at > last_command && after.lines.is_empty() {
+                break;
+            }
             before = after;
         }
     });
