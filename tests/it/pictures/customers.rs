@@ -222,6 +222,22 @@ fn a_customer_with_several_swords_has_their_count() {
 }
 
 #[test]
+fn a_dozen_of_each_item_is_legible() {
+    let findings = Findings::default();
+    for servers in [1, 3, 5] {
+        let mut world = shop(servers, ServerId::new(0));
+        for (number, item) in (2..).zip(Item::ALL) {
+            world.act(Command::Buy { client: tests::CHEOLSU, item, count: Some(12), server: None });
+            findings.check_shop(&world.until_answered(number), item.name());
+        }
+        world.advance(60_000);
+        assert!(world.frame().clients[0].account.items.values().all(|count| *count >= 12));
+        findings.check_shop(&world.frame(), "at rest");
+    }
+    findings.assert_none();
+}
+
+#[test]
 fn a_duplicated_message_is_seen_twice_all_the_way() {
     for kind in [MessageKind::Request, MessageKind::Append, MessageKind::Answer, MessageKind::Heartbeat] {
         let mut world = shop(5, ServerId::new(2));

@@ -145,16 +145,18 @@ impl SingleDisk {
         [cell(cells[0], "balance", money), cell(cells[1], "items", items)]
     }
 
-    /// An icon for each kind of item, with its count if there are several.
+    /// A row for each kind of item: its icon, and its count if there are several.
     fn items(&self, items: &[(Item, i64)], middle: Point, width: f64) -> Vec<Shape> {
-        let room = 0.9 * width / items.len() as f64;
-        let size = f64::min(1.25 * self.plan.figures, 0.5 * room);
+        let size = match items {
+            [_] => f64::min(1.25 * self.plan.figures, 0.45 * width),
+            _ => 1.1 * self.plan.font,
+        };
         let one = |(nth, (item, count)): (usize, &(Item, i64))| {
-            let x = middle.x + room * (nth as f64 - (items.len() - 1) as f64 / 2.0);
-            let count = (count.abs() > 1).then(|| Label::new(format!("×{}", count.abs()), x, middle.y));
+            let y = middle.y + size * (nth as f64 - (items.len() - 1) as f64 / 2.0);
+            let count = (count.abs() > 1).then(|| Label::new(format!("×{}", count.abs()), middle.x, y));
             let aside = if count.is_some() { size / 2.0 } else { 0.0 };
             let count = count.map(|count| count.size(self.plan.font).anchor(Anchor::Start).bold().shape());
-            std::iter::once(draw_item(*item, Point::new(x - aside, middle.y), size)).chain(count)
+            std::iter::once(draw_item(*item, Point::new(middle.x - aside, y), size)).chain(count)
         };
         items.iter().enumerate().flat_map(one).collect()
     }
