@@ -20,7 +20,7 @@ export const LESSONS = {
   ],
   'leader-and-followers': [['at-once'], ['again', 'in-turn'], ['switch', ...mains('write apply')]],
   heartbeat: [mains('crash elect ask count announce'), ['extra', 'crash', 'together'], ['switch', 'crash', 'together']],
-  'generation-clock': [mains('cut sell return'), ['again', ...mains('cut sell'), 'ask-b'], ['switch', ...mains('answer')]],
+  'generation-clock': [mains('cut sell return'), ['again', ...mains('cut sell'), ...touch('B')], ['switch', ...mains('answer')]],
   'majority-quorum': [mains('cut-power'), ['onward'], ['onward', ...mains('cut-power')]],
   'high-water-mark': [
     mains('show cut-power'), ['switch', ...mains('send')], mains('cut-power'),
