@@ -408,8 +408,10 @@ fn every_moment_of_every_ending_and_challenge_is_legible() {
         LessonId::LeaderAndFollowers,
         LessonId::Heartbeat,
         LessonId::GenerationClock,
+        LessonId::MajorityQuorum,
         LessonId::HighWaterMark,
         LessonId::UpdateQueue,
+        LessonId::IdempotentReceiver,
         LessonId::Boss,
     ];
     for lesson in lessons.map(Lesson::of) {

@@ -274,13 +274,18 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
         Screen::Story(form) if form.is_small() && scene.lesson_picture.is_some() => 15.0,
         Screen::Slide(_) | Screen::Story(..) => FONT,
     };
-    faults.extend(
-        texts
-            .iter()
-            .filter(|text| text.size < least - 0.1)
-            .map(|text| format!("`{}` is too small", text.content)),
-    );
     let standing: Vec<&Text> = texts.iter().filter(|text| !text.is("packet") && !text.is("rides")).collect();
+    let mut small = Vec::from_iter(texts.iter().filter(|text| text.size < least - 0.1));
+    if matches!(screen, Screen::Story(Form::Wide)) && frame.lesson.is_some() && scene.lesson_picture.is_some()
+    {
+        // The width of a lesson's picture on a slide of 1280 by 720, where type that stands still has 20 px. For a
+        // projector, the style sheet enlarges the servers' letters.
+        let pixels = if frame.code.is_some() { 625.0 } else { 918.0 };
+        small.extend(
+            standing.iter().filter(|text| !text.is("letter") && text.size * pixels / scene.width < 19.9),
+        );
+    }
+    faults.extend(small.iter().map(|text| format!("`{}` is too small", text.content)));
     let picture = Rect { left: 0.0, top: 0.0, width: scene.width, height: scene.height };
     let points = |path| Vec::from_iter((0..=30).map(|step| along(path, f64::from(step) / 30.0)));
     let routes = Vec::from_iter(scene.packets.iter().map(|shape| (shape, points(&shape.path))));

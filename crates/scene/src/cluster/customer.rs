@@ -137,6 +137,7 @@ fn inventory(client: &ClientShape, scale: f64, words: &Words) -> Shape {
         let mut width = size;
         if *count > 1 {
             let label = Label::new(format!("×{count}"), at.x + facing * 0.42 * size, at.y + size / 2.0 - 6.0);
+            let label = label.size(FONT.max(25.0 * scale));
             width += label.width();
             shapes.push(
                 label.anchor(if facing > 0.0 { Anchor::Start } else { Anchor::End }).class("count").shape(),

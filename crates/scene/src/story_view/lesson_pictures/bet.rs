@@ -65,7 +65,8 @@ pub fn bet_shapes(frame: &Frame, layout: &Layout, bet: Option<u32>, words: &Word
             (false, _) => return None,
         };
         let has_number = !is_taken && (is_chosen || position.is_multiple_of(NUMBERED));
-        let number = has_number.then(|| label(position, *at).bold_or_faint(is_chosen).shape());
+        let number = label(position, *at).size(plan(layout).font).bold_or_faint(is_chosen);
+        let number = has_number.then(|| number.shape());
         Some(group("", [rounded_square(class, *at, half, 0.48 * half)].into_iter().chain(number).collect()))
     };
     let name =

@@ -8,10 +8,9 @@ use model::words::{Args, Words, plain};
 
 use super::lane::{self, Lane, Look};
 use super::machines::MachineShape;
-use super::parts::{SMALL_FONT, alarm, counted, label, text, thousands};
+use super::parts::{SMALL_FONT, alarm, counted, label, saying, saying_at, text, thousands};
 use super::{Picture, Shared, is_broad};
 use crate::Scene;
-use crate::cluster::Speech;
 use crate::cluster::customer::ClientShape;
 use crate::cluster::layout::Arrangement;
 use crate::cluster::server_paint::SERVER_HALF_SIZE;
@@ -39,6 +38,8 @@ const FUNNEL_COLUMNS: u8 = 4;
 struct Plan {
     size: Point,
     cheolsu: Point,
+    /// The tip of his bubble.
+    mouth: Point,
     /// The left end of the lanes, and the middle of the web servers.
     entrance: f64,
     column: f64,
@@ -65,6 +66,7 @@ struct Plan {
 const BROAD: Plan = Plan {
     size: Point::new(930.0, 416.0),
     cheolsu: Point::new(32.0, 96.0),
+    mouth: Point::new(74.0, 94.0),
     entrance: 180.0,
     column: 408.0,
     top: 56.0,
@@ -80,12 +82,13 @@ const BROAD: Plan = Plan {
     database_count: Point::new(696.0, 346.0),
     database_anchor: Anchor::Middle,
     rates: Some(([Point::new(74.0, 228.0), Point::new(852.0, 228.0)], 52.0)),
-    font: 20.0,
+    font: 20.5,
 };
 
 const WIDE: Plan = Plan {
     size: Point::new(690.0, 400.0),
     cheolsu: Point::new(6.0, 4.0),
+    mouth: Point::new(100.0, 24.0),
     entrance: 160.0,
     column: 358.0,
     top: 64.0,
@@ -107,6 +110,7 @@ const WIDE: Plan = Plan {
 const PHONE: Plan = Plan {
     size: Point::new(400.0, 378.0),
     cheolsu: Point::new(4.0, 4.0),
+    mouth: Point::new(66.0, 20.0),
     entrance: 17.0,
     column: 166.0,
     top: 92.0,
@@ -134,6 +138,14 @@ fn plan(frame: &Frame, is_wide: bool) -> &'static Plan {
 }
 
 impl Plan {
+    /// In the broad plan, the lanes begin beside Cheolsu, so his bubble is above him.
+    fn bubble(&self, said: &str) -> Shape {
+        match *self == BROAD {
+            true => saying_at(said, self.mouth, -1.0, self.font, false),
+            false => saying(said, self.mouth, self.font, false),
+        }
+    }
+
     /// The scale of each of this many web servers.
     fn scale(&self, servers: usize) -> f64 {
         let pitch = (self.bottom - self.top) / servers.max(ROWS) as f64;
@@ -243,6 +255,7 @@ pub(super) struct WebServers {
     sales_per_second: u32,
     /// False under the wrong rule that keeps the accounts in the web servers.
     is_stateless: bool,
+    is_closed: bool,
     /// A web server has crashed, and the others have taken over. The database's queue is no longer the subject.
     has_survived: bool,
 }
@@ -274,8 +287,7 @@ impl WebServers {
             Some(_) => ClientShape { shows_items: false, ..shared.cheolsu_at(plan.cheolsu)? },
             None => shared.cheolsu()?,
         };
-        let cheolsu =
-            ClientShape { speech: is_closed(frame).then_some(Speech::Slogan("say.closed")), ..cheolsu };
+        let cheolsu = ClientShape { speech: None, ..cheolsu };
         let hand = Point::new(plan.entrance, cheolsu.seat.anchor.y);
         let ids: Vec<_> = webs.iter().map(|web| web.id).collect();
         let packets = shared.messages(&ids, |packet, nth| {
@@ -292,6 +304,7 @@ impl WebServers {
             orders_per_second,
             sales_per_second,
             is_stateless: frame.rules.web_state == WebState::None,
+            is_closed: is_closed(frame),
             has_survived: frame
                 .game
                 .as_ref()
@@ -338,10 +351,12 @@ impl WebServers {
 
     pub(super) fn paint(&self, words: &Words) -> Vec<Shape> {
         let lanes = self.webs.iter().enumerate().map(|(nth, web)| self.lane(nth, web, words));
+        let speech = self.is_closed.then(|| self.plan.bubble(words.text("say.closed")));
         vec![
             self.funnel(words),
             group("lanes", lanes.collect()),
             group("", self.titles(words).into_iter().chain(self.rates(words)).map(Label::shape).collect()),
+            group("", speech.into_iter().collect()),
         ]
     }
 

@@ -56,7 +56,7 @@ const WIDE: Plan = Plan {
     arrows: [118.0, 388.0],
     attempts: [[20.0, 62.0], [116.0, 158.0]],
     leader: (Point::new(446.0, 90.0), 1.0),
-    follower: (Point::new(578.0, 22.0), 0.56),
+    follower: (Point::new(578.0, 22.0), 0.57),
     follower_step: 46.0,
     card: Rect { left: 2.0, top: 196.0, width: 596.0, height: 226.0 },
     head: 72.0,

@@ -4,7 +4,7 @@
 //! ```text
 //!  Cheolsu  [ waiting orders            ]
 //!     A     [ the orders of one round   ]
-//!           [ send | B C D E disk | back ]
+//!  [ send  |  B C D E  disk  |  back    ]
 //!           [ time                      ]
 //! ```
 
@@ -32,10 +32,6 @@ const PLACES: usize = 2 * COLUMNS;
 
 const CHEOLSU: ClientId = ClientId::of_customer(1);
 
-/// The scale of the followers, and the distance between them.
-const FOLLOWER_SCALE: f64 = 0.42;
-const FOLLOWER_STEP: f64 = 32.0;
-
 /// Cheolsu is glad of his sword if it comes sooner than this.
 const LONG_WAIT: Span = Span::from_ms(1_000);
 
@@ -54,30 +50,30 @@ struct Plan {
     frame: Rect,
     /// The way to the followers, their disks, and the way back.
     phases: [Rect; 3],
+    follower_scale: f64,
     time: Rect,
     font: f64,
-    small_font: f64,
     /// The type size of the time at an ending.
     large_font: f64,
 }
 
 const WIDE: Plan = Plan {
     size: Point::new(600.0, 424.0),
-    cheolsu: Point::new(10.0, 2.0),
-    chin: Point::new(52.0, 95.0),
-    leader: Point::new(50.0, 236.0),
+    cheolsu: Point::new(12.0, 2.0),
+    chin: Point::new(54.0, 95.0),
+    leader: Point::new(54.0, 214.0),
     scale: 1.05,
     queue: Rect { left: 110.0, top: 26.0, width: 486.0, height: 94.0 },
     round: Rect { left: 110.0, top: 162.0, width: 486.0, height: 94.0 },
-    frame: Rect { left: 108.0, top: 158.0, width: 490.0, height: 150.0 },
+    frame: Rect { left: 108.0, top: 158.0, width: 490.0, height: 102.0 },
     phases: [
-        Rect { left: 116.0, top: 260.0, width: 106.0, height: 40.0 },
-        Rect { left: 224.0, top: 260.0, width: 258.0, height: 40.0 },
-        Rect { left: 484.0, top: 260.0, width: 106.0, height: 40.0 },
+        Rect { left: 2.0, top: 267.0, width: 132.0, height: 46.0 },
+        Rect { left: 138.0, top: 267.0, width: 324.0, height: 46.0 },
+        Rect { left: 466.0, top: 267.0, width: 132.0, height: 46.0 },
     ],
+    follower_scale: 0.57,
     time: Rect { left: 108.0, top: 382.0, width: 490.0, height: 38.0 },
-    font: 20.0,
-    small_font: 18.0,
+    font: 19.5,
     large_font: 52.0,
 };
 
@@ -95,9 +91,9 @@ const PHONE: Plan = Plan {
         Rect { left: 89.0, top: 165.0, width: 222.0, height: 34.0 },
         Rect { left: 314.0, top: 165.0, width: 86.0, height: 34.0 },
     ],
+    follower_scale: 0.42,
     time: Rect { left: 86.0, top: 229.0, width: 312.0, height: 21.0 },
     font: 15.0,
-    small_font: 15.0,
     large_font: 24.0,
 };
 
@@ -110,9 +106,13 @@ impl Plan {
         0.8 * self.queue.width / COLUMNS as f64
     }
 
+    fn follower_step(&self) -> f64 {
+        76.0 * self.follower_scale
+    }
+
     fn follower(&self, nth: usize) -> Point {
         let disks = self.phases[1];
-        Point::new(disks.left + FOLLOWER_STEP * (nth as f64 + 0.6), disks.center().y)
+        Point::new(disks.left + self.follower_step() * (nth as f64 + 0.6), disks.center().y)
     }
 }
 
@@ -133,7 +133,7 @@ pub(super) fn can_show(frame: &Frame) -> bool {
 pub(super) fn arrangement(frame: &Frame, leader: ServerId, is_wide: bool) -> Arrangement {
     let plan = Plan::of(is_wide);
     let followers = frame.server_ids().filter(|id| *id != leader).enumerate();
-    let followers = followers.map(|(nth, id)| (id, plan.follower(nth), FOLLOWER_SCALE));
+    let followers = followers.map(|(nth, id)| (id, plan.follower(nth), plan.follower_scale));
     Arrangement {
         size: plan.size,
         servers: [(leader, plan.leader, plan.scale)].into_iter().chain(followers).collect(),

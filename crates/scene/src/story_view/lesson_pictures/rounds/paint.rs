@@ -3,7 +3,7 @@
 use model::time::{Span, Time};
 use model::words::{Words, plain};
 
-use super::{CHEOLSU, FOLLOWER_STEP, Order, PLACES, Rounds, place};
+use super::{CHEOLSU, Order, PLACES, Rounds, place};
 use crate::cluster::customer::head_icon;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::items::draw_item;
@@ -46,7 +46,7 @@ impl Rounds {
         };
         let speech = |name| {
             let said = words.text(&format!("say.{name}"));
-            saying_at(said, plan.chin, 1.0, plan.small_font, name == "at-last")
+            saying_at(said, plan.chin, 1.0, plan.font, name == "at-last")
         };
         let empty =
             |nth| rounded_square("empty-slot", place(plan.round, nth), plan.tile() / 2.0, 0.24 * plan.tile());
@@ -94,13 +94,13 @@ impl Rounds {
         let plan = self.plan;
         let phases = [
             ("phase-send", self.latency, 0.0),
-            ("disk", self.sync, 4.1 * FOLLOWER_STEP),
+            ("disk", self.sync, 4.1 * plan.follower_step()),
             ("phase-back", self.latency, 0.0),
         ];
         let phase = |((name, time, taken), place): ((&str, Span, f64), Rect)| {
             let at = Point::new((place.left + taken).midpoint(place.right()), place.center().y);
             let name = label(format!("{} {}", text(name, words), ms(time, words)), at);
-            [rectangle("gauge-bar room", place, 0.5 * plan.font), name.size(plan.small_font).bold().shape()]
+            [rectangle("gauge-bar room", place, 0.5 * plan.font), name.size(plan.font).bold().shape()]
         };
         phases.into_iter().zip(plan.phases).flat_map(phase).collect()
     }

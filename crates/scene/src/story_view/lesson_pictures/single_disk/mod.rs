@@ -65,7 +65,7 @@ const WIDE: Plan = Plan {
     log: Rect { left: 16.0, top: 298.0, width: 242.0, height: 80.0 },
     drum: Rect { left: 2.0, top: 270.0, width: 594.0, height: 134.0 },
     figures: 31.0,
-    font: 19.0,
+    font: 19.5,
 };
 
 const PHONE: Plan = Plan {

@@ -49,7 +49,7 @@ const WIDE: Plan = Plan {
         Point::new(536.0, 354.0),
     ],
     scales: [1.0, 0.85],
-    tag_fonts: [25.0, 19.0],
+    tag_fonts: [25.0, 19.5],
     tag_distances: [67.0, 49.0],
     floors: [
         Rect { left: 0.0, top: 0.0, width: 198.0, height: 286.0 },
