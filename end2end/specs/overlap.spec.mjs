@@ -31,8 +31,10 @@ function findOverlaps() {
     const { parentElement: element, textContent } = walker.currentNode;
     if (!textContent.trim() || element.closest('.packet, .halo')) continue;
     range.selectNodeContents(walker.currentNode);
+    // Firefox reports too wide a range for an SVG text with a `textLength`.
+    const lines = element.hasAttribute('textLength') ? [element.getBoundingClientRect()] : range.getClientRects();
     // A line's box has empty space above and below its letters.
-    for (const { left, top, right, bottom, height } of range.getClientRects()) {
+    for (const { left, top, right, bottom, height } of lines) {
       texts.push(...visiblePart(element, { left, right, top: top + height / 5, bottom: bottom - height / 5 }));
     }
   }

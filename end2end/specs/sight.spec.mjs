@@ -24,7 +24,10 @@ function look() {
       const range = document.createRange();
       range.selectNodeContents(one);
       const isText = one.matches('h1, p, li, output, .kicker > *');
-      const box = (isText ? range : one).getBoundingClientRect();
+      const { x, y, width, height } = (isText ? range : one).getBoundingClientRect();
+      // In Firefox, the box of a drawing includes room for its strokes.
+      const margin = one instanceof SVGElement && navigator.userAgent.includes('Firefox') ? 2 : 0;
+      const box = new DOMRect(x + margin, y + margin, width - 2 * margin, height - 2 * margin);
       const shown = one.closest('.story-lines')?.getBoundingClientRect() ?? box;
       const [{ left, right }, top, bottom] = [box, Math.max(box.top, shown.top), Math.min(box.bottom, shown.bottom)];
       return { group, name: `${group} ${one.id || one.textContent.trim().slice(0, 20)}`, left, top, right, bottom };
