@@ -40,6 +40,8 @@ struct Plan {
     cheolsu: Point,
     /// The tip of his bubble.
     mouth: Point,
+    /// Where the lanes begin beside him, his bubble is above him.
+    is_bubble_above: bool,
     /// The left end of the lanes, and the middle of the web servers.
     entrance: f64,
     column: f64,
@@ -67,6 +69,7 @@ const BROAD: Plan = Plan {
     size: Point::new(930.0, 416.0),
     cheolsu: Point::new(32.0, 96.0),
     mouth: Point::new(74.0, 94.0),
+    is_bubble_above: true,
     entrance: 180.0,
     column: 408.0,
     top: 56.0,
@@ -89,6 +92,7 @@ const WIDE: Plan = Plan {
     size: Point::new(690.0, 400.0),
     cheolsu: Point::new(6.0, 4.0),
     mouth: Point::new(100.0, 24.0),
+    is_bubble_above: false,
     entrance: 160.0,
     column: 358.0,
     top: 64.0,
@@ -111,6 +115,7 @@ const PHONE: Plan = Plan {
     size: Point::new(400.0, 378.0),
     cheolsu: Point::new(4.0, 4.0),
     mouth: Point::new(66.0, 20.0),
+    is_bubble_above: false,
     entrance: 17.0,
     column: 166.0,
     top: 92.0,
@@ -138,9 +143,8 @@ fn plan(frame: &Frame, is_wide: bool) -> &'static Plan {
 }
 
 impl Plan {
-    /// In the broad plan, the lanes begin beside Cheolsu, so his bubble is above him.
     fn bubble(&self, said: &str) -> Shape {
-        match *self == BROAD {
+        match self.is_bubble_above {
             true => saying_at(said, self.mouth, -1.0, self.font, false),
             false => saying(said, self.mouth, self.font, false),
         }
@@ -287,7 +291,6 @@ impl WebServers {
             Some(_) => ClientShape { shows_items: false, ..shared.cheolsu_at(plan.cheolsu)? },
             None => shared.cheolsu()?,
         };
-        let cheolsu = ClientShape { speech: None, ..cheolsu };
         let hand = Point::new(plan.entrance, cheolsu.seat.anchor.y);
         let ids: Vec<_> = webs.iter().map(|web| web.id).collect();
         let packets = shared.messages(&ids, |packet, nth| {

@@ -32,6 +32,9 @@ const PLACES: usize = 2 * COLUMNS;
 
 const CHEOLSU: ClientId = ClientId::of_customer(1);
 
+/// The distance between followers of full size.
+const FOLLOWER_STEP: f64 = 76.0;
+
 /// Cheolsu is glad of his sword if it comes sooner than this.
 const LONG_WAIT: Span = Span::from_ms(1_000);
 
@@ -107,7 +110,7 @@ impl Plan {
     }
 
     fn follower_step(&self) -> f64 {
-        76.0 * self.follower_scale
+        FOLLOWER_STEP * self.follower_scale
     }
 
     fn follower(&self, nth: usize) -> Point {
