@@ -172,7 +172,10 @@ impl SingleDisk {
             label(text(logged.caption(), words), place.at(0.5, 0.24)).size(plan.font).shape(),
             change.shape(),
         ];
-        shapes.extend(self.items(&logged.change.items, place.at(0.84, 0.67), 0.33 * place.width));
+        // A smaller icon leaves room for a count.
+        let has_count = logged.change.items.iter().any(|(_, count)| count.abs() > 1);
+        let (middle, width) = if has_count { (0.82, 0.18) } else { (0.84, 0.33) };
+        shapes.extend(self.items(&logged.change.items, place.at(middle, 0.67), width * place.width));
         let class = match logged.state {
             RecordState::Torn | RecordState::Damaged => "tile lost",
             RecordState::Written => "tile gen-1 unsynced",
