@@ -166,16 +166,16 @@ impl SingleDisk {
         let (plan, place) = (self.plan, self.plan.log);
         let [money, item] = if logged.change.money > 0 { ["+", "−"] } else { ["−", "+"] };
         let change = format!("{money}{} {item}", labels::money(logged.change.money.abs(), words));
-        let change = label(change, place.at(0.72, 0.67)).anchor(Anchor::End).size(0.85 * plan.figures).bold();
+        // A count needs room, so the icon shrinks, and the line moves left.
+        let has_count = logged.change.items.iter().any(|(_, count)| count.abs() > 1);
+        let (end, items, width) = if has_count { (0.68, 0.78, 0.18) } else { (0.72, 0.84, 0.33) };
+        let change = label(change, place.at(end, 0.67)).anchor(Anchor::End).size(0.85 * plan.figures).bold();
         let mut shapes = vec![
             rectangle("paper", place, CORNER),
             label(text(logged.caption(), words), place.at(0.5, 0.24)).size(plan.font).shape(),
             change.shape(),
         ];
-        // A smaller icon leaves room for a count.
-        let has_count = logged.change.items.iter().any(|(_, count)| count.abs() > 1);
-        let (middle, width) = if has_count { (0.82, 0.18) } else { (0.84, 0.33) };
-        shapes.extend(self.items(&logged.change.items, place.at(middle, 0.67), width * place.width));
+        shapes.extend(self.items(&logged.change.items, place.at(items, 0.67), width * place.width));
         let class = match logged.state {
             RecordState::Torn | RecordState::Damaged => "tile lost",
             RecordState::Written => "tile gen-1 unsynced",
