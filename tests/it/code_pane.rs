@@ -247,8 +247,8 @@ fn a_main_path_lights_the_deciding_lines_with_the_values_of_the_run() {
 fn no_action_of_a_menu_lights_a_missing_line_or_a_false_value_or_spoils_the_picture() {
     let (lessons, findings) = (with_programs(), Findings::default());
     // Two acknowledgments at one instant, two orders that wait together, two votes at one instant, a long order on
-    // its card, a leader whose arcs reach Cheolsu's bubble, and a batch.
-    let rare = [260, 356, 370, 691, 1_130, 1_305];
+    // its card, a leader whose arcs reach Cheolsu's bubble, a batch, and a receipt for a lost sword.
+    let rare = [260, 356, 370, 691, 1_130, 1_305, 141];
     let seeds = Vec::from_iter((0..sample_size(12, 300) * lessons.len() as u32).chain(rare));
     parallel_for_each(0..seeds.len() as u32, |nth| {
         let seed = seeds[nth as usize];

@@ -122,12 +122,14 @@ fn in_a_corner(client: &ClientShape, scale: f64, words: &Words) -> Vec<Shape> {
 /// has that place, next to it.
 fn inventory(client: &ClientShape, scale: f64, words: &Words) -> Shape {
     let facing = client.seat.facing;
-    let size = 42.0 * scale;
+    let (size, font) = (42.0 * scale, FONT.max(25.0 * scale));
     let first = Point::new(facing * (FIGURE_WIDTH * scale + 0.55 * size), FIGURE_HEIGHT * scale - size / 2.0);
     if has_only_a_receipt(client) {
+        // He has a name beside the ring, where a larger receipt would reach what stands around a server.
+        let font = if client.seat.has_name { FONT } else { font };
         return group(
             "inventory",
-            vec![receipt(Point::new(facing * FIGURE_WIDTH * scale, first.y), facing, words)],
+            vec![receipt(Point::new(facing * FIGURE_WIDTH * scale, first.y), facing, font, words)],
         );
     }
     let mut shapes = Vec::new();
@@ -137,7 +139,7 @@ fn inventory(client: &ClientShape, scale: f64, words: &Words) -> Shape {
         let mut width = size;
         if *count > 1 {
             let label = Label::new(format!("×{count}"), at.x + facing * 0.42 * size, at.y + size / 2.0 - 6.0);
-            let label = label.size(FONT.max(25.0 * scale));
+            let label = label.size(font);
             width += label.width();
             shapes.push(
                 label.anchor(if facing > 0.0 { Anchor::Start } else { Anchor::End }).class("count").shape(),
@@ -165,8 +167,8 @@ fn has_only_a_receipt(client: &ClientShape) -> bool {
 }
 
 /// A receipt that says "Bought!", drawn in place of the lost item. It begins at this edge of the figure.
-fn receipt(edge: Point, facing: f64, words: &Words) -> Shape {
-    let label = Label::new(words.text("say.answer-done"), 0.0, -1.0).bold().class("says");
+fn receipt(edge: Point, facing: f64, font: f64, words: &Words) -> Shape {
+    let label = Label::new(words.text("say.answer-done"), 0.0, -1.0).size(font).bold().class("says");
     let half = label.width() / 2.0 + 7.0;
     let bottom: String =
         (0..8).map(|nth| format!("l{} {} ", units(-half / 4.0), if nth % 2 == 0 { 5 } else { -5 })).collect();
