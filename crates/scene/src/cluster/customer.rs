@@ -125,7 +125,8 @@ fn inventory(client: &ClientShape, scale: f64, words: &Words) -> Shape {
     let (size, font) = (42.0 * scale, FONT.max(25.0 * scale));
     let first = Point::new(facing * (FIGURE_WIDTH * scale + 0.55 * size), FIGURE_HEIGHT * scale - size / 2.0);
     if has_only_a_receipt(client) {
-        // He has a name beside the ring, where a larger receipt would reach what stands around a server.
+        // Beside the ring, a larger receipt would overlap a server's saved reply. The lessons' pictures, which
+        // have room for it, leave out the customer's name.
         let font = if client.seat.has_name { FONT } else { font };
         return group(
             "inventory",
