@@ -9,6 +9,7 @@ mod dist;
 mod files;
 mod release;
 mod serve;
+mod slowest;
 mod test;
 mod tools;
 
@@ -30,7 +31,8 @@ cargo xtask <command>
                         `trunk serve`.
   test                  Run the main checks: the format, the lints of `replay`, its dependencies and
                         the JavaScript, the native tests except the slowest, and the main browser
-                        tests. These use a development build, which replaces dist/.
+                        tests. These use a development build, which replaces dist/. It ends with the
+                        slowest tests, and the time of each part.
   test --full           Run every lint, `cargo doc`, and every test that needs no release build.
   test --release        The same as --full with the release build, as before the site is published.
   test --all            The same as --release, with several hours of random runs, every lesson with
@@ -61,6 +63,10 @@ fn main() -> ExitCode {
 }
 
 fn run() -> Result<()> {
+    // Cargo has already chosen the folder for these tests.
+    if env::args().nth(1).as_deref() == Some(test::TIME_TESTS) {
+        return test::time_native_tests(env::args_os().skip(2));
+    }
     let manifest = env::var_os("CARGO_MANIFEST_DIR").context("call this program as `cargo xtask`")?;
     env::set_current_dir(Path::new(&manifest).join(".."))?;
     let arguments: Vec<String> = env::args().skip(1).collect();

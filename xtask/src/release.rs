@@ -39,7 +39,7 @@ and open http://localhost:8000/
 
 /// Writes the single file, a zip of the site, the npm package, and the checksums. Fails if a text is missing in Korean.
 pub fn site(url: Option<&str>) -> Result<()> {
-    dist::write_site(true, url.map(|url| ("SITE_URL", url)).into_iter().chain([("COMPLETE", "1")]))?;
+    dist::write_site("release", url.map(|url| ("SITE_URL", url)).into_iter().chain([("COMPLETE", "1")]))?;
     dist::print_sizes()?;
     let name = format!("consensus-playground-{VERSION}");
     let mut contents = own_licenses()?;

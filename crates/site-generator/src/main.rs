@@ -2,7 +2,7 @@
 //! and `cargo xtask` runs it without Trunk. It reads these environment variables:
 //!
 //! - `TRUNK_STAGING_DIR`: the output folder
-//! - `TRUNK_PROFILE`: `release` builds smaller and faster wasm modules
+//! - `TRUNK_PROFILE`: `debug`, `release` or another [`Profile`] of the wasm modules
 //! - `SITE_URL`: the URL at which the site will be published. Without it, pages have no absolute links.
 //!   It needs the feature `previews`
 //! - `GITHUB_SERVER_URL` and `GITHUB_REPOSITORY`, which GitHub sets in a workflow: the footer links to that repository
@@ -18,7 +18,8 @@ use std::path::Path;
 use std::process::ExitCode;
 
 use anyhow::{Context, Result, anyhow, ensure};
-use site_generator::{Files, Settings, wasm, write_site, write_styles};
+use site_generator::wasm::{self, Profile};
+use site_generator::{Files, Settings, write_site, write_styles};
 
 fn main() -> ExitCode {
     match run() {
@@ -32,7 +33,7 @@ fn main() -> ExitCode {
 
 fn run() -> Result<()> {
     let folder = env::var_os("TRUNK_STAGING_DIR").context("TRUNK_STAGING_DIR must name a folder")?;
-    let is_release = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
+    let profile = env::var("TRUNK_PROFILE").ok().and_then(|name| name.parse().ok()).unwrap_or(Profile::Debug);
     let settings = Settings {
         url: env::var("SITE_URL").ok().filter(|address| !address.is_empty()),
         repository: repository(),
@@ -44,9 +45,9 @@ fn run() -> Result<()> {
         "with SITE_URL, the site needs preview images; build it with `cargo xtask dist --site URL`"
     );
     if env::args().any(|argument| argument == "--resident") {
-        return answer_requests(Path::new(&folder), is_release, &settings);
+        return answer_requests(Path::new(&folder), profile, &settings);
     }
-    write_site(Path::new(&folder), wasm::build(is_release)?, &settings)
+    write_site(Path::new(&folder), wasm::build(profile)?, &settings)
 }
 
 fn repository() -> Option<String> {
@@ -54,12 +55,12 @@ fn repository() -> Option<String> {
 }
 
 /// Answers each line of standard input with one line. `xtask/src/serve/generator.rs` is the other end.
-fn answer_requests(folder: &Path, is_release: bool, settings: &Settings) -> Result<()> {
+fn answer_requests(folder: &Path, profile: Profile, settings: &Settings) -> Result<()> {
     let mut modules = Files::new();
     for request in io::stdin().lines() {
         let is_changed = match request?.as_str() {
-            "first modules" => wasm::build_first(is_release).map(|new| replace(&mut modules, new) != modules),
-            "modules" => wasm::build(is_release).map(|new| replace(&mut modules, new) != modules),
+            "first modules" => wasm::build_first(profile).map(|new| replace(&mut modules, new) != modules),
+            "modules" => wasm::build(profile).map(|new| replace(&mut modules, new) != modules),
             "pages" => write_site(folder, modules.clone(), settings).map(|()| true),
             line if let Some(app) = line.strip_prefix("styles ") => write_styles(app.as_ref()).map(|()| true),
             other => Err(anyhow!("unknown request {other:?}")),

@@ -13,7 +13,9 @@ use anyhow::{Context, Result, anyhow, bail, ensure};
 use rayon::prelude::*;
 use serde_json::Value;
 use wasm_bindgen_cli_support::Bindgen;
+use wasm_encoder::{Module, RawSection};
 use wasm_split_cli_support::SplitWasm;
+use wasmparser::{Parser, Payload};
 
 use crate::chunk_bundles::{self, Bundles};
 use crate::{Files, ROOT, read, read_text, write};
@@ -44,34 +46,74 @@ const TOOLS: [&str; 5] = [
     include_str!("../../../end2end/package.json"),
 ];
 
-pub fn build(is_release: bool) -> Result<Files> {
-    build_modules(&MODULES, is_release)
+/// What the modules are built for. `cargo xtask` passes the name.
+#[derive(Clone, Copy, PartialEq, Eq, strum::EnumString)]
+#[strum(serialize_all = "kebab-case")]
+pub enum Profile {
+    /// Compiles quickly, and a panic names its functions.
+    Debug,
+    /// The same without the names, which are two thirds of what a browser loads.
+    Test,
+    /// Also optimized, which pays off over all browser tests.
+    FullTest,
+    Release,
+}
+
+pub fn build(profile: Profile) -> Result<Files> {
+    build_modules(&MODULES, profile)
 }
 
 /// Only the app and the simulation, which are all that most pages need.
-pub fn build_first(is_release: bool) -> Result<Files> {
-    build_modules(&MODULES[..2], is_release)
+pub fn build_first(profile: Profile) -> Result<Files> {
+    build_modules(&MODULES[..2], profile)
 }
 
-fn build_modules(modules: &[WasmModule], is_release: bool) -> Result<Files> {
+fn build_modules(modules: &[WasmModule], profile: Profile) -> Result<Files> {
+    let is_release = profile == Profile::Release;
     if is_release {
         // Compiling takes minutes, so this comes first.
         ensure!(wasm_opt().exists(), "a release build needs wasm-opt; `cargo xtask setup` installs it");
     }
-    let compiled = compile(modules, is_release)?;
+    let compiled = compile(modules, profile)?;
     // `serve` and `test` may run at the same time.
     let lock = File::create(compiled.join("processed.lock"))?;
     lock.lock()?;
     let files = modules.par_iter().map(|module| module.processed(&compiled, is_release));
-    Ok(files.collect::<Result<Vec<_>>>()?.into_iter().flatten().collect())
+    let mut files: Files = files.collect::<Result<Vec<_>>>()?.into_iter().flatten().collect();
+
+    if matches!(profile, Profile::Test | Profile::FullTest) {
+        for (_, wasm) in files.iter_mut().filter(|(name, _)| name.ends_with(".wasm")) {
+            *wasm = without_names(wasm)?;
+        }
+    }
+    Ok(files)
+}
+
+/// The splitter needs the names of the functions, so the linker cannot strip them.
+fn without_names(wasm: &[u8]) -> Result<Vec<u8>> {
+    let mut module = Module::new();
+    for payload in Parser::new(0).parse_all(wasm) {
+        let payload = payload?;
+        let is_names = matches!(&payload, Payload::CustomSection(section) if section.name() == "name");
+        if let Some((id, range)) = payload.as_section()
+            && !is_names
+        {
+            module.section(&RawSection { id, data: &wasm[range.start as usize..range.end as usize] });
+        }
+    }
+    Ok(module.finish())
 }
 
 /// Runs Cargo, and returns the folder that contains the compiled wasm modules.
-fn compile(modules: &[WasmModule], is_release: bool) -> Result<PathBuf> {
+fn compile(modules: &[WasmModule], profile: Profile) -> Result<PathBuf> {
     let mut cargo = Command::new("cargo");
     cargo.args(["build", "--locked", "--target", "wasm32-unknown-unknown"]);
     cargo.args(modules.iter().flat_map(|module| ["--bin", module.name]));
-    cargo.args(is_release.then_some("--release"));
+    cargo.args(match profile {
+        Profile::Debug | Profile::Test => None,
+        Profile::FullTest => Some("--config=.cargo/optimized.toml"),
+        Profile::Release => Some("--release"),
+    });
     // Panic messages include source paths, which must not reveal the folders of the build machine.
     let home = env::home_dir().context("there is no home folder")?;
     let registry = env::var_os("CARGO_HOME").map_or_else(|| home.join(".cargo"), PathBuf::from);

@@ -34,7 +34,8 @@ impl Generator {
         }
         fs::copy(program, &copy)?;
         let mut command = Command::new(copy);
-        command.arg("--resident").envs(dist::generator_variables(staging, is_release));
+        let profile = if is_release { "release" } else { "debug" };
+        command.arg("--resident").envs(dist::generator_variables(staging, profile));
         let process = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()?;
         Ok(Generator { process, compiled_at: program.metadata()?.modified()?, has_modules: false })
     }
