@@ -21,6 +21,7 @@ mod episodes;
 mod evidence;
 mod experiments;
 mod explanations;
+mod exported_styles;
 mod floods;
 mod frames;
 mod games;

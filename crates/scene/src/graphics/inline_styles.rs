@@ -38,7 +38,10 @@ const STYLE_RULES: &[(&str, &str)] = &[
     ("paper committed", "fill: var(--gen); fill-opacity: 1"),
     ("paper hit", "fill: var(--ink); fill-opacity: 1"),
     ("saved", "fill: var(--on-ink)"),
-    ("letter log-owner leader", "fill: var(--on-gen)"),
+    ("letter leader", "fill: var(--on-gen)"),
+    ("caption leader", "fill: var(--on-gen)"),
+    ("letter down", "fill: var(--quiet)"),
+    ("caption down", "fill: var(--quiet)"),
     ("seal", "fill: none; stroke: var(--on-gen); stroke-width: 1.8; stroke-linecap: round"),
     ("goods", "stroke-linecap: round; stroke-linejoin: round"),
     ("blade", "fill: var(--steel); stroke: var(--ink); stroke-width: 2.2"),
@@ -208,6 +211,7 @@ pub(crate) fn light_and_dark(token: &str) -> [&'static str; 2] {
 mod tests {
     use super::*;
 
+    /// `tests/it/exported_styles.rs` checks the other direction, with real pictures.
     #[test]
     fn style_rules_match_the_style_sheets() {
         let stage = include_str!("../../../../www/css/stage.css");
