@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 use std::fs;
 
 use driver::Driver;
-use lessons::Lesson;
+use lessons::{Game, Lesson};
 use model::frame::{EventKind, Frame, Line, Stride};
 use model::lesson::LessonId;
 use model::rules::Rule;
@@ -14,7 +14,7 @@ use model::timeline::{LaneStep, Timeline};
 use model::wire::{FromWorker, Start, ToWorker};
 use model::words::Arg;
 use player::host::url_params::{self, Page, PageContext};
-use player::{Action, press_request};
+use player::{Action, Hold, press_request};
 use scene::slide::presses::Presses;
 use search::parallel_for_each;
 use solver::Picture;
@@ -22,6 +22,7 @@ use solver::practice::{Exercise, Question};
 use tests::golden::{IF_ON_PURPOSE, difference};
 use tests::{World, sample_size};
 
+use crate::support::lessons::action;
 use crate::support::parameters;
 use crate::support::screen::Screen;
 
@@ -62,6 +63,45 @@ fn released_share_strings_open_with_their_lesson_time_and_rules() {
     }
 }
 
+/// The chapters of 2.0.0 whose place another has taken, each with the number of that one.
+const SUCCESSORS: [(&str, u8); 11] = [
+    ("single-server chapter 0", 1),
+    ("stateless-web-servers chapter 0", 1),
+    ("write-ahead-log chapter 0", 2),
+    ("leader-and-followers chapter 0", 2),
+    ("leader-and-followers chapter 1", 3),
+    ("heartbeat chapter 0", 3),
+    ("generation-clock chapter 0", 2),
+    ("high-water-mark chapter 0", 2),
+    ("update-queue second chapter 0", 2),
+    ("update-queue second chapter 1", 3),
+    ("idempotent-receiver chapter 0", 4),
+];
+
+/// These links do not name their chapter, and some chapters begin like another with the same rule. Each row has the
+/// number of stops until the two differ, and the number of the other one.
+const ALIKE: [(&str, u32, u8); 7] = [
+    ("heartbeat chapter 2", 3, 3),
+    ("majority-quorum chapter 1", 2, 0),
+    ("high-water-mark chapter 3", 1, 2),
+    ("idempotent-receiver chapter 1", 1, 3),
+    ("new-machines chapter 1", 6, 0),
+    ("stale-reads second chapter 1", 5, 0),
+    ("stale-reads second chapter 2", 6, 0),
+];
+
+/// The chapter that a row such as `heartbeat chapter 1 stop 2` must open.
+fn chapter_of_row(name: &str, game: &Game) -> &'static str {
+    let (chapter, stop) = name.split_once(" stop ").expect(name);
+    let stop: u32 = stop.parse().expect(name);
+    let named = chapter.rsplit(' ').next().and_then(|number| number.parse().ok());
+    let successor = SUCCESSORS.iter().find(|it| it.0 == chapter).map(|it| it.1);
+    let alike = ALIKE.iter().find(|it| it.0 == chapter && stop < it.1).map(|it| it.2);
+    let number = alike.or(successor).or(named);
+    let index = (0..game.chapters.len()).find(|index| Some(game.number_of(*index)) == number);
+    game.chapters[index.expect(name)].name
+}
+
 #[test]
 fn a_released_link_from_any_chapter_keeps_its_run_and_leads_to_the_last_screen() {
     // Lessons 1 and 2 simulate up to a million customers.
@@ -76,14 +116,21 @@ fn a_released_link_from_any_chapter_keeps_its_run_and_leads_to_the_last_screen()
             (at.to_string(), &stored.commands[..]),
             "{name}"
         );
+        let game = Lesson::of(stored.lesson.expect(name)).game_of(stored.part).expect(name);
+        let opened = screen.frame.game.as_ref().and_then(|game| game.chapter.as_deref());
+        assert_eq!(opened, Some(chapter_of_row(name, game)), "{name}");
+
         for _ in 0..30 {
-            let press = match screen.frame.game.as_ref().and_then(|game| game.slider.as_ref()) {
-                Some(_) => Some(Action::MakeMove("final-4".into())),
-                None => screen.main_press(),
+            let game = screen.frame.game.as_ref().expect(name);
+            assert!(!game.is_off_course, "{name}");
+            let press = match game.slider {
+                Some(_) => Action::MakeMove("final-4".into()),
+                None => screen.buttons().main.as_ref().and_then(action).expect(name),
             };
-            let Some(press) = press else { return };
-            assert!(screen.frame.game.as_ref().is_some_and(|game| !game.is_off_course), "{name}");
             screen.press(if press == Action::Step { Action::Play } else { press });
+            if screen.player.hold() == Some(&Hold::Summary) {
+                return;
+            }
             screen.press(Action::SkipToStop);
         }
         panic!("{name} does not end");
