@@ -1,7 +1,9 @@
-// Measures a story's way back, a lecture's turn, "Sum it up", and the exports, each for a small and a large input. An
-// export also reports the longest task that blocked the page, and how soon "Cancel" ends it.
+// Measures a story's way back, a lecture's turn, "Sum it up", the exports and a key in a lecture's title, each for a small and
+// a large input. An export also reports the longest task that blocked the page, and how soon "Cancel" ends it.
 //
 //   cargo xtask dist && node end2end/stories-speed.mjs [URL of another release's site …]
+//
+// ONLY=typeTitle runs only the measurements that call the function with this name.
 import { statSync } from 'node:fs';
 import { chromium } from '@playwright/test';
 import { SITE } from './support/addresses.mjs';
@@ -26,6 +28,8 @@ const MEASUREMENTS = [
     await save(site, `PowerPoint, ${LONG_STORY_ACTIONS} actions`, 'li.own > a', 'PowerPoint');
   },
   site => cancel(site, 'PowerPoint, the ten patterns', TALK, 'PowerPoint'),
+  site => typeTitle(site, 0),
+  site => typeTitle(site, 150),
 ];
 
 const stop = await serve();
@@ -34,7 +38,7 @@ const context = await browser.newContext({ viewport: { width: 1280, height: 720 
 const page = await context.newPage();
 try {
   // In turns, so that a busy minute hits all sites.
-  for (const measure of MEASUREMENTS) {
+  for (const measure of MEASUREMENTS.filter(it => String(it).includes(process.env.ONLY ?? ''))) {
     for (const site of [SITE, ...process.argv.slice(2)]) {
       console.log(site);
       await measure(site);
@@ -105,6 +109,7 @@ async function longStory(site) {
   await page.locator('dialog[open]').waitFor({ state: 'hidden' });
   await page.getByRole('button', { name: 'Make a slide' }).click();
   const [teach] = await Promise.all([context.waitForEvent('page'), page.getByRole('link', { name: 'Add to my lecture' }).click()]);
+  await teach.locator('#which-lecture .main').click();
   const url = await teach.locator('.own a[href*="story="]').evaluate(link => /** @type {HTMLAnchorElement} */ (link).href);
   await teach.close();
   return url.replace('#', '&');
@@ -209,4 +214,40 @@ async function cancel(site, name, card, destination) {
   const ms = Math.round(performance.now() - start);
   await page.waitForTimeout(15_000);
   console.log(`Cancel, ${name}: ${ms} ms, ${files} files`);
+}
+
+/**
+ * Times a key in the title of "The ten patterns", with the layout that follows it. Each own slide has a picture of the usual size.
+ * @param {string} site
+ * @param {number} ownSlides
+ */
+async function typeTitle(site, ownSlides) {
+  await page.goto(`${site}en/sandbox/?autoplay=0&view=story`);
+  await page.getByRole('button', { name: 'Crash leader' }).click();
+  await page.getByRole('button', { name: 'Make a slide' }).click();
+  const link = new URL(await page.getByRole('link', { name: 'Add to my lecture' }).getAttribute('href') ?? '', page.url());
+  const [item, poster] = [link.searchParams.get('slide')?.split('.').slice(0, 4).join('.'), link.hash.split('poster=')[1]];
+  const own = Array.from({ length: ownSlides }, (_, nth) => ({ item: `${item}.0.Slide ${nth}`, title: `Slide ${nth}`, poster }));
+  const deck = ['problems', ...own.map(({ item }) => item), 'story.heartbeat', 'finale', 'principles', 'end'];
+  // Every release reads these keys.
+  const stored = { 'playground.lecture': JSON.stringify(deck), 'playground.own-slides': JSON.stringify(own) };
+  if (ownSlides) await page.evaluate(stored => Object.assign(localStorage, stored), stored);
+  await page.goto(`${site}en/lecturers/`);
+  await page.locator(ownSlides ? '.lecture > .main' : TALK).first().click();
+  await page.locator('.picks').waitFor();
+  await page.waitForTimeout(1_000);
+  const times = await page.locator('[name=talk]').evaluate(async (/** @type {HTMLInputElement} */ field) => {
+    const all = [];
+    for (const letter of 'Why is it paid once?') {
+      await new Promise(resolve => setTimeout(resolve, 150));
+      const start = performance.now();
+      field.value += letter;
+      field.dispatchEvent(new InputEvent('input', { bubbles: true }));
+      await new Promise(resolve => setTimeout(resolve));
+      field.getBoundingClientRect();
+      all.push(performance.now() - start);
+    }
+    return all;
+  });
+  printMedian(`A key in the title, with ${ownSlides} own slides`, times);
 }

@@ -74,6 +74,23 @@ const deckItem = (() => {
    */
   const isOwn = item => typeof item === 'string' && parse(item)?.presses !== undefined;
 
+  /**
+   * Whether its share string has its checksum, which is CRC-16/IBM-SDLC. `crates/simulation/src/share/mod.rs` reads the run,
+   * but a lecture must know of a cut before the simulation has loaded. Like that reader, this allows letters after the run.
+   * @param {string} item
+   */
+  function hasWholeRun(item) {
+    const [POLYNOMIAL, RESIDUE] = [0x8408, 0xf0b8];
+    const letters = (parse(item)?.query.get('s') ?? '').slice('v4'.length).replaceAll('-', '+').replaceAll('_', '/');
+    let crc = 0xffff;
+    for (const byte of atob(letters.length % 4 === 1 ? letters.slice(0, -1) : letters)) {
+      crc ^= byte.charCodeAt(0);
+      for (let bit = 0; bit < 8; bit++) crc = crc & 1 ? (crc >>> 1) ^ POLYNOMIAL : crc >>> 1;
+      if (crc === RESIDUE) return true;
+    }
+    return false;
+  }
+
   /** @param {string} item */
   const isBridge = item => /^bridge\.[a-z-]+$/.test(item);
 
@@ -95,5 +112,5 @@ const deckItem = (() => {
     return [story, page, stops, share, chapter, title.replace(/[~.,]/g, sign => `~${'~.,'.indexOf(sign)}`)].join('.');
   }
 
-  return Object.freeze({ parse, isOwn, isBridge, isAddition, withTitle });
+  return Object.freeze({ parse, isOwn, hasWholeRun, isBridge, isAddition, withTitle });
 })();

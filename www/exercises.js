@@ -1,6 +1,6 @@
 // The page "Could these logs occur?". It keeps the input in the URL, sends it to the solver's worker
 // (`crates/exercise-workers/src/solving.rs`), and shows the response.
-/* global loader, shareDialog */
+/* global loader, ownLogs, shareDialog */
 (() => {
   'use strict';
 
@@ -38,12 +38,6 @@
   /** Many servers refuse a URL of more than 8,190 characters. */
   const QUERY_MAX = 7_000;
 
-  /** The key in `sessionStorage` of a text that the URL does not hold. */
-  const DRAFT = 'playground.exercise-draft';
-
-  /** How many characters of typed logs name them under "Examples". */
-  const OPTION_LENGTH = 40;
-
   /** The room beside an exercise for its checkboxes, as in `exercises.css`. */
   const CHOICES_PX = 56;
 
@@ -55,8 +49,6 @@
 
   /** @type {Screen | undefined} */
   let shown;
-  /** Whether the field has logs that the user has typed, or that a link has brought. */
-  let isOwn = false;
   let isSolving = false;
   let isStale = false;
   let urlTimer = 0;
@@ -73,23 +65,23 @@
     for (const name of ['question', 'answer']) {
       if (!['winners', 'safe', 'occur'].includes(query.get(name) ?? '')) query.delete(name);
     }
-    const draft = query.has('logs') ? null : readDraft();
     setLogs(query.get('logs') ?? field().value);
-    if (draft !== null) {
-      field().value = draft;
-      query.set('logs', oneLine(draft, '/'));
+    // The URL lacks typed logs that are refused or long, and has the others only after a delay.
+    const typed = ownLogs.start();
+    if (typed !== undefined) {
+      field().value = typed;
+      query.set('logs', oneLine(typed, '/'));
     }
-    isOwn = !optionOf(field().value);
     field().addEventListener('beforeinput', breakIntoLines);
     field().addEventListener('input', () => {
-      isOwn = field().value.trim() !== '';
+      ownLogs.type(field().value);
       change({ logs: oneLine(field().value, '/'), question: null });
     });
     onChoice('examples', logs => {
-      if (isOwn && !optionOf(field().value)) listOwnLogs();
-      isOwn = optionOf(logs)?.parentElement === byId('own-logs');
-      if (isOwn) field().value = logs;
+      if (byId('own-logs').querySelector(':checked')) field().value = logs;
       else setLogs(logs);
+      ownLogs.end();
+      Reflect.set(byId('examples'), 'value', logs);
       change({ logs: oneLine(logs, '/'), question: null });
     });
     for (const button of topics()) button.addEventListener('click', () => chooseQuestion(button.value));
@@ -158,25 +150,11 @@
     byId('figure').focus({ preventScroll: true });
   }
 
-  /**
-   * The entry under "Examples" that has these logs.
-   * @param {string} logs
-   */
-  function optionOf(logs) {
-    return [...byId('examples').querySelectorAll('option')].find(({ value }) => oneLine(value, '/') === oneLine(logs, '/'));
-  }
-
-  /** Typed logs that an example replaces can be chosen like one. */
-  function listOwnLogs() {
-    byId('own-logs').hidden = false;
-    byId('own-logs').prepend(new Option(oneLine(field().value, ' / ').slice(0, OPTION_LENGTH), field().value));
-  }
-
-  /** Shows the answers for the logs on the screen, unless typed logs wait in the field. The exercise is then an example. */
+  /** Shows the answers for the logs on the screen. Any that were typed before an exercise are under "Your logs". */
   function checkLogs() {
     if (query.has('seed') && shown?.logs) {
-      Object.assign(byId('last-exercise'), { value: shown.logs, hidden: false });
-      if (!isOwn) setLogs(shown.logs);
+      setLogs(shown.logs);
+      ownLogs.end();
     }
     Reflect.set(byId('examples'), 'value', '');
     change({ seed: null, question: null, answer: shown?.question ?? null, logs: oneLine(field().value, '/') });
@@ -250,40 +228,11 @@
   }
 
   /** @param {URL} next */
-  function keepInput(next) {
-    const isLeftOut = (query.has('seed') ? isOwn : query.has('logs')) && !next.searchParams.has('logs');
-    writeDraft(isLeftOut ? field().value : null);
+  function writeUrl(next) {
     if (!hasChanged) return;
     clearTimeout(urlTimer);
     // A sandboxed frame may not change its URL.
-    urlTimer = window.setTimeout(() => window.origin !== 'null' && history.replaceState(null, '', next), URL_DELAY_MS);
-  }
-
-  /** The frames of a deck share one storage, so each follows only its URL. */
-  function readDraft() {
-    try {
-      return window.parent === window ? sessionStorage.getItem(DRAFT) : null;
-    } catch {
-      return null;
-    }
-  }
-
-  /** @param {string | null} text `null` removes the draft. */
-  function writeDraft(text) {
-    if (window.parent !== window) return;
-    try {
-      sessionStorage.removeItem(DRAFT);
-      if (text !== null) sessionStorage.setItem(DRAFT, text);
-      removeEventListener('beforeunload', askBeforeLeaving);
-    } catch {
-      if (text) addEventListener('beforeunload', askBeforeLeaving);
-      else removeEventListener('beforeunload', askBeforeLeaving);
-    }
-  }
-
-  /** @param {BeforeUnloadEvent} event */
-  function askBeforeLeaving(event) {
-    event.preventDefault();
+    urlTimer = window.setTimeout(() => window.origin !== 'null' && history.replaceState(history.state, '', next), URL_DELAY_MS);
   }
 
   function checkAnswer() {
@@ -346,7 +295,7 @@
     setText('mistake', screen.mistake ?? '');
     field().ariaInvalid = String(Boolean(screen.mistake) && !('is_unreachable' in screen));
     main.toggleAttribute('data-outdated', Boolean(screen.mistake));
-    keepInput(address(screen));
+    writeUrl(address(screen));
     showLinks(screen);
     if (!('is_unreachable' in screen)) document.documentElement.dataset.ready = '';
     if (screen.mistake) return;
@@ -399,10 +348,11 @@
       if (isOffered) byId(id).setAttribute('href', `../sandbox/?view=raft${parameters}&${new URLSearchParams({ logs: run })}`);
       else byId(id).removeAttribute('href');
     }
-    const language = document.querySelector('a.language');
     const search = new URLSearchParams(address(screen).search);
     search.delete('page');
-    language?.setAttribute('href', `${language.getAttribute('href')?.split('?')[0]}?${search}`);
+    for (const link of document.querySelectorAll('a.language')) {
+      link.setAttribute('href', `${link.getAttribute('href')?.split('?')[0]}?${search}${ownLogs.fragment()}`);
+    }
   }
 
   /**

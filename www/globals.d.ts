@@ -38,3 +38,6 @@ declare function createProjector(picture: Element, reel: object): (take: object,
 
 /** From `crates/site-generator/src/assets.rs`. */
 declare const BUILD: { homeParameters: string[], topics: string[], neededStyles: string };
+
+/** From `crates/site-generator/src/pages/lectures.rs`. */
+declare const LECTURES: { decks: Record<string, string[]>, patterns: string[], successors: Record<string, string> };

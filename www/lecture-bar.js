@@ -1,5 +1,5 @@
 // The bar of a lecture, with which it needs neither a keyboard nor a clicker.
-/* global deckItem, lectureLink, lectureTalk */
+/* global deckItem, lectureTalk */
 /* exported lectureBar */
 const lectureBar = (() => {
   const find = (/** @type {string} */ selector) => /** @type {HTMLElement} */ (document.querySelector(selector));
@@ -20,7 +20,7 @@ const lectureBar = (() => {
     // A saved lecture lacks the lecturers' page, and a frame belongs to its host.
     const isSaved = 'start' in document.documentElement.dataset;
     const hidden = isSaved || window.parent !== window;
-    Object.assign(find('#leave-lecture'), { href: lectureLink.wayBack(), hidden });
+    Object.assign(find('#leave-lecture'), { href: `${draft}&dialog=0`, hidden });
     Object.assign(find('#edit-lecture'), { href: draft, hidden });
     find('#how-to-edit').hidden = !isSaved;
 

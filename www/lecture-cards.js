@@ -1,12 +1,11 @@
 // The cards on the lecturers' page that a lecture can hold. The site brings its own, and this adds those of own slides.
-/* global deckItem, loader */
+/* global deckItem, lectureEdits, lectureOutline, loader */
 /* exported lectureCards */
 const lectureCards = (() => {
   'use strict';
 
   const template = () => /** @type {HTMLTemplateElement} */ (document.getElementById('own-slide'));
   const all = () => /** @type {HTMLElement[]} */ ([...document.querySelectorAll('li[data-minutes]')]);
-  const has = (/** @type {string} */ id) => Boolean(document.getElementById(id)?.matches('li[data-minutes]'));
 
   /**
    * @param {string} selector
@@ -27,11 +26,48 @@ const lectureCards = (() => {
   const itemOf = card => find('input', card).getAttribute('value') ?? '';
 
   /**
-   * The id of the card that an item or an id names.
+   * The id of the site's card that an item or an id names.
    * @param {string} name
    */
-  function idOf(name) {
-    return (document.getElementById(name)?.closest('li[data-minutes]') ?? all().find(card => itemOf(card) === name))?.id;
+  function idOfSiteCard(name) {
+    const named = document.getElementById(name) ?? document.querySelector(`.add input[value="${CSS.escape(name)}"]`);
+    return named?.closest('li[data-minutes]:not(.own)')?.id;
+  }
+
+  /**
+   * It leaves out the slides that this release has no card for.
+   * @param {Lecture} lecture
+   * @returns {Slides}
+   */
+  function slidesOf({ deck, talk, speaker }) {
+    const { ids, hasEnds, hasBridges } = lectureEdits.orderOf(deck);
+    const cards = ids.flatMap(id => document.getElementById(id) ?? []).filter(card => 'minutes' in card.dataset);
+    return { cards, hasEnds, hasBridges, talk, speaker };
+  }
+
+  /**
+   * @param {HTMLElement} card
+   * @returns {OwnSlide}
+   */
+  const slideOf = card => ({ item: card.id, title: card.dataset.storedTitle ?? '', poster: offerOf(card).poster ?? undefined });
+
+  /** @param {OwnSlide} slide A card that the page lacks is made, but not added. */
+  const cardOf = slide => document.getElementById(slide.item) ?? ownCard(slide);
+
+  /** @param {HTMLElement} card */
+  function copyOfThumb(card) {
+    const thumb = /** @type {HTMLElement} */ (find('.thumb', card).cloneNode(true));
+    if (card.matches('.own') && !thumb.querySelector('img')) showPoster(thumb, offerOf(card).poster);
+    return thumb;
+  }
+
+  /**
+   * A damaged poster leaves the card its sign.
+   * @param {HTMLElement} thumb
+   * @param {string | undefined} poster
+   */
+  function showPoster(thumb, poster) {
+    if (poster) loader.decodePoster(poster, '').then(image => thumb.replaceChildren(image), () => {});
   }
 
   /**
@@ -44,43 +80,40 @@ const lectureCards = (() => {
   }
 
   /**
-   * Replaces the cards of own slides.
+   * Makes these the cards of own slides. A card that stays keeps its place and the focus.
    * @param {OwnSlide[]} slides
    */
   function showOwn(slides) {
-    const cards = slides.map(slide => document.getElementById(slide.item) ?? ownCard(slide));
-    document.querySelectorAll('.cards > .own').forEach(card => card.remove());
-    document.getElementById('own-slides')?.before(...new Set(cards));
+    const items = new Set(slides.map(({ item }) => item));
+    for (const card of document.querySelectorAll('.cards > .own')) if (!items.has(card.id)) card.remove();
+    for (const slide of slides) if (!document.getElementById(slide.item)) document.getElementById('own-slides')?.before(ownCard(slide));
   }
 
   /** @param {OwnSlide} slide */
   function ownCard({ item: id, title: name, poster }) {
     const card = /** @type {HTMLElement} */ (template().content.children[0].cloneNode(true));
-    const title = titleOf({ item: id, title: name });
+    const title = String(name || lectureOutline.titleOf(id));
     const item = deckItem.withTitle(id, String(name ?? ''));
     const { kind, page, query, presses = 0 } = /** @type {DeckItem} */ (deckItem.parse(item));
     const ofKind = kind === 'story' ? { kind, story: item } : { kind: 'slide' };
     Object.assign(card, { id, className: 'own' });
     card.dataset.offer = JSON.stringify({ ...ofKind, title, page, query: String(query), presses, poster });
+    card.dataset.storedTitle = String(name ?? '');
     card.dataset.minutes = String(Math.ceil((presses + 1) / 2));
     find('a', card).setAttribute('href', `../${page}?${query}`);
     find('b', card).textContent = title;
     find('small', card).textContent = fill(template().dataset.steps, presses);
     Object.assign(find('input', card), { value: item, ariaDescription: title });
     find('.edit-slide', card).ariaDescription = title;
-    // A damaged poster leaves the card its sign.
-    if (poster) loader.decodePoster(poster, '').then(image => find('.thumb', card).replaceChildren(image), () => {});
+    showPoster(find('.thumb', card), poster);
     return card;
   }
 
-  /** @param {OwnSlide} slide */
-  const titleOf = ({ title }) => String(title || template().dataset.untitled);
-
   /**
    * @param {string | undefined} text with one placeholder
-   * @param {number} value
+   * @param {number | string} value
    */
-  const fill = (text, value) => text?.replace(/\{\w+}/, String(value)) ?? '';
+  const fill = (text, value) => text?.replace(/\{\w+}/, () => String(value)) ?? '';
 
-  return Object.freeze({ all, has, offerOf, itemOf, idOf, reveal, showOwn, titleOf, fill });
+  return Object.freeze({ all, offerOf, itemOf, idOfSiteCard, slidesOf, slideOf, cardOf, copyOfThumb, reveal, showOwn, fill });
 })();

@@ -1,6 +1,6 @@
 // Saves the lecture, or one card of it, for PowerPoint, on paper or as one file. The app draws the pictures of a
 // slide (`src/share/slide_pictures.rs`), and the page has all others. It also reads such a file again.
-/* global lectureCards, lectureOffer, lectureOutline, lecturePaper, lectureTalk, loader, shareDialog, site */
+/* global deckLink, lectureCards, lectureOffer, lectureOutline, lecturePaper, lectureTalk, loader, shareDialog, site */
 /* exported lectureExport */
 
 /**
@@ -79,7 +79,14 @@ const lectureExport = (() => {
     const { item, kind, card, place } = slide;
     if (kind === 'images') return lectureTalk.screens(item, place).map(screen => standalone(screen, theme));
     if (kind === 'question') return picturesOfQuestion(slide);
-    return (await loader.slideTools()).drawSlide(item, !card?.matches('.own'), theme, onProgress);
+    try {
+      return await (await loader.slideTools()).drawSlide(item, !card?.matches('.own'), theme, onProgress);
+    } catch (error) {
+      // `src/share/slide_frames.rs` gives it this name.
+      const isDamaged = error instanceof Error && error.name === 'DamagedSlide';
+      if (isDamaged) error.message = lectureCards.fill(lectureOutline.words().damaged, slide.offer.title);
+      throw error;
+    }
   }
 
   /** @param {Part} question */
@@ -167,7 +174,7 @@ const lectureExport = (() => {
    */
   async function saveFile(slides, drawn, theme, onProgress) {
     const wanted = ['lecture/', ...drawn.map(({ slide }) => slide.offer.page)].map(page => `${site.language()}/${page}`);
-    const start = `?page=${wanted[0]}&embed=1&deck=${lectureOffer.deckOf(slides)}${lectureTalk.bylineQuery(slides)}&theme=${theme}`;
+    const start = `?page=${wanted[0]}&embed=1&deck=${deckLink.encode(lectureOffer.itemsOf(slides))}${lectureTalk.bylineQuery(slides)}&theme=${theme}`;
     const posters = slides.cards.filter(card => card.matches('.own')).map(card => ({ item: lectureCards.itemOf(card), poster: lectureCards.offerOf(card).poster }));
     const escaped = (/** @type {string} */ value) => value.replaceAll('&', '&amp;').replaceAll('"', '&quot;');
     const address = lectureTalk.address();
@@ -193,7 +200,7 @@ const lectureExport = (() => {
   }
 
   /**
-   * A saved lecture's slides and byline, as a draft has them in the URL. Nothing else of the file is read, and none of it runs.
+   * A saved lecture's slides and byline, as `#draft=` has them. Nothing else of the file is read, and none of it runs.
    * @param {File} file
    * @returns {Promise<string | null>}
    */

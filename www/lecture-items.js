@@ -82,7 +82,9 @@ const lectureItems = (() => {
    * @returns {(LectureSlide & { item: string, inDeck: number })[]} `inDeck` also counts the skipped items.
    */
   function read(deck, parameters) {
-    const known = deck.flatMap((item, inDeck) => {
+    const known = deck.flatMap((name, inDeck) => {
+      // A ready slide may go by the id of its card.
+      const item = document.getElementById(name)?.closest('li')?.dataset.item ?? name;
       const named = deckItem.parse(item);
       if (named && isKnown(item, named)) return { item, inDeck, named };
       if (item) console.info(`deck=${item.slice(0, 40)} is not known and has no effect`);

@@ -1,6 +1,6 @@
-// Turns the URL of a slide with the parameter `deck` into that of the lecture's shell, at the same slide and press, and
-// knows the way back to the lecturers' page. The build puts this file before `start.js`.
-/* global deckItem, site, slideUrl */
+// Turns the URL of a slide with the parameter `deck` into that of the lecture's shell, at the same slide and press.
+// The build puts this file before `start.js`.
+/* global deckItem, slideUrl */
 /* exported lectureLink */
 const lectureLink = (() => {
   'use strict';
@@ -61,28 +61,5 @@ const lectureLink = (() => {
     return { query: shared, fragment };
   }
 
-  /** The key in `sessionStorage` of the fragment with which the lecturers' page was left. */
-  const DRAFT = 'playground.lecture-draft';
-
-  /** @param {string} fragment It is empty if the page has no draft. */
-  function rememberDraft(fragment) {
-    try {
-      if (fragment) sessionStorage.setItem(DRAFT, fragment);
-      else sessionStorage.removeItem(DRAFT);
-    } catch {
-      // The browser's Back button still leads to the draft.
-    }
-  }
-
-  /** The URL of the lecturers' page, with the draft that it last had in this tab. */
-  function wayBack() {
-    const page = site.ownUrl('lecturers/');
-    try {
-      return page + (sessionStorage.getItem(DRAFT) ?? '');
-    } catch {
-      return page;
-    }
-  }
-
-  return Object.freeze({ toShell, rememberDraft, wayBack });
+  return Object.freeze({ toShell });
 })();

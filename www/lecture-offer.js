@@ -1,9 +1,9 @@
-// Describes a lecture for the share dialog: its links, its parts and its length.
-/* global deckItem, lectureCards, lectureOutline, lectureTalk, site */
+// Describes a lecture for the share dialog: its name, its links, its parts and its length.
+/* global deckItem, deckLink, lectureCards, lectureEdits, lectureOutline, lectureTalk, site */
 /* exported lectureOffer */
 
 /**
- * @typedef {Omit<Order, 'ids'> & { cards: HTMLElement[] }} Slides A lecture's cards, and what stands around them.
+ * @typedef {Byline & Omit<Order, 'ids'> & { cards: HTMLElement[] }} Slides A lecture's cards, and what stands around them.
  *
  * @typedef {object} Part One slide of a lecture.
  * @property {string} item As in the parameter `deck`, but a finale has its patterns.
@@ -23,35 +23,16 @@ const lectureOffer = (() => {
   const words = () => /** @type {HTMLElement} */ (document.querySelector('.lecture')).dataset;
 
   /**
-   * Puts the opening, the bridges and the summary among the names of a lecture's cards.
-   * @param {string[]} names
-   * @param {Pick<Order, 'hasEnds' | 'hasBridges'>} order
-   */
-  function withAdditions(names, { hasEnds, hasBridges }) {
-    const first = names.find(lectureTalk.patternOf);
-    const items = names.flatMap(name => hasBridges && name !== first && lectureTalk.patternOf(name) ? [name.replace('story.', 'bridge.'), name] : name);
-    return hasEnds ? ['opening', ...withLast(items, 'summary')] : items;
-  }
-
-  /**
-   * Adds a name at the end, where only the last screen stays behind it.
-   * @param {string[]} names
-   * @param {string} name
-   */
-  const withLast = (names, name) => names.toSpliced(names.at(-1) === 'end' ? -1 : names.length, 0, name);
-
-  /**
    * @param {Slides} slides
    * @param {(card: HTMLElement) => string} nameOf
    */
-  const itemsOf = (slides, nameOf = itemOf) => withAdditions(slides.cards.map(nameOf), slides);
+  const itemsOf = (slides, nameOf = itemOf) => lectureEdits.deckOf({ ...slides, ids: slides.cards.map(nameOf) });
 
   /**
-   * The value of the parameter `deck`, encoded for a URL.
+   * The items for a short link. A card of the site goes by its id, which stays right in later releases.
    * @param {Slides} slides
-   * @param {(card: HTMLElement) => string} [nameOf]
    */
-  const deckOf = (slides, nameOf) => itemsOf(slides, nameOf).map(encodeURIComponent).join(',');
+  const shortDeckOf = slides => deckLink.shorten(itemsOf(slides, card => card.matches('.own') ? itemOf(card) : card.id));
 
   /**
    * @param {Slides} slides
@@ -59,9 +40,10 @@ const lectureOffer = (() => {
    */
   function partsOf(slides) {
     const items = itemsOf(slides);
+    const cards = new Map(slides.cards.map(card => [itemOf(card), card]));
     return items.map((item, position) => {
       const { kind } = /** @type {DeckItem} */ (deckItem.parse(item));
-      const [card, place] = [slides.cards.find(it => itemOf(it) === item), lectureTalk.placeOf(items, position, slides)];
+      const [card, place] = [cards.get(item), lectureTalk.placeOf(items, position, slides)];
       const offer = card ? offerOf(card) : { kind: 'slide', title: '', page: 'lecture/', query: `deck=${item}` };
       if (kind === 'images') {
         const [title] = lectureTalk.said(lectureTalk.screens(item, place)[0], 'title');
@@ -79,14 +61,15 @@ const lectureOffer = (() => {
 
   /**
    * Some programs drop the fragment of a link, so the slides go there only if a server might refuse them in the query.
-   * @param {string} deck
+   * @param {string[]} names
    * @param {Byline} byline
    */
-  function address(deck, byline) {
+  function address(names, byline) {
     const longest = Math.max(site.ownUrl('lecture/').length, site.link('lecture/').length);
-    const words = lectureTalk.bylineQuery(byline);
-    const fits = longest + `?embed=1&deck=${deck}${words}&theme=light`.length <= URL_LENGTH_MAX;
-    return fits ? { query: `embed=1&deck=${deck}${words}` } : { query: `embed=1${words}`, fragment: `deck=${deck}` };
+    const head = `embed=1&${deckLink.head(names, byline)}`;
+    const deck = `deck=${deckLink.encode(names)}`;
+    const fits = longest + `?${head}&${deck}&theme=light`.length <= URL_LENGTH_MAX;
+    return fits ? { query: `${head}&${deck}` } : { query: head, fragment: deck };
   }
 
   /**
@@ -94,11 +77,31 @@ const lectureOffer = (() => {
    * @returns {Offer}
    */
   function of(slides) {
-    const lists = () => summaryOf(slides).map(({ title, rows }) => ({ title, rows: rows.map(({ text }) => text) }));
-    const parts = partsOf(slides).flatMap(({ kind, offer }) => /** @type {object[]} */ (kind === 'outline' ? lists() : [offer]));
     // In this browser, an own slide finds its poster under the item with which it is stored.
-    const here = address(deckOf(slides, card => card.matches('.own') ? card.id : itemOf(card)), slides);
-    return { kind: 'lecture', title: '', page: 'lecture/', ...here, elsewhere: address(deckOf(slides), slides), parts };
+    const here = address(itemsOf(slides, card => card.matches('.own') ? card.id : itemOf(card)), slides);
+    return { kind: 'lecture', title: '', page: 'lecture/', ...here, elsewhere: address(shortDeckOf(slides), slides) };
+  }
+
+  /**
+   * The slides of a lecture's code. A deck gets the summary as lists.
+   * @param {Slides} slides
+   */
+  function offersOfParts(slides) {
+    const lists = () => summaryOf(slides).map(({ title, rows }) => ({ title, rows: rows.map(({ text }) => text) }));
+    return partsOf(slides).flatMap(({ kind, offer }) => /** @type {object[]} */ (kind === 'outline' ? lists() : [offer]));
+  }
+
+  /**
+   * Its title, else the name of its ready deck, else that of its first slide.
+   * @param {Lecture} lecture
+   */
+  function nameOf({ talk, from, deck, own }) {
+    if (talk) return talk;
+    const ready = from && document.querySelector(`[data-lecture="${CSS.escape(from)}"][data-name]`);
+    if (ready) return ready.getAttribute('data-name') ?? '';
+    const first = lectureEdits.orderOf(deck).ids.find(id => id !== 'problems');
+    if (!first) return words().unnamed ?? '';
+    return String(own.find(slide => slide?.item === first)?.title || lectureOutline.titleOf(first));
   }
 
   /**
@@ -108,7 +111,8 @@ const lectureOffer = (() => {
   function summary(slides) {
     const items = itemsOf(slides);
     const bridges = items.filter(deckItem.isBridge).length;
-    const ofAdditions = Number(slides.hasEnds) + Math.ceil(bridges / 2) + 2 * summaryOf(slides).length;
+    const ofEnds = slides.hasEnds ? 1 + 2 * lectureOutline.countScreens(items) : 0;
+    const ofAdditions = ofEnds + Math.ceil(bridges / 2);
     const minutes = slides.cards.reduce((sum, card) => sum + Number(card.dataset.minutes), ofAdditions);
     return `${fill(words().count, items.length - bridges)} · ${fill(words().estimate, minutes)}`;
   }
@@ -116,5 +120,5 @@ const lectureOffer = (() => {
   /** @param {HTMLElement} card */
   const duration = card => fill(words().minutes, Number(card.dataset.minutes));
 
-  return Object.freeze({ of, withAdditions, withLast, deckOf, partsOf, summaryOf, summary, duration });
+  return Object.freeze({ of, itemsOf, shortDeckOf, partsOf, offersOfParts, nameOf, summaryOf, summary, duration });
 })();

@@ -1,6 +1,6 @@
 // A lecture's summary, which lists its other slides, and the titles of those. They come from cards, which both the
 // lecturers' page and the lecture's shell have.
-/* global deckItem, lectureTalk, loader */
+/* global deckItem, lectureEdits, lectureStorage, lectureTalk, loader */
 /* exported lectureOutline */
 
 /**
@@ -17,14 +17,23 @@ var lectureOutline = (() => {
   const template = () => /** @type {HTMLTemplateElement} */ (document.getElementById('outline-words'));
   const words = () => JSON.parse(template().dataset.words ?? '');
 
+  /** @type {Map<string, OwnSlide> | undefined} By item. */
+  let storedSlides;
+
+  /** @param {string} item */
+  const isListed = item => !deckItem.isAddition(item) && item !== 'end';
+
+  /** @param {string[]} items */
+  const countScreens = items => Math.max(Math.ceil(items.filter(isListed).length / ROWS_MAX), 1);
+
   /**
    * @param {string[]} items The lecture, as in the parameter `deck`.
    * @returns {OutlineScreen[]}
    */
   function screens(items) {
-    const listed = [...items.entries()].filter(([, item]) => !deckItem.isAddition(item) && item !== 'end');
+    const listed = [...items.entries()].filter(([, item]) => isListed(item));
     const rows = listed.map(([position, item]) => ({ ...rowOf(item), position }));
-    const count = Math.max(Math.ceil(rows.length / ROWS_MAX), 1);
+    const count = countScreens(items);
     return Array.from({ length: count }, (_, nth) => ({
       title: words().summary,
       footer: `${count > 1 ? `${nth + 1}/${count} · ` : ''}${words().footer}`,
@@ -64,7 +73,7 @@ var lectureOutline = (() => {
    * @param {string} item
    */
   function ownCard(item) {
-    return [...document.querySelectorAll('li.own')].find(card => card.querySelector('input')?.value === item);
+    return document.querySelector(`li.own input[value="${CSS.escape(item)}"]`)?.closest('li') ?? undefined;
   }
 
   /**
@@ -77,13 +86,19 @@ var lectureOutline = (() => {
   }
 
   /**
-   * Whether it is an own slide whose page this release has.
+   * Whether it is an own slide whose run is whole, and whose page this release has.
    * @param {string} item
    */
   function canShowOwn(item) {
     const page = deckItem.parse(item)?.page;
-    return deckItem.isOwn(item) && (page === 'sandbox/' || mainStoryOf(page) !== undefined);
+    return deckItem.isOwn(item) && deckItem.hasWholeRun(item) && (page === 'sandbox/' || mainStoryOf(page) !== undefined);
   }
+
+  /**
+   * Whether a lecture can have this item without a card of the site.
+   * @param {string} item
+   */
+  const canShow = item => deckItem.isAddition(item) || canShowOwn(item);
 
   /**
    * Only the patterns have numbers.
@@ -96,17 +111,17 @@ var lectureOutline = (() => {
 
   /**
    * An own slide with its first picture and the title of its card. A saved lecture has it inside, and otherwise the
-   * lecturer's browser may have it.
+   * lecturer's browser may have it. The lecturers' page has cards for those.
    * @param {string} item
    * @returns {OwnSlide | undefined}
    */
   function storedSlide(item) {
-    try {
-      const ownSlides = JSON.parse(document.documentElement.dataset.ownSlides ?? localStorage.getItem('playground.own-slides') ?? '');
-      return ownSlides.find((/** @type {any} */ slide) => slide?.item === item);
-    } catch {
-      return undefined;
-    }
+    const card = ownCard(item);
+    if (card) return { item, ...JSON.parse(card.dataset.offer ?? '') };
+    const saved = document.documentElement.dataset.ownSlides;
+    const all = () => saved ? lectureEdits.ownSlides({ ...lectureEdits.EMPTY, own: JSON.parse(saved) }) : lectureStorage.ownSlides();
+    storedSlides ??= new Map(all().toReversed().map(slide => [slide.item, slide]));
+    return storedSlides.get(item);
   }
 
   const posterOf = (/** @type {string} */ item) => storedSlide(item)?.poster;
@@ -151,5 +166,5 @@ var lectureOutline = (() => {
     return { svg: '', text: title, heading: { ...words().heading, title, caption, is_dark: theme === 'dark' } };
   }
 
-  return Object.freeze({ words, screens, canShowOwn, numbered, element, titleOf, storedSlide, posterOf, draw, forPowerPoint });
+  return Object.freeze({ words, screens, countScreens, canShow, canShowOwn, numbered, element, titleOf, storedSlide, posterOf, draw, forPowerPoint });
 })();

@@ -2,7 +2,7 @@
 //
 // A press changes the position at once, so none is lost. The screen follows when that slide has its picture. Its two
 // neighbors wait beside the screen, where their time stands still.
-/* global DrawnView, FrameView, lectureBar, lectureFiles, lectureHost, lectureItems, lectureRoom, lectureTalk, loader, pageTheme, playground, site */
+/* global DrawnView, FrameView, deckLink, lectureBar, lectureFiles, lectureHost, lectureItems, lectureRoom, lectureTalk, loader, pageTheme, playground, site */
 (() => {
   const html = document.documentElement;
   // The single file has this script on every page.
@@ -17,7 +17,7 @@
   const NOTICE_DELAY_MS = 1_000;
 
   /** The parameters of the shell's URL that do not apply to its slides. Only its item says which kind a slide is. */
-  const OF_SHELL = /^(deck|talk|speaker|after|page|position|press|slide-\d+|host|id|ctl|autosize|autoplay|story|ask|presses|steps)$/;
+  const OF_SHELL = /^(deck|check|talk|speaker|after|page|position|press|slide-\d+|host|id|ctl|autosize|autoplay|story|ask|presses|steps)$/;
 
   const readFragment = () => new URLSearchParams(location.hash.slice(1));
   const readParameters = () => new URLSearchParams([...readFragment(), ...new URLSearchParams(playground.search)]);
@@ -36,8 +36,9 @@
 
   /** @type {'no' | 'failed' | 'pressed'} Whether a file of the current slide has failed, and the user has pressed since. */
   let stuck = 'no';
-  /** Whether the link has items that cannot be shown, and whether the notice says so now. */
+  /** Whether the link has lost something, whether its `check` has shown that, and whether the notice says so now. */
   let isIncomplete = false;
+  let isAltered = false;
   let saysIncomplete = false;
   let retryTimer = 0;
   let neighborsTimer = 0;
@@ -57,14 +58,16 @@
 
   async function start() {
     words = await loader.ownWords();
-    const items = (parameters.get('deck') ?? '').split(',');
-    slides = lectureItems.read(items, parameters);
-    isIncomplete = slides.length < items.length;
+    const link = deckLink.read(parameters, 'deck');
+    slides = lectureItems.read(link.names, parameters);
+    isAltered = link.isAltered;
+    isIncomplete = isAltered || slides.length < link.names.length;
     saysIncomplete = isIncomplete;
     if (!slides.length) return document.getElementById('no-deck')?.removeAttribute('hidden');
 
-    const byline = lectureTalk.bylineQuery(lectureTalk.readByline(name => parameters.get(name)));
-    const draft = `${site.ownUrl('lecturers/')}#draft=${items.map(encodeURIComponent).join(',')}${byline}`;
+    const deck = deckLink.encode((parameters.get('deck') ?? '').split(','));
+    const check = isAltered ? `&check=${encodeURIComponent(parameters.get('check') ?? '')}` : '';
+    const draft = `${site.ownUrl('lecturers/')}#draft=${deck}${lectureTalk.bylineQuery(link)}${check}`;
     lectureBar.start(slides, run, jump, draft);
     addEventListener('hashchange', () => readParameters().get('deck') === parameters.get('deck') ? followUrl() : location.reload());
     followUrl();
@@ -277,7 +280,7 @@
   function showNotice(view) {
     if (stuck !== 'no') lectureRoom.say(words['lecture.offline']);
     else if (view.failure) lectureRoom.say(slides[position + 1] ? words['lecture.stopped'] : '');
-    else if (saysIncomplete) lectureRoom.say(words['lecture.incomplete']);
+    else if (saysIncomplete) lectureRoom.say(words[isAltered ? 'lecture.altered' : 'lecture.incomplete']);
     else lectureRoom.say(shown && !view.isLoaded() ? words['card.loading'] : '', NOTICE_DELAY_MS);
   }
 

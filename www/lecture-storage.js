@@ -1,97 +1,78 @@
-// Reads and writes the lecturer's own slides and their lecture in the browser's storage.
-/* global deckItem, lectureOffer, lectureTalk */
+// Lists the stored lectures in today's form, whichever release has stored them.
+/* global LECTURES, deckItem, deckLink, documents, lectureEdits, lectureTalk */
 /* exported lectureStorage */
-
-/**
- * @typedef {{ item: string, title: string, poster?: string }} OwnSlide
- * @typedef {Byline & { ids: string[], hasEnds: boolean, hasBridges: boolean }} Order The ids of a lecture's cards, perhaps
- *   between an opening and a summary, and perhaps with a bridge between each two patterns.
- * @typedef {{ ownSlides: OwnSlide[], order: Order }} Stored A slide of a later release may have another form, and stays as it is.
- */
-
-const lectureStorage = (() => {
+var lectureStorage = (() => {
   'use strict';
 
-  /** Keys in `localStorage`: a JSON list of `{ item, title, poster }`, one of the ids of the lecture's cards and its additions, and its byline. */
-  const OWN_SLIDES = 'playground.own-slides';
-  const LECTURE = 'playground.lecture';
-  const BYLINE = 'playground.talk';
+  /** Up to 3.0.0, `localStorage` had one lecture in these keys. Only 1.9.0 wrote the last. */
+  const OLD_KEYS = ['playground.lecture', 'playground.own-slides', 'playground.talk', 'playground.lecture-ends'];
 
-  /** The key under which 1.9.0 stored the ends. */
-  const SEPARATE_ENDS = 'playground.lecture-ends';
+  /** The key in `sessionStorage` under which 3.0.0 kept the fragment of a draft. */
+  const OLD_DRAFT = 'playground.lecture-draft';
 
-  /** @type {Stored | undefined} Takes the place of a storage that the browser refuses. */
-  let unsaved;
+  let hasMigrated = false;
 
-  /** @param {string} key */
-  function readJson(key) {
+  /** @param {string} id That of a retired card leads to its successor. */
+  const currentId = id => Object.hasOwn(LECTURES.successors, id) ? LECTURES.successors[id] : id;
+
+  /**
+   * The newest comes first. One with a form of a later release is left out.
+   * @returns {StoredDocument<Lecture>[]}
+   */
+  function list() {
+    if (!hasMigrated && documents.isAvailable()) migrate();
+    const readable = documents.list('lecture').filter(({ body }) => Array.isArray(body?.deck) && Array.isArray(body.own));
+    return readable.map(({ body, ...version }) => {
+      const deck = [...new Set(body.deck.map(String).map(currentId))];
+      return { ...version, body: { ...body, deck, ...lectureTalk.readByline(name => body[name]) } };
+    });
+  }
+
+  /** The own slides of all lectures. */
+  const ownSlides = () => list().flatMap(({ body }) => lectureEdits.ownSlides(body));
+
+  /** An old key goes only after its document is stored. */
+  function migrate() {
+    hasMigrated = true;
     try {
-      return JSON.parse(localStorage.getItem(key) ?? '');
+      migrateLecture();
+      migrateDraft();
+    } catch (error) {
+      if (!(error instanceof DOMException)) throw error;
+      // A blocked storage has nothing to migrate.
+    }
+  }
+
+  function migrateLecture() {
+    const [stored, slides, byline, ends] = OLD_KEYS.map(key => parse(localStorage.getItem(key)));
+    const own = Array.isArray(slides) ? slides : [];
+    const items = Array.isArray(stored) ? stored : own.map(slide => slide?.item).filter(deckItem.isOwn);
+    const order = lectureEdits.orderOf([...items, ...Array.isArray(ends) ? ends : []].map(String).map(currentId));
+    const lecture = { deck: lectureEdits.deckOf(order), ...lectureTalk.readByline(name => byline?.[name]), own };
+    if (!order.ids.length && !own.length && !lecture.talk && !lecture.speaker) return;
+
+    const from = deckLink.readyDeckOf(lecture.deck);
+    if (documents.adopt('lecture', { ...lecture, from }).isStored) OLD_KEYS.forEach(key => localStorage.removeItem(key));
+  }
+
+  function migrateDraft() {
+    const fragment = sessionStorage.getItem(OLD_DRAFT);
+    if (fragment === null) return;
+    const { names, ...byline } = deckLink.read(new URLSearchParams(fragment.slice(1)), 'draft');
+    const draft = lectureEdits.ofNames(names, byline, ownSlides());
+    const isUntouched = !draft.talk && !draft.speaker && (draft.from || !draft.deck.length);
+    const isKnown = list().some(({ body, isStored }) => isStored && lectureEdits.isAlike(body, draft));
+    if (isUntouched || isKnown || documents.adopt('lecture', draft).isStored) sessionStorage.removeItem(OLD_DRAFT);
+  }
+
+  /** @param {string | null} text */
+  function parse(text) {
+    try {
+      return JSON.parse(text ?? '');
     } catch {
       return undefined;
     }
   }
 
-  /**
-   * @param {string} key
-   * @returns {any[] | undefined}
-   */
-  function readList(key) {
-    const list = readJson(key);
-    return Array.isArray(list) ? list : undefined;
-  }
-
-  /**
-   * The additions that a list of items has.
-   * @param {string[]} items
-   */
-  const additionsOf = items => ({ hasEnds: items.includes('opening'), hasBridges: items.some(deckItem.isBridge) });
-
-  /**
-   * Reads the lecture in any form in which a release has stored it. Without one, it consists of the own slides.
-   * @returns {Stored}
-   */
-  function read() {
-    if (unsaved) return unsaved;
-    const ownSlides = readList(OWN_SLIDES) ?? [];
-    const items = [...readList(LECTURE) ?? ownSlides.map(slide => slide?.item).filter(deckItem.isOwn), ...readList(SEPARATE_ENDS) ?? []];
-    // The id of a retired card is that of an element in its successor.
-    const ids = items.filter(item => !deckItem.isAddition(item)).map(id => document.getElementById(id)?.closest('li')?.id ?? id);
-    return { ownSlides, order: { ids: [...new Set(ids)], ...additionsOf(items), ...lectureTalk.readByline(name => readJson(BYLINE)?.[name]) } };
-  }
-
-  /** @param {Partial<Stored>} changed */
-  function write(changed) {
-    const stored = { ...read(), ...changed };
-    try {
-      writeAll(stored);
-      unsaved = undefined;
-    } catch {
-      unsaved = stored;
-    }
-  }
-
-  /**
-   * The lecture names own slides, so all keys change or none does.
-   * @param {Stored} stored
-   */
-  function writeAll({ ownSlides, order }) {
-    const { ids, talk, speaker } = order;
-    const before = new Map([OWN_SLIDES, BYLINE].map(key => [key, localStorage.getItem(key)]));
-    const set = (/** @type {string} */ key, /** @type {string | null} */ text) => text === null ? localStorage.removeItem(key) : localStorage.setItem(key, text);
-    try {
-      const text = JSON.stringify(ownSlides);
-      if (text !== JSON.stringify(readList(OWN_SLIDES) ?? [])) set(OWN_SLIDES, text);
-      set(BYLINE, talk || speaker ? JSON.stringify({ talk, speaker }) : null);
-      set(LECTURE, JSON.stringify(lectureOffer.withAdditions(ids, order)));
-    } catch (error) {
-      for (const [key, text] of before) if (text !== localStorage.getItem(key)) set(key, text);
-      throw error;
-    }
-    localStorage.removeItem(SEPARATE_ENDS);
-    // Safari otherwise deletes the storage of a site that has had no visit for some weeks.
-    if (before.get(OWN_SLIDES) === null && ownSlides.length) navigator.storage?.persist?.().catch(() => {});
-  }
-
-  return Object.freeze({ read, write, additionsOf, isUnsaved: () => unsaved !== undefined });
+  return Object.freeze({ list, ownSlides });
 })();

@@ -1,6 +1,6 @@
 // A talk's opening, its bridges and its ending. The build has drawn a sheet for each, with every part that it can have
 // (`crates/scene/src/talk/sheet.rs`). This removes the parts that do not fit the deck, and fills in the speaker's words.
-/* global deckItem, loader, site */
+/* global LECTURES, deckItem, loader, site */
 /* exported lectureTalk */
 
 /**
@@ -22,6 +22,9 @@ var lectureTalk = (() => {
   /** @type {[size: number, path: string] | undefined} The QR code of the address, once the app has encoded it. */
   let code;
 
+  /** @type {CanvasRenderingContext2D | undefined} Reading the page's font for each key of a title would be slow. */
+  let ruler;
+
   /** A saved lecture remembers the address of the site that it came from. */
   const address = () => document.documentElement.dataset.address ?? (site.hasPublicAddress() ? site.link('') : undefined);
 
@@ -29,9 +32,9 @@ var lectureTalk = (() => {
    * The number of the pattern whose story this item is.
    * @param {string} item
    */
-  const patternOf = item => Number(document.getElementById(item)?.dataset.pattern) || undefined;
+  const patternOf = item => LECTURES.patterns.indexOf(item) + 1 || undefined;
 
-  const allPatterns = () => [...document.querySelectorAll('[data-pattern]')].flatMap(card => patternOf(card.id) ?? []);
+  const allPatterns = () => LECTURES.patterns.map((_, nth) => nth + 1);
 
   /**
    * @param {(name: keyof Byline) => unknown} valueOf Such as that of a URL's parameter.
@@ -47,11 +50,17 @@ var lectureTalk = (() => {
   }
 
   /**
+   * Encodes a text for a URL. Many programs take a period at the end of a link for that of its sentence.
+   * @param {string} text
+   */
+  const encode = text => encodeURIComponent(text).replace(/\.$/, '%2E');
+
+  /**
    * The parameters to append to a query, each with its `&`.
    * @param {Byline} byline
    */
   function bylineQuery({ talk, speaker }) {
-    return Object.entries({ talk, speaker }).map(([name, value]) => value && `&${name}=${encodeURIComponent(value)}`).join('');
+    return Object.entries({ talk, speaker }).map(([name, value]) => value && `&${name}=${encode(value)}`).join('');
   }
 
   /**
@@ -150,9 +159,13 @@ var lectureTalk = (() => {
    * @param {string} text
    */
   function widthsOfWords(text) {
-    const ruler = /** @type {CanvasRenderingContext2D} */ (document.createElement('canvas').getContext('2d'));
-    ruler.font = `bold 100px ${getComputedStyle(document.body).fontFamily || 'sans-serif'}`;
-    return text.split(' ').map(word => ruler.measureText(`${word} `).width / 100);
+    return text.split(' ').map(word => (ruler ??= newRuler()).measureText(`${word} `).width / 100);
+  }
+
+  function newRuler() {
+    const context = /** @type {CanvasRenderingContext2D} */ (document.createElement('canvas').getContext('2d'));
+    context.font = `bold 100px ${getComputedStyle(document.body).fontFamily || 'sans-serif'}`;
+    return context;
   }
 
   /**
@@ -182,5 +195,5 @@ var lectureTalk = (() => {
     if (address()) code ??= await (await loader.slideTools()).encodeLink(address());
   }
 
-  return Object.freeze({ address, patternOf, readByline, bylineQuery, placeOf, finaleOf, queryOf, screens, said, loadCode });
+  return Object.freeze({ address, patternOf, readByline, encode, bylineQuery, placeOf, finaleOf, queryOf, screens, said, loadCode });
 })();

@@ -1,68 +1,139 @@
-// The presses on the lecturers' page, and the left side of its share dialog: the pictures of a card, or the order of the
-// lecture.
-/* global lecture, lectureCards, lectureExport, lectureOffer, lectureOutline, lectureTalk, shareDialog, site */
+// Starts the lecturers' page, and connects its presses and keys to the open lecture and to the dialog.
+/* global LECTURES, documents, lecture, lectureAddress, lectureCards, lectureDialog, lectureEdits, lectureExport, lectureList, shareDialog, site */
 (() => {
   'use strict';
-  const { part } = shareDialog;
 
-  /** @type {HTMLElement} The card in the dialog, or the chosen one of the lecture. */
-  let card;
-
-  /** @type {SlidePicture[]} */
-  let pictures = [];
-  let press = 0;
-  /** Whether the dialog was last opened for one card, and not for the lecture. */
-  let isCardOpen = false;
-  /** @type {object | undefined} Stands for the drawing that the preview waits for. Any earlier one ends. */
-  let newestDrawing;
+  /** @type {OwnSlide | undefined} The slide for whose lecture the page asks. */
+  let asked;
 
   /** @type {Record<string, (pressed: HTMLElement) => void>} By the selector of what is pressed. */
   const PRESSES = {
-    'li > .edit-slide': button => editSlide(cardOf(button)),
-    '.edit-slide': () => editSlide(card),
-    '[data-offer] > :is(a, button)': pressed => openCard(cardOf(pressed)),
-    '[data-offer] input': input => lecture.toggle(cardOf(input).id),
-    '[data-lecture]': openReadyLecture,
-    '#my-lecture': () => chooseLecture(false),
-    '#draft': () => chooseLecture(true),
-    '.keeping .of-draft button': keepDraft,
+    // The cards.
+    'li > .edit-slide': button => editSlide(itemOf(button)),
+    '[data-offer] > :is(a, button)': pressed => lectureDialog.openCard(itemOf(pressed)),
+    '[data-offer] input': input => toggle(itemOf(input)),
+
+    // The question for a slide's lecture.
+    '#which-lecture li button': button => lecture.openStored(itemOf(button).dataset.id) && answer(),
+    '#which-lecture [data-lecture]': button => {
+      openReadyDeck(button);
+      answer();
+    },
+    '#which-lecture .cancel': cancelQuestion,
+
+    // The lectures.
+    '[data-lecture]': button => {
+      openReadyDeck(button);
+      lectureDialog.openLecture({ destination: button.dataset.destination ?? 'present' });
+    },
+    '#new-lecture': startEmptyLecture,
     '#open-lecture': () => byId('lecture-file').click(),
-    '.ends input': () => changeLecture(lecture.toggleEnds),
-    '.bridges input': () => changeLecture(() => lecture.change({ hasBridges: !lecture.whole().hasBridges })),
-    '[data-turn]': button => showPress(press + Number(button.dataset.turn)),
-    '.adds input': () => lecture.toggle(card.id),
-    '.remove': removeCard,
-    '.last-change button': undo,
-    '#not-stored button': saveMyLecture,
-    '.order button': button => choose(Number(button.dataset.nth)),
-    '[data-move]': button => openLecture(lecture.move(card.id, Number(button.dataset.move))),
-    '.take-out': takeOut,
+    '[data-does=edit]': button => lecture.openStored(itemOf(button).dataset.id) && lectureDialog.openLecture({ destination: 'powerpoint' }),
+    '[data-does=delete]': button => lecture.remove(itemOf(button).dataset.id ?? ''),
+    '[data-does=restore]': button => lecture.restore(itemOf(button).dataset.id ?? ''),
+    '#my-lecture': () => lectureDialog.openLecture(),
+    '#not-stored button': () => lectureDialog.openLecture({ destination: 'file', starts: 'html' }),
+    '[data-does=undo]': lecture.undo,
+    '[data-does=redo]': lecture.redo,
+
+    // The dialog.
+    '[data-does=copy]': lecture.copy,
+    '.edit-slide': () => withChosenCard(editSlide),
+    '.adds input': () => withChosenCard(toggle),
+    '.take-out': () => withChosenCard(toggle),
+    '.remove': () => withChosenCard(removeSlide),
+    '.ends input': () => lecture.change(lectureEdits.toggleEnds(lecture.present())),
+    '.bridges input': () => lecture.change(lectureEdits.toggleBridges(lecture.present())),
+    '[data-turn]': button => lectureDialog.turn(Number(button.dataset.turn)),
+    '[data-move]': button => lectureDialog.move(Number(button.dataset.move)),
+    '.order button': button => lectureDialog.choose(Number(button.dataset.nth)),
   };
+
+  /** Settles when the whole page is there, with what the browser remembers and what the URL brings. */
+  const started = new Promise(resolve => addEventListener('DOMContentLoaded', resolve)).then(async () => {
+    // The single file unpacks its page after that event, and has this script on every page.
+    await /** @type {any} */ (window).playground?.parsed;
+    if (document.getElementById('lecturers')) start();
+  });
 
   addEventListener('click', async event => {
     const { target } = event;
-    // The single file has this script on every page.
     if (!document.getElementById('lecturers') || !(target instanceof Element)) return;
     const selector = Object.keys(PRESSES).find(selector => target.closest(selector));
     const isForNewTab = target.closest('a') && (event.ctrlKey || event.metaKey || event.shiftKey);
     if (!selector || isForNewTab) return;
     if (target.closest('[data-offer] > :is(a, button)')) event.preventDefault();
-    else await lecture.restored;
+    else await started;
     PRESSES[selector](/** @type {HTMLElement} */ (target.closest(selector)));
   });
 
-  lecture.restored.then(() => {
-    if (!document.getElementById('lecturers')) return;
-    if (lecture.isInDraft()) openLecture(0);
-    if (!lecture.isInDraft()) lecture.whole().cards.forEach(lectureCards.reveal);
+  addEventListener('keydown', event => {
+    if (!(event.ctrlKey || event.metaKey) || event.altKey || !document.getElementById('lecturers')) return;
+    // With a Korean keyboard, `key` is another letter.
+    const letter = /^[a-z]$/i.test(event.key) ? event.key.toLowerCase() : event.code.replace('Key', '').toLowerCase();
+    if (letter === 'p' && !event.shiftKey) print(event);
+    if (event.isComposing || (letter !== 'z' && letter !== 'y')) return;
+    // A field's own Undo would count as typing.
+    event.preventDefault();
+    if (letter === 'y' || event.shiftKey) lecture.redo();
+    else lecture.undo();
+  });
+
+  /** @param {string} id */
+  const byId = id => /** @type {HTMLElement} */ (document.getElementById(id));
+
+  /** @param {HTMLElement} inner */
+  const itemOf = inner => /** @type {HTMLElement} */ (inner.closest('li'));
+
+  function start() {
+    documents.allowInFrame();
+    const { opensDialog, chosen, slide, isSlideCut } = lectureAddress.arrive();
+    lecture.watch(show);
+    show();
+    byId('not-added').hidden = !isSlideCut;
+    asked = slide;
+    lectureList.ask(asked);
+    if (opensDialog) lectureDialog.openLecture({ chosen });
+    else if (!asked && lecture.document()) lectureCards.slidesOf(lecture.present()).cards.forEach(lectureCards.reveal);
     followAnchor();
+
     addEventListener('hashchange', () => {
       followAnchor();
-      if (lecture.followFragment()) openLecture(0);
+      if (lectureAddress.followFragment()) lectureDialog.openLecture();
     });
     // Without a lecture, the browser prints the questions.
     addEventListener('beforeprint', () => lectureCards.reveal(byId('questions')));
-    part('.talk-fields').oninput = () => changeLecture(() => lecture.change(lectureTalk.readByline(name => field(name).value)));
+    shareDialog.part('.talk-fields').oninput = lectureDialog.onInput;
+    document.querySelector('dialog.share')?.addEventListener('close', show);
+    listenForFiles();
+  }
+
+  /** @type {Lecture | undefined} */
+  let shown;
+
+  /** The page behind the dialog waits for a typed text until the dialog closes. */
+  function show() {
+    const present = lecture.present();
+    const isTyped = lectureDialog.shows('lecture') && present !== shown && present.deck === shown?.deck && present.own === shown.own;
+    shown = present;
+    if (!isTyped) {
+      lectureList.showCards();
+      lectureList.showRows();
+      lectureList.showBar();
+      for (const kind of ['altered', 'incomplete']) byId(kind).hidden = lectureAddress.damage() !== kind;
+    }
+    lectureList.showHistory();
+    lectureDialog.update();
+    lectureAddress.write();
+  }
+
+  /** Not every browser opens a section for an anchor in it, and none for its own. */
+  function followAnchor() {
+    const target = document.getElementById(location.hash.slice(1));
+    if (target?.closest('details:not([open])')) lectureCards.reveal(target)?.scrollIntoView();
+  }
+
+  function listenForFiles() {
     const chooser = /** @type {HTMLInputElement} */ (byId('lecture-file'));
     chooser.onchange = () => {
       openFile(chooser.files?.[0]);
@@ -73,108 +144,6 @@
       if (event.dataTransfer?.files.length) event.preventDefault();
       openFile(event.dataTransfer?.files[0]);
     });
-  });
-
-  // The browser's own command would print before the slides are drawn.
-  addEventListener('keydown', event => {
-    const isPrintKey = event.code === 'KeyP' && (event.ctrlKey || event.metaKey) && !event.shiftKey;
-    if (!isPrintKey || !document.getElementById('lecturers')) return;
-    const isInCard = isCardOpen && shareDialog.isOpen();
-    if (isInCard ? lectureCards.offerOf(card).kind === 'page' : !lecture.whole().cards.length) return;
-    event.preventDefault();
-    if (isInCard) openCard(card, 'print');
-    else openLecture(0, { destination: 'print', starts: 'print' });
-  });
-
-  /** @param {string} id */
-  const byId = id => /** @type {HTMLElement} */ (document.getElementById(id));
-
-  /** Not every browser opens a section for an anchor in it, and none for its own. */
-  function followAnchor() {
-    const target = document.getElementById(location.hash.slice(1));
-    if (target?.closest('details:not([open])')) lectureCards.reveal(target)?.scrollIntoView();
-  }
-
-  /** @param {string} name */
-  const field = name => /** @type {HTMLInputElement} */ (part(`.talk-fields [name=${name}]`));
-
-  /** @param {HTMLElement} inner */
-  const cardOf = inner => /** @type {HTMLElement} */ (inner.closest('li'));
-
-  /** @param {HTMLElement} of */
-  const copyOfThumb = of => /** @type {Element} */ (of.querySelector('.thumb')).cloneNode(true);
-
-  /**
-   * @param {HTMLElement} own
-   * @param {Subject['starts']} [starts]
-   */
-  function openCard(own, starts) {
-    card = own;
-    const offer = lectureCards.offerOf(own);
-    isCardOpen = true;
-    [pictures, press] = [[], Number(own.dataset.keyPress)];
-    part('.preview').replaceChildren(copyOfThumb(own));
-    part('.pager').hidden = true;
-    part('.remove').hidden = !own.matches('.own') || !lecture.isStored(own.id);
-    part('.of-card .edit-slide').hidden = !own.matches('.own');
-    lecture.restored.then(() => Object.assign(part('.adds input'), { checked: lecture.whole().cards.includes(own) }));
-    const onTheme = async (/** @type {string} */ theme) => {
-      part('.preview').style.colorScheme = theme === 'dark' && offer.kind !== 'question' ? 'dark' : 'light';
-      if (offer.kind === 'page') return;
-      const drawing = newestDrawing = {};
-      const isWanted = () => drawing === newestDrawing && own === card && isCardOpen && shareDialog.isOpen();
-      // Without the simulation, the card's picture stays, and an export says what is wrong.
-      const drawn = await lectureExport.pictures(lectureOffer.partsOf(lecture.ofOneCard(own))[0], theme, isWanted).catch(() => []);
-      if (!isWanted() || !drawn.length) return;
-      pictures = drawn;
-      showPress(press);
-    };
-    if (offer.kind === 'page' || offer.kind === 'question') onTheme('light');
-    shareDialog.open({ offer, about: own.dataset.about, starts, onTheme, save: lectureExport.save.bind(null, lecture.ofOneCard(own)) });
-  }
-
-  /** @param {number} nth */
-  function showPress(nth) {
-    if (!pictures[nth]) return;
-    press = nth;
-    shareDialog.showPicture(pictures[press].svg, pictures[press].text);
-    // A slide counts its steps, which follow its first picture.
-    const first = lectureCards.offerOf(card).kind === 'question' ? 1 : 0;
-    part('.pager').hidden = false;
-    part('.pager span').textContent = `${press + first} / ${pictures.length - 1 + first}`;
-    for (const turn of [-1, 1]) part(`[data-turn="${turn}"]`).ariaDisabled = String(!pictures[press + turn]);
-  }
-
-  function removeCard() {
-    shareDialog.close();
-    lecture.removeOwnSlide(card.id);
-    /** @type {HTMLElement} */ (document.querySelector('.lecture .last-change button')).focus();
-  }
-
-  /**
-   * Opens the slide with "Make a slide", which leads back here.
-   * @param {HTMLElement} own
-   */
-  function editSlide(own) {
-    const { page, query } = lectureCards.offerOf(own);
-    location.assign(`${shareDialog.withQuery(site.ownUrl(page), `${query}&make-slide=1`)}#${lecture.editFragment(own)}`);
-  }
-
-  /** @param {HTMLElement} button */
-  function undo(button) {
-    const back = lecture.undo();
-    if (button.closest('dialog')) {
-      openLecture(0);
-      part('.keeping .of-draft button').focus();
-    } else {
-      (lectureCards.reveal(back)?.querySelector('a') ?? byId('draft')).focus();
-    }
-  }
-
-  /** @param {HTMLElement} button */
-  function openReadyLecture(button) {
-    lecture.openDraft(`draft=${button.dataset.lecture}`);
-    openLecture(0, { destination: button.dataset.destination ?? 'present' });
   }
 
   /** @param {File | undefined} file */
@@ -184,99 +153,74 @@
     byId('not-opened').hidden = Boolean(draft);
     Object.assign(byId('not-opened').querySelector('q') ?? {}, { textContent: file.name });
     if (!draft) return shareDialog.close();
-    lecture.openDraft(draft);
-    openLecture(0);
+    lectureAddress.openDraft(new URLSearchParams(draft));
+    lectureDialog.openLecture();
   }
 
-  /** @param {boolean} isDraft */
-  function chooseLecture(isDraft) {
-    lecture.choose(isDraft);
-    openLecture(0);
+  /** @param {HTMLElement} button Without the name of a deck, it stands for an empty lecture. */
+  function openReadyDeck(button) {
+    lecture.openUnsaved(lectureEdits.ofNames(LECTURES.decks[button.dataset.lecture ?? ''] ?? []));
   }
 
-  function saveMyLecture() {
-    lecture.choose(false);
-    openLecture(0, { destination: 'file', starts: 'html' });
+  function startEmptyLecture() {
+    lecture.openUnsaved(lectureEdits.EMPTY);
+    lectureCards.reveal(byId('stories'))?.querySelector('summary')?.focus();
+    document.querySelector('.build')?.scrollIntoView();
   }
 
-  function keepDraft() {
-    changeLecture(lecture.keepDraft);
-    part('.last-change button').focus();
+  /** Adds the slide that the page has asked about to the open lecture. */
+  function answer() {
+    if (!asked) return;
+    const slide = asked;
+    asked = undefined;
+    lectureList.ask(asked);
+    lectureAddress.addSlide(lectureEdits.add(lecture.present(), slide));
+    lectureCards.reveal(document.getElementById(slide.item));
+    lectureDialog.openLecture({ chosen: slide.item, destination: 'present' });
   }
 
-  /**
-   * @param {number} chosen The position of the card that the buttons below the list move.
-   * @param {Pick<Subject, 'destination' | 'starts'>} [first] With a destination, its main button gets the focus.
-   */
-  function openLecture(chosen, { destination, starts } = {}) {
-    const whole = lecture.whole();
-    const { cards } = whole;
-    if (!cards.length) return shareDialog.close();
-    isCardOpen = false;
-    part('.order').replaceChildren(...lectureOffer.partsOf(whole).filter(it => it.card).map(orderItem));
-    showAdditions(whole);
-    const offer = { ...lectureOffer.of(whole), title: document.querySelector('.lecture > .main b')?.textContent ?? '' };
-    // The dialog covers the page's own notices.
-    const warning = lecture.isInDraft() ? '#incomplete' : '#not-stored';
-    const about = document.querySelector(`${warning}:not([hidden]) span`)?.textContent ?? lectureOffer.summary(whole);
-    shareDialog.open({ offer, about, destination, starts, focusesMain: destination !== undefined, save: lectureExport.save.bind(null, whole) });
-    choose(Math.min(chosen, cards.length - 1));
+  function cancelQuestion() {
+    asked = undefined;
+    lectureList.ask(asked);
+    lectureAddress.dropSlide();
+    /** @type {HTMLElement} */ (document.querySelector('#lecturers a.btn.main') ?? document.querySelector('#ten-patterns a')).focus();
   }
 
-  /**
-   * Shows only the fields and the ticks that would change this lecture.
-   * @param {Slides} whole
-   */
-  function showAdditions(whole) {
-    const { cards, hasEnds, hasBridges } = whole;
-    const has = (/** @type {string} */ id) => cards.includes(byId(id));
-    Object.assign(part('.ends input'), { checked: hasEnds });
-    Object.assign(part('.bridges input'), { checked: hasBridges });
-    part('.tick.ends').hidden = has('problems') && !hasEnds;
-    part('.bridges').hidden = cards.filter(it => lectureTalk.patternOf(it.id)).length < 2;
-    part('#no-address small').hidden = !has('end') || lectureTalk.address() !== undefined;
-    for (const name of /** @type {const} */ (['talk', 'speaker'])) {
-      field(name).parentElement?.toggleAttribute('hidden', !hasEnds && !has('problems') && !has('end'));
-      // A field that is being typed in may end with a space, or with half a syllable.
-      if (document.activeElement !== field(name)) field(name).value = whole[name];
-    }
+  /** @param {(card: HTMLElement) => void} act */
+  function withChosenCard(act) {
+    const card = lectureDialog.card();
+    if (card) act(card);
+  }
+
+  /** @param {HTMLElement} card An own slide of another lecture is copied. */
+  function toggle(card) {
+    const present = lecture.present();
+    const isChosen = present.deck.includes(card.id);
+    lecture.change(isChosen ? lectureEdits.takeOut(present, card.id) : lectureEdits.add(present, lectureCards.slideOf(card)));
+  }
+
+  /** @param {HTMLElement} card */
+  function removeSlide(card) {
+    shareDialog.close();
+    lecture.change(lectureEdits.removeOwn(lecture.present(), card.id));
+    /** @type {HTMLElement} */ (document.querySelector('.lecture [data-does=undo]')).focus();
   }
 
   /**
-   * @param {Part} slide
-   * @param {number} nth
+   * Opens the slide with "Make a slide", which leads back here.
+   * @param {HTMLElement} card
    */
-  function orderItem({ item: name, kind, card: own, place }, nth) {
-    const of = /** @type {HTMLElement} */ (own);
-    const thumb = /** @type {Element} */ (copyOfThumb(of));
-    if (kind === 'images') thumb.replaceChildren(lectureTalk.screens(name, place)[0]);
-    const [item, button, title, minutes] = ['li', 'button', 'b', 'small'].map(tag => document.createElement(tag));
-    title.textContent = lectureOutline.numbered(of.id, lectureCards.offerOf(of).title);
-    minutes.textContent = lectureOffer.duration(of);
-    button.dataset.nth = String(nth);
-    item.appendChild(button).append(thumb, title, ' ', minutes);
-    return item;
+  function editSlide(card) {
+    const { page, query } = lectureCards.offerOf(card);
+    location.assign(`${shareDialog.withQuery(site.ownUrl(page), `${query}&make-slide=1`)}#${lectureAddress.editFragment(card.id)}`);
   }
 
-  /** @param {number} chosen */
-  function choose(chosen) {
-    const buttons = part('.order').querySelectorAll('button');
-    card = lecture.whole().cards[chosen];
-    buttons.forEach((button, nth) => { button.ariaPressed = String(nth === chosen); });
-    part('.of-lecture .edit-slide').hidden = !card.matches('.own');
-    buttons[chosen].scrollIntoView({ block: 'nearest' });
-    for (const by of [-1, 1]) part(`[data-move="${by}"]`).ariaDisabled = String(!buttons[chosen + by]);
-  }
-
-  /** @param {() => void} change */
-  function changeLecture(change) {
-    const nth = lecture.whole().cards.indexOf(card);
-    change();
-    openLecture(nth);
-  }
-
-  function takeOut() {
-    changeLecture(() => lecture.toggle(card.id));
-    if (!lecture.whole().cards.length) /** @type {HTMLElement} */ (document.querySelector('[data-lecture]')).focus();
+  /** @param {KeyboardEvent} event The browser's own command would print before the slides are drawn. */
+  function print(event) {
+    const card = lectureDialog.shows('card') ? lectureDialog.card() : undefined;
+    if (card ? lectureCards.offerOf(card).kind === 'page' : !lectureCards.slidesOf(lecture.present()).cards.length) return;
+    event.preventDefault();
+    if (card) lectureDialog.openCard(card, 'print');
+    else lectureDialog.openLecture({ destination: 'print', starts: 'print' });
   }
 })();

@@ -5,7 +5,7 @@
 
 /**
  * As in `crates/player/src/host/offer.rs`.
- * @typedef {{ kind: string, title: string, page?: string, query: string, presses?: number, story?: string, poster?: string, fragment?: string, elsewhere?: object, resumes?: boolean, parts?: object[] }} Offer
+ * @typedef {{ kind: string, title: string, page?: string, query: string, presses?: number, story?: string, poster?: string, fragment?: string, elsewhere?: object, resumes?: boolean }} Offer
  */
 
 /**
@@ -18,6 +18,7 @@
  * @property {boolean} [focusesMain] Whether the main button gets the focus.
  * @property {[svg: string, size: number[]]} [picture] The picture of an exercise.
  * @property {(theme: string) => void} [onTheme] Called when the app has loaded, and for each new theme.
+ * @property {() => object[]} [parts] The offers of a lecture's slides.
  * @property {(what: string, theme: string, onProgress: OnProgress) => Promise<void>} [save] Exports slides.
  */
 
@@ -30,6 +31,10 @@ var shareDialog = (() => {
   /** Whether the stand-in's main button was pressed, for the real one to act on. */
   let isPressed = false;
 
+  /** @type {((offer: Offer) => void) | undefined} Gives the app's destinations a new offer, once they are there. */
+  let changeOffer;
+  let theme = 'light';
+
   const dialog = () => /** @type {HTMLDialogElement} */ (document.querySelector('dialog.share'));
 
   /** @param {string} selector */
@@ -41,16 +46,28 @@ var shareDialog = (() => {
    */
   function open(opened) {
     [subject, isPressed] = [opened, false];
-    part('#dialog-title').textContent = subject.offer.title;
-    part('#dialog-about').textContent = subject.about ?? '';
+    changeOffer = undefined;
+    theme = new URLSearchParams(subject.offer.query).get('theme') ?? 'light';
+    update(opened);
     for (const element of dialog().querySelectorAll('[data-for]')) {
       element.toggleAttribute('hidden', !element.matches(`[data-for~=${subject.offer.kind}]`));
     }
-    setPresentLinks(new URLSearchParams(subject.offer.query).get('theme') ?? 'light');
     dialog().onclick = onClick;
     if (!dialog().open) dialog().showModal();
     if (subject.focusesMain) part('.main:not([hidden])').focus({ preventScroll: true });
     showDestinations();
+  }
+
+  /**
+   * Follows a change of the subject. An export that is under way goes on.
+   * @param {Pick<Subject, 'offer' | 'about'>} changed
+   */
+  function update({ offer, about }) {
+    Object.assign(subject, { offer, about });
+    part('#dialog-title').textContent = offer.title;
+    part('#dialog-about').textContent = about ?? '';
+    setPresentLinks();
+    changeOffer?.(offer);
   }
 
   /** @param {Event} event */
@@ -63,12 +80,18 @@ var shareDialog = (() => {
     else showDestinations();
   }
 
-  /** @param {string} theme */
-  function setPresentLinks(theme) {
-    const { page, query, poster, fragment = poster && `poster=${poster}` } = subject.offer;
+  /**
+   * @param {Offer} offer
+   * @param {string} theme
+   */
+  function presentLink({ page, query, poster, fragment = poster && `poster=${poster}` }, theme) {
     const others = query.split('&').filter(pair => pair && !/^(embed|theme)=/.test(pair));
     const url = withQuery(site.ownUrl(page), ['embed=1', ...others, `theme=${theme}`].join('&'));
-    for (const link of dialog().querySelectorAll('[data-presents]')) link.setAttribute('href', fragment ? `${url}#${fragment}` : url);
+    return fragment ? `${url}#${fragment}` : url;
+  }
+
+  function setPresentLinks() {
+    for (const link of dialog().querySelectorAll('[data-presents]')) link.setAttribute('href', presentLink(subject.offer, theme));
   }
 
   /**
@@ -79,8 +102,9 @@ var shareDialog = (() => {
 
   async function showDestinations() {
     const own = subject;
-    const onTheme = (/** @type {string} */ theme) => {
-      setPresentLinks(theme);
+    const onTheme = (/** @type {string} */ chosen) => {
+      theme = chosen;
+      setPresentLinks();
       own.onTheme?.(theme);
     };
     const keepsFocus = own.focusesMain && !dialog().querySelector('.stand-in');
@@ -88,7 +112,10 @@ var shareDialog = (() => {
     try {
       const tools = await loader.slideTools();
       if (own !== subject) return;
-      await tools.showDestinations(part('.destinations'), { ...own, onTheme, starts: dialog().open ? own.starts : undefined });
+      const change = await tools.showDestinations(part('.destinations'), { ...own, onTheme, starts: dialog().open ? own.starts : undefined });
+      if (own !== subject) return;
+      changeOffer = change;
+      change(own.offer);
     } catch {
       isPressed = false;
       return showState('failed');
@@ -118,5 +145,5 @@ var shareDialog = (() => {
     part('.preview').replaceChildren(Object.assign(new Image(), { src: `data:image/svg+xml,${encodeURIComponent(svg)}`, alt }));
   }
 
-  return Object.freeze({ open, close: () => dialog().close(), isOpen: () => dialog().open, part, showPicture, withQuery });
+  return Object.freeze({ open, update, presentLink, close: () => dialog().close(), isOpen: () => dialog().open, part, showPicture, withQuery });
 })();

@@ -6,7 +6,7 @@ import { test, expect } from '../support/test.mjs';
 const FREE_PLAY = { view: 'raft', paper: 1 };
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
-const keptRun = page => page.evaluate(() => sessionStorage.getItem('playground.sandbox'));
+const keptRuns = page => page.evaluate(() => Object.keys(localStorage).filter(key => key.startsWith('playground.doc.run.')).length);
 
 for (const viewport of [{ width: 1280, height: 680 }, { width: 390, height: 664 }]) {
   test(`the keyboard leads from the offer to an answer without scrolling, at ${viewport.width} px`, { tag: viewport.width === 390 ? '@core' : [] }, async ({ page }) => {
@@ -42,7 +42,7 @@ test('on a phone, "Next" takes a press over the whole height of its bar', async 
 test('the page asks before it loses a run that the storage refuses', async ({ page }) => {
   await page.addInitScript(() => {
     Storage.prototype.setItem = key => {
-      window.isRunRefused ||= key === 'playground.sandbox';
+      window.isRunRefused ||= key.startsWith('playground.doc.run.');
       throw new DOMException('', 'QuotaExceededError');
     };
   });
@@ -58,38 +58,33 @@ test('the page asks before it loses a run that the storage refuses', async ({ pa
   await expect(button(page, 'Bring C back')).toBeVisible();
 });
 
-test('a reload offers the previous run with its step, and after a new deployment without it', async ({ page }) => {
+test('a reload returns to the run on the screen, with its step', async ({ page }) => {
   await Playground.open(page, 'en/sandbox/', { ...FREE_PLAY, try: 7 });
   await button(page, 'Next').click();
   await button(page, 'Crash leader').click();
-  await expect.poll(() => keptRun(page)).toBeTruthy();
+  await expect.poll(() => keptRuns(page)).toBe(1);
   await page.reload();
-  await expect(page.locator('.experiment')).toContainText('1/3');
-  await button(page, 'Back to the previous run').click();
   await expect(button(page, 'Bring C back')).toBeVisible();
   await expect(page.locator('.experiment')).toContainText('2/3');
-
-  // The bookmark is named after its build, so a later one does not find it.
-  await page.addInitScript(text => sessionStorage.setItem('playground.sandbox', text), (await keptRun(page)).replace('bookmark-', 'bookmark-other-'));
-  await page.reload();
-  await button(page, 'Back to the previous run').click();
-  await expect(button(page, 'Bring C back')).toBeVisible();
-  await expect(page.locator('.experiment')).toContainText('1/3');
 });
 
-test('the previous run stays on offer after other actions, and in the menu after its notice', async ({ page }) => {
-  await Playground.open(page, 'en/sandbox/', FREE_PLAY);
-  await button(page, 'Crash leader').click();
-  await expect.poll(() => keptRun(page)).toContain('bookmark');
-  const before = await keptRun(page);
-  await page.reload();
-  await page.locator('.dock').getByRole('button', { name: /^Buy/ }).click();
-  await expect.poll(() => keptRun(page)).not.toBe(before);
-  await expect(button(page, 'Back to the previous run')).toBeVisible();
-  await page.locator('.notice .close').click();
+test('"Recent runs" has the run of each visit, and "Clear" is undone', async ({ page }) => {
+  for (const [nth, name] of [/^Crash leader/, /^Buy/].entries()) {
+    await page.goto('en/glossary/');
+    await Playground.open(page, 'en/sandbox/', FREE_PLAY);
+    await page.locator('.dock').getByRole('button', { name }).click();
+    await expect.poll(() => keptRuns(page)).toBe(nth + 1);
+  }
   await page.locator('.playback .view > button').click();
-  await button(page, 'Back to the previous run').click();
+  await page.getByText('Recent runs').click();
+  await expect(page.locator('.recent-runs li')).toHaveText([/open now/, /Crash/]);
+  expect(await accessibilityFaults(page, { include: '.recent-runs' })).toEqual([]);
+  await button(page, 'Clear').click();
+  expect(await keptRuns(page)).toBe(0);
+  await button(page.locator('.recent-runs'), 'Undo').click();
+  await page.locator('.recent-runs li button').last().click();
   await expect(button(page, 'Bring C back')).toBeVisible();
+  expect(await keptRuns(page)).toBe(2);
 });
 
 test('"Set-up" turns on snapshots', async ({ page }) => {

@@ -81,7 +81,7 @@ for (const source of ['the site', 'its saved file']) {
     test.slow();
     allowed.push(/^request: file:/);
     await page.goto('en/lecturers/');
-    const ids = (await page.getByRole('button', { name: '45 minutes' }).getAttribute('data-lecture')).split(',').slice(1, -2);
+    const ids = await page.evaluate(() => window.LECTURES.decks['raft-45'].slice(1, -2));
     // whole-lecture.spec.mjs has the first card, whose presses are buttons.
     const slides = sample(ids.slice(1), (_, index) => index < 2);
     const url = await lectureUrl(page, slides);

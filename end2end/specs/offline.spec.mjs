@@ -7,7 +7,7 @@ import { SITE } from '../support/addresses.mjs';
 import { slideOf } from '../support/lecture.mjs';
 import { Playground } from '../support/page.mjs';
 import { sampleFirst } from '../support/sample.mjs';
-import { copyCode, download, downloadLecture, follow, makeSlide, pressInDialog, writeDeck } from '../support/slides.mjs';
+import { addToNewestLecture, copyCode, download, downloadLecture, follow, makeSlide, pressInDialog, writeDeck } from '../support/slides.mjs';
 import { test, expect } from '../support/test.mjs';
 
 const NAME = '놀이터 #1 (50% & more).html';
@@ -34,6 +34,7 @@ for (const [source, sandbox] of sampleFirst([['the downloaded file', downloadedS
     await makeSlide(page, TITLE);
     const own = await page.getByRole('dialog').locator('textarea').inputValue();
     const [shelf] = await Promise.all([context.waitForEvent('page'), page.getByRole('link', { name: 'Add to my lecture' }).click()]);
+    await addToNewestLecture(shelf);
     const lecture = await downloadLecture(shelf);
     const zip = await download(page, page.getByRole('button', { name: 'Download the files' }), 'files.zip');
     const code = own + await shelf.evaluate(copyCode, ['election', 'heartbeat']);

@@ -1,11 +1,14 @@
 // A lecturer's own slide is not lost: neither its draft, nor by "Remove", nor in a storage that is full.
 import { Playground } from '../support/page.mjs';
-import { download, pressInDialog } from '../support/slides.mjs';
+import { addToNewestLecture, download, pressInDialog, storedLectures } from '../support/slides.mjs';
 import { test, expect } from '../support/test.mjs';
 
 const RUN = 'v4EAAABwAAAAMABQDQDxB7AAAA0A8C_qPoA0kG';
-const add = (page, presses) => page.goto(`en/lecturers/?slide=${presses}.${RUN}.raft&title=Slide+${presses}`);
-const stored = page => page.evaluate(() => ({ ...localStorage }));
+
+async function add(page, presses) {
+  await page.goto(`en/lecturers/?slide=${presses}.${RUN}.raft&title=Slide+${presses}`);
+  await addToNewestLecture(page);
+}
 
 test('a draft outlasts its dialog and the other language', async ({ page }) => {
   const playground = await Playground.open(page, 'en/sandbox/');
@@ -34,30 +37,28 @@ test('"Remove" can be undone, and only the first slide asks for a lasting storag
     await expect(page.locator('.own')).toHaveCount(presses);
   }
   expect(await page.evaluate(() => sessionStorage.asked)).toBe('x');
-  const before = await stored(page);
+  const before = await storedLectures(page);
 
   for (const name of ['Slide 2', 'Slide 1']) {
     await page.getByRole('link', { name }).click();
     await pressInDialog(page, 'Remove');
-    await expect(page.locator('.lecture .last-change')).toContainText(name);
   }
   await expect(page.locator('.own b')).toHaveText(['Slide 3']);
   for (const count of [2, 3]) {
     await page.getByRole('button', { name: 'Undo' }).click();
     await expect(page.locator('.own')).toHaveCount(count);
   }
-  expect(await stored(page)).toEqual(before);
-  await expect(page.locator('.lecture .last-change')).toBeHidden();
+  expect(await storedLectures(page)).toEqual(before);
 });
 
-test('a slide that the storage refuses is announced, offered as a file, and named by no stored lecture', async ({ page, browserName }) => {
+test('a slide that the storage refuses is announced, offered as a file, and stored once there is room', async ({ page, browserName }) => {
   await add(page, 1);
   await expect(page.locator('.own')).toHaveCount(1);
-  const before = await stored(page);
+  const before = await storedLectures(page);
   await page.addInitScript(() => {
     const { setItem } = Storage.prototype;
     Storage.prototype.setItem = function (key, value) {
-      if (key === 'playground.own-slides' && !window.hasRoom) throw new DOMException('', 'QuotaExceededError');
+      if (!window.hasRoom) throw new DOMException('', 'QuotaExceededError');
       setItem.call(this, key, value);
     };
   });
@@ -65,7 +66,7 @@ test('a slide that the storage refuses is announced, offered as a file, and name
   await add(page, 2);
   await expect(page.getByRole('alert')).toContainText('cannot store your lecture');
   await page.locator('#heartbeat').getByLabel('Add to my lecture').check();
-  expect(await stored(page)).toEqual(before);
+  expect(await storedLectures(page)).toEqual(before);
   // Playwright does not see downloads in Firefox.
   if (browserName !== 'firefox') {
     await download(page, page.getByRole('button', { name: 'Save as a file' }), 'lecture.html');
@@ -75,5 +76,5 @@ test('a slide that the storage refuses is announced, offered as a file, and name
   await page.evaluate(() => { window.hasRoom = true; });
   await page.locator('#boss').getByLabel('Add to my lecture').check();
   await expect(page.getByRole('alert')).toBeHidden();
-  expect(JSON.parse((await stored(page))['playground.own-slides'])).toHaveLength(2);
+  expect((await storedLectures(page)).map(({ own }) => own.length)).toEqual([2]);
 });

@@ -2,7 +2,7 @@
 import { pathToFileURL } from 'node:url';
 import { SITE } from '../support/addresses.mjs';
 import { downloaded, position, slideOf } from '../support/lecture.mjs';
-import { downloadLecture } from '../support/slides.mjs';
+import { addToNewestLecture, downloadLecture } from '../support/slides.mjs';
 import { test, expect } from '../support/test.mjs';
 
 const TALK = 'en/lecture/?motion=reduce&deck=problems,story.heartbeat,bridge.majority-quorum,story.majority-quorum,end';
@@ -67,6 +67,7 @@ test('the bar follows the pointer, and a "what if" has its verdict until the nex
 test('a saved lecture shows its pictures where no script runs', async ({ page, browser, browserName }) => {
   test.skip(browserName === 'firefox', 'Playwright does not see downloads in Firefox');
   await page.goto('en/lecturers/?slide=two-buttons');
+  await addToNewestLecture(page);
   const file = await downloadLecture(page);
   const preview = await (await browser.newContext({ javaScriptEnabled: false })).newPage();
   await preview.goto(pathToFileURL(file).href);
@@ -84,6 +85,7 @@ test.describe('Teach', () => {
     await expect(open).toHaveCount(0);
     for (const [address, section] of [['#questions', 'questions'], ['?theme=dark#figure-8', 'animation'], ['?slide=story.heartbeat', 'stories'], ['', 'stories']]) {
       await page.goto(`en/lecturers/${address}`);
+      if (address.includes('slide=')) await addToNewestLecture(page);
       await expect(open).toHaveId(section);
     }
   });

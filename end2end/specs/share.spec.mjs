@@ -37,7 +37,7 @@ test('a card opens before the app has loaded, and keeps a press of its main butt
 
 test('the main button keeps its place in sight at every destination, and axe finds nothing', async ({ page }) => {
   await page.goto('ko/lecturers/');
-  for (const [width, height, opener] of [[1024, 600, '#two-buttons > a'], [390, 664, '#log-repair > a'], [667, 375, '[data-lecture]']]) {
+  for (const [width, height, opener] of [[1024, 600, '#two-buttons > a'], [390, 664, '#log-repair > a'], [667, 375, '#raft-paper [data-lecture]']]) {
     await page.setViewportSize({ width, height });
     await page.locator(opener).first().click();
     const places = new Set();

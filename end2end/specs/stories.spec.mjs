@@ -48,8 +48,8 @@ test('a run on the home page becomes a PowerPoint file and a card of the lecture
   expect(archive.split('<p:sld ').at(-1)).toContain('Who takes over?');
 
   const [teach] = await Promise.all([context.waitForEvent('page'), page.getByRole('link', { name: 'Add to my lecture' }).click()]);
-  await expect(teach.locator('li.own .thumb img')).toBeVisible();
-  await teach.getByRole('button', { name: 'My lecture' }).click();
+  await expect(teach.locator('#which-lecture .thumb img')).toBeVisible();
+  await teach.getByRole('button', { name: 'An empty lecture' }).click();
   await expect(teach.locator('.order b')).toHaveText('Who takes over?');
   await teach.goto(`${await teach.locator('#play-lecture').evaluate(link => link.href)}#press=last`);
   await expect(slideOf(teach).getByRole('heading', { name: 'Who takes over?' })).toBeVisible();
@@ -90,7 +90,7 @@ test('a lecture\'s export ends at "Cancel", and when its dialog closes', async (
   page.on('download', file => files.push(file.suggestedFilename()));
   await page.goto('en/lecturers/');
   await page.locator('#election').getByLabel('Add to my lecture').check();
-  await page.getByRole('button', { name: 'My lecture' }).click();
+  await page.locator('#my-lecture').click();
   await pressInDialog(page, 'PowerPoint');
   await cancelInTheMiddle(page);
   await pressInDialog(page, 'Download for PowerPoint', 'Close');
@@ -104,7 +104,7 @@ test('an incident goes into the lecture, and its steps lead back to its story', 
   await Playground.open(page, 'en/cloudflare-2020/', { 'make-slide': 1 });
   await pressInDialog(page, 'Raft steps instead', 'Story instead');
   const [teach] = await Promise.all([context.waitForEvent('page'), page.getByRole('link', { name: 'Add to my lecture' }).click()]);
-  await teach.getByRole('button', { name: 'My lecture' }).click();
+  await teach.getByRole('button', { name: 'An empty lecture' }).click();
   await teach.locator('#play-lecture').click();
   await expect(slideOf(teach).getByRole('heading', { name: 'Does A stay the leader?' })).toBeVisible();
 

@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
 import { SITE } from '../support/addresses.mjs';
 import { downloaded, press, slideOf } from '../support/lecture.mjs';
-import { deckWith, download, pressInDialog } from '../support/slides.mjs';
+import { deckWith, download, pressInDialog, storedLectures } from '../support/slides.mjs';
 import { test, expect } from '../support/test.mjs';
 
 const TALK = '<b>Why</b> & "how" {{ 1 }}, 결제';
@@ -15,7 +15,7 @@ const PUBLIC = 'https://example.org/playground/';
 const shown = page => page.locator('[data-place=shown] svg.talk');
 const says = (screen, role) => screen.locator(`[data-says=${role}]`);
 
-async function openDraft(page, site = '') {
+async function openTalk(page, site = '') {
   await page.goto(`${site}en/lecturers/#draft=${DECK}`);
   await page.getByLabel('Title', { exact: true }).fill(TALK);
   await page.getByLabel('Speaker', { exact: true }).fill(SPEAKER);
@@ -23,7 +23,7 @@ async function openDraft(page, site = '') {
 }
 
 test('a bridge follows the patterns before it, wherever they are moved', { tag: '@core' }, async ({ page }) => {
-  await openDraft(page);
+  await openTalk(page);
   await page.locator('.order').getByRole('button', { name: 'Write-ahead log' }).click();
   await pressInDialog(page, 'Move later');
   await page.locator('#play-lecture').click();
@@ -43,14 +43,12 @@ test('a pattern that is put back takes its place in the talk', async ({ page }) 
   await page.goto('en/lecturers/#draft=story.write-ahead-log,story.update-queue,finale,end');
   await pressInDialog(page, 'Close');
   for (const pattern of ['idempotent-receiver', 'heartbeat']) await page.locator(`[id="story.${pattern}"] input`).dispatchEvent('click');
-  await expect(page).toHaveURL(/draft=story.write-ahead-log,story.heartbeat,story.update-queue,story.idempotent-receiver,finale,end$/);
+  expect((await storedLectures(page))[0].deck.join()).toBe('story.write-ahead-log,story.heartbeat,story.update-queue,story.idempotent-receiver,finale,end');
 });
 
 test('the title and the name are kept beside the list of slides, and come back from the link', async ({ page }) => {
-  await openDraft(page);
-  await pressInDialog(page, 'Keep as my lecture');
-  const stored = await page.evaluate(() => ['lecture', 'talk'].map(key => JSON.parse(localStorage[`playground.${key}`])));
-  expect(stored).toEqual([DECK.split(','), { talk: TALK, speaker: SPEAKER }]);
+  await openTalk(page);
+  expect(await storedLectures(page)).toEqual([{ deck: DECK.split(','), talk: TALK, speaker: SPEAKER, own: [] }]);
   await page.getByLabel('The shop between patterns').uncheck();
   await page.locator('#play-lecture').click();
   await page.evaluate(() => localStorage.clear());
@@ -63,7 +61,7 @@ test('the title and the name are kept beside the list of slides, and come back f
 
 test('pasted code and PowerPoint have the same screens, with the speaker\'s words as text', async ({ page, context, browserName }) => {
   test.skip(browserName === 'firefox', 'Playwright does not see downloads in Firefox');
-  await openDraft(page);
+  await openTalk(page);
   await pressInDialog(page, 'Code');
   const deck = await context.newPage();
   await deck.goto(deckWith(await page.getByLabel('Code to copy').inputValue()));
@@ -92,7 +90,7 @@ test('a talk that is saved from a public site keeps its title and its QR code wi
   test.skip(browserName === 'firefox', 'Playwright does not see downloads in Firefox');
   allowed.push(/^request: (file:|https:\/\/example\.org)/);
   await context.route(`${PUBLIC}**`, async route => route.fulfill({ response: await route.fetch({ url: route.request().url().replace(PUBLIC, SITE) }) }));
-  await openDraft(page, PUBLIC);
+  await openTalk(page, PUBLIC);
   await pressInDialog(page, 'File');
   const file = await download(page, page.locator('.go .main'), 'talk.html');
   await context.unrouteAll();

@@ -46,7 +46,7 @@ test('the press after a "what if" leaves no outline around the server of a singl
 });
 
 test('the summary spreads its rows evenly over screens, and keeps a lecturer\'s words as text', async ({ page }) => {
-  const own = Array.from({ length: 25 }, (_, nth) => `1.v4AB.raft..ring..T${nth}.<b>P${nth}</b>`);
+  const own = Array.from({ length: 25 }, (_, nth) => `1.v4EAAABwAAAAMABQDQDxB7AAAA0A8C_qPoA0kG.raft..ring..T${nth}.<b>P${nth}</b>`);
   await page.goto(`ko/lecturers/?${new URLSearchParams({ outline: 'summary', deck: [...own, 'summary'].join() })}`);
   const rows = page.locator('.lecture-outline li');
   for (const [count, first] of [[9, 0], [8, 9], [8, 17]]) {
@@ -60,7 +60,7 @@ test('the summary spreads its rows evenly over screens, and keeps a lecturer\'s 
 test('only a ticked box adds the opening and the summary to a chosen lecture', async ({ page }) => {
   await page.goto('en/lecturers/');
   await page.locator('#heartbeat').getByLabel('Add to my lecture').check();
-  await page.getByRole('button', { name: 'My lecture' }).click();
+  await page.locator('#my-lecture').click();
   await expect(page.locator('#play-lecture')).toHaveAttribute('href', /deck=heartbeat&/);
   await page.getByLabel('Title and summary').check();
   await expect(page.locator('#play-lecture')).toHaveAttribute('href', /deck=opening,heartbeat,summary,end&/);
@@ -85,7 +85,7 @@ test('a lecture goes into a deck as code, onto paper as notes, and into PowerPoi
   test.skip(browserName === 'firefox', 'Playwright does not see downloads in Firefox');
   await page.goto('en/lecturers/');
   for (const id of ['two-buttons', 'same-log', 'heartbeat']) await page.locator(`#${id}`).getByLabel('Add to my lecture').check();
-  await page.getByRole('button', { name: 'My lecture' }).click();
+  await page.locator('#my-lecture').click();
   await page.getByLabel('Title and summary').check();
 
   await pressInDialog(page, 'Code');
@@ -120,7 +120,7 @@ test('each explanation fits the page of its question, and a card\'s dialog print
   await expect(page.locator('.handouts h2')).toHaveText([await page.locator('#majority-quorum h2').textContent()]);
 
   await pressInDialog(page, 'Close');
-  await page.getByRole('button', { name: 'My lecture' }).click();
+  await page.locator('#my-lecture').click();
   await pressInDialog(page, 'Print');
   await page.getByText('Options').click();
   await page.getByLabel('With answers').check();

@@ -62,11 +62,29 @@ export async function makeSlide(page, title) {
 }
 
 /**
+ * Answers the question that follows "Add to my lecture": the slide goes to the newest lecture, or to an empty one.
+ * @param {import('@playwright/test').Page} page
+ */
+export async function addToNewestLecture(page) {
+  await page.locator('#which-lecture .main').click();
+  await pressInDialog(page, 'Close');
+}
+
+/**
+ * The lectures in the storage, the newest first.
+ * @param {import('@playwright/test').Page} page
+ */
+export async function storedLectures(page) {
+  const all = await page.evaluate(() => Object.entries(localStorage).filter(([key]) => key.startsWith('playground.doc.lecture.')));
+  return all.map(([, text]) => JSON.parse(text)).sort((one, other) => other.changed - one.changed).map(({ body }) => body);
+}
+
+/**
  * Saves the lecture, and returns the path of its file.
  * @param {import('@playwright/test').Page} page
  */
 export async function downloadLecture(page, destination = 'File', name = 'lecture.html') {
-  await page.getByRole('button', { name: 'My lecture' }).click();
+  await page.locator('#my-lecture').click();
   await pressInDialog(page, destination);
   const file = await download(page, page.locator('.go .main'), name);
   await pressInDialog(page, 'Close');
@@ -153,7 +171,7 @@ export async function slideUrl(page) {
 export async function lectureUrl(page, ids) {
   await page.goto('en/lecturers/');
   for (const id of ids) await page.locator(`[id="${id}"]`).getByLabel('Add to my lecture').check();
-  await page.getByRole('button', { name: 'My lecture' }).click();
+  await page.locator('#my-lecture').click();
   await page.locator('.picks').waitFor();
   return new URL(await page.locator('#play-lecture').getAttribute('href') ?? '', page.url()).href;
 }

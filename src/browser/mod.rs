@@ -2,12 +2,14 @@
 //! views.
 
 pub mod character_shortcuts;
+pub mod documents;
 pub mod files;
 pub mod handover;
 pub mod history;
 pub mod image_export;
 pub mod own_code_in_url;
 pub mod page_config;
+pub mod recent_runs;
 pub mod session_state;
 pub mod site;
 pub mod solver;

@@ -1,24 +1,17 @@
 //! Saves and restores the run of an embedded page that has an `id` parameter. Slide decks unload the
 //! iframes of distant slides, so the player saves the run in `sessionStorage`, which lasts as long as
-//! the tab. It is restored at startup. A change of language takes the same way, and so do a
-//! lesson or a slide that is reloaded and the sandbox's previous run, which is only offered.
+//! the tab. It is restored at startup. A change of language takes the same way, and so does a
+//! lesson, a slide or the sandbox that is reloaded.
 
 use js_sys::{JSON, Reflect};
 use leptos::prelude::*;
-use wasm_bindgen::closure::Closure;
-use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Event, Storage};
+use wasm_bindgen::JsValue;
 
-use super::page_config::{attribute, is_framed, pack_base64, unpack_base64};
+use super::page_config::{attribute, pack_base64, unpack_base64};
 use super::session_storage;
 use player::{Session, Visit};
 
-const SANDBOX_KEY: &str = "playground.sandbox";
-
-/// The key under which 1.9.0 stored the share string of that run.
-const SANDBOX_SHARE_KEY: &str = "playground.sandbox-run";
-
-/// The storage key of this iframe or lesson. `None` if the page keeps no session.
+/// The storage key of this iframe or page. `None` if the page keeps no session.
 fn storage_key(visit: &Visit) -> Option<String> {
     if let Some(id) = &visit.settings.id {
         return Some(format!("playground {id}"));
@@ -54,30 +47,9 @@ pub fn write(visit: &Visit, session: &Session) {
     }
 }
 
-/// The last run on which the user has acted in the sandbox.
-pub fn read_sandbox() -> Option<Session> {
-    let stored = |key| session_storage()?.get_item(key).ok()?;
-    let session = stored(SANDBOX_KEY).and_then(|text| from_json(&text));
-    session.or_else(|| Some(Session { run: stored(SANDBOX_SHARE_KEY)?, ..Session::default() }))
-}
-
-/// If the storage is full or blocked, the browser asks before the page is left. A deck unloads its frames, and
-/// must not be stopped by a question.
-pub fn write_sandbox(session: &Session) {
-    if let Some(storage) = store(SANDBOX_KEY, session) {
-        let _ = storage.remove_item(SANDBOX_SHARE_KEY);
-        window().set_onbeforeunload(None);
-    } else if !is_framed() {
-        let ask = Closure::<dyn Fn(Event)>::new(|event: Event| event.prevent_default());
-        window().set_onbeforeunload(Some(ask.into_js_value().unchecked_ref()));
-    }
-}
-
-/// Returns the storage, if it has taken the session. If it is full, the older one stays.
-fn store(key: &str, session: &Session) -> Option<Storage> {
-    let storage = session_storage()?;
-    storage.set_item(key, &to_json(session)?).ok()?;
-    Some(storage)
+/// If the storage is full, the older session stays.
+fn store(key: &str, session: &Session) -> Option<()> {
+    session_storage()?.set_item(key, &to_json(session)?).ok()
 }
 
 /// Leaves a session for the next visit of this URL, which is the same page in another language.
@@ -96,7 +68,7 @@ fn passed_on_key(url: &str) -> String {
     format!("playground.next {url}")
 }
 
-fn from_json(text: &str) -> Option<Session> {
+pub(super) fn from_json(text: &str) -> Option<Session> {
     let value = JSON::parse(text).ok()?;
     let bookmark = Reflect::get(&value, &bookmark_key()).ok().and_then(|it| unpack_base64(&it.as_string()?));
     Some(Session { bookmark, ..serde_wasm_bindgen::from_value(value).ok()? })

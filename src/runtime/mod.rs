@@ -18,15 +18,17 @@ use crate::browser::handover::Handover;
 use crate::browser::history::push_run_entry;
 use crate::browser::page_config::{is_framed, set_attribute};
 use crate::browser::worker::{OnReply, WorkerClient};
-use crate::browser::{session_state, solver};
+use crate::browser::{documents, recent_runs, session_state, solver};
 use crate::store::Store;
 use crate::store::hunt::HuntBudget;
 use model::frame::Frame;
 use model::ids::ClientId;
 use model::time::Time;
+use model::wire::Start;
 use player::host::url_params::Page;
-use player::{Effect, Input, Mode, NoticeKind, Player, Session};
+use player::{Effect, Input, Mode, NoticeKind, Player};
 pub use read_only::ReadOnly;
+use scene::sandbox::past_actions::name_of_run;
 use scene::selection::Selection;
 
 /// The page keeps only the newest lines of the event list.
@@ -88,8 +90,7 @@ impl Runtime {
             Effect::Hunt(Some(start)) => store.hunt_client.get_value().begin(start, HuntBudget::default()),
             Effect::Hunt(None) => store.hunt_client.get_value().reset(),
             Effect::Save(session) => session_state::write(store.player.read_value().visit(), &session),
-            Effect::KeepRun(session) => session_state::write_sandbox(&session),
-            Effect::OfferKeptRun => offer_kept_run(store),
+            Effect::SaveRecentRun { start, file } => save_recent_run(store, &start, file),
             Effect::Ready => crate::pages::mount_page(store),
             Effect::Opened => forget_run(store),
             Effect::Frame(frame) => show_frame(store, *frame),
@@ -112,10 +113,17 @@ impl Runtime {
     }
 }
 
-fn offer_kept_run(store: Store) {
-    let action = session_state::read_sandbox().map(Session::into_action);
-    store.mentions_kept_run.set(action.is_some());
-    store.kept_run.set(action);
+fn save_recent_run(store: Store, start: &Start, file: String) {
+    if is_framed() {
+        return;
+    }
+    let name = name_of_run(store.frame.read().servers.len(), &store.marks.read().actions, &store.words());
+    // A warning that the user has dismissed does not come back with each action.
+    let has_warned = documents::has_unsaved();
+    let is_stored = recent_runs::save(start, file, name);
+    if is_stored || !has_warned {
+        store.is_run_refused.set(!is_stored);
+    }
 }
 
 fn keep_for_host(store: Store, effect: Effect) {

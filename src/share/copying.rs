@@ -14,7 +14,8 @@ use crate::widgets::Icon;
 use crate::widgets::shapes::StaticPicture;
 use model::words::plain;
 use player::host::embed_code::{EmbedTarget, SIZE, SIZE_BELOW_HEADING};
-use player::host::offer::{Choices, Export, Kind, Offer};
+use player::host::offer::{Choices, Destination, Export, Kind, Offer};
+use scene::export::pptx;
 use scene::graphics::qr;
 use scene::text::labels::args;
 
@@ -130,14 +131,7 @@ pub fn link(form: Form) -> Parts {
             buttons: form.main_button("download", "share.save-run", Export::Run.into()),
         };
     }
-    let link = Signal::derive(move || {
-        let offer = form.offer.read();
-        let page = site::any_link(offer.page.as_deref());
-        offer
-            .elsewhere
-            .as_ref()
-            .map_or_else(|| offer.link(&page), |lecture| lecture.link_in_theme(&page, form.theme()))
-    });
+    let link = Signal::<String>::from(Memo::new(move |_| form.link_to_copy()));
     let about = (form.kind == Kind::Lecture).then(|| view! { <p>{form.text("share.gets.lecture-link")}</p> });
     let code = move || {
         let code = qr::code(&form.link().map(|_| link.get())?)?;
@@ -151,7 +145,7 @@ pub fn link(form: Form) -> Parts {
     let warning = (!site::has_public_address())
         .then(|| view! { <p class="local-link">{form.text("share.local-link")}</p> });
     Parts {
-        details: view! { {about} {warning} {code} }.into_any(),
+        details: view! { {about} {warning} {move || length_note(form, link.read().len())} {code} }.into_any(),
         buttons: copy_field(
             form,
             if form.kind == Kind::Run { "share.link" } else { "share.to.link" },
@@ -160,6 +154,20 @@ pub fn link(form: Form) -> Parts {
             None,
         ),
     }
+}
+
+/// Says where a link does not fit, and leads to the file, which has no limit.
+fn length_note(form: Form, length: usize) -> Option<AnyView> {
+    if length <= qr::BYTES_MAX {
+        return None;
+    }
+    let key = if length > pptx::LINK_MAX { "share.too-long-for-office" } else { "share.too-long-for-qr" };
+    let to_file = move |_| form.choices.write().destination = Some(Destination::File);
+    let note = view! {
+        <p class="too-long">{form.text(key)}</p>
+        <button type="button" class="btn" on:click=to_file>{form.text("share.file-instead")}</button>
+    };
+    Some(note.into_any())
 }
 
 /// A text and the main button that copies it. If the browser forbids that, the text is selected instead.

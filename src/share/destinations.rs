@@ -9,6 +9,7 @@ use crate::widgets::Icon;
 use crate::widgets::focus::keep_focus;
 use model::words::plain;
 use player::host::offer::{Destination, Export, Kind};
+use scene::graphics::qr;
 use scene::text::labels::args;
 
 /// What a destination shows. The details may scroll, and the buttons stay in sight.
@@ -72,6 +73,10 @@ fn choice(form: Form, destination: Destination, files: &[Export]) -> AnyView {
         Destination::Link if !site::has_public_address() => "local",
         other => other.into_str(),
     };
+    let about = move || {
+        let lacks_code = about == "link" && form.link_to_copy().len() > qr::BYTES_MAX;
+        form.text(&format!("share.about.{}", if lacks_code { "long-link" } else { about }))
+    };
     view! {
         <button
             type="button"
@@ -79,7 +84,7 @@ fn choice(form: Form, destination: Destination, files: &[Export]) -> AnyView {
             on:click=move |_| form.choices.write().destination = Some(destination)
         >
             <b>{form.text(&format!("share.to.{}", destination.into_str()))}</b>
-            <small>{form.text(&format!("share.about.{about}"))}</small>
+            <small prop:textContent=about></small>
         </button>
     }
     .into_any()

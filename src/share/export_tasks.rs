@@ -92,7 +92,7 @@ pub async fn run(task: Task) -> Result<JsValue, JsValue> {
             save_powerpoint(pictures, &name, &Progress::of_script(on_progress)).await?;
         }
         Task::Destinations { words, parent, subject } => {
-            static_page::show(Words::new(serde_wasm_bindgen::from_value(words)?), parent, subject)?;
+            return static_page::show(Words::new(serde_wasm_bindgen::from_value(words)?), parent, subject);
         }
         Task::Code(link) => {
             let code = qr::code(&link).ok_or("the address is too long for a QR code")?;

@@ -9,6 +9,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
 
 use super::progress::Progress;
+use super::slide_frames::DAMAGED;
 use crate::browser::site;
 use crate::widgets::Icon;
 use crate::widgets::focus::scroll_into_view;
@@ -81,6 +82,16 @@ impl Form {
         site::link(offer.page.as_deref()).filter(|_| !offer.is_too_long).map(|page| offer.link(&page))
     }
 
+    /// The link that the destination "Link" shows, which may work only on this computer.
+    pub fn link_to_copy(self) -> String {
+        let offer = self.offer.read();
+        let page = site::any_link(offer.page.as_deref());
+        match &offer.elsewhere {
+            Some(lecture) => lecture.link_in_theme(&page, self.theme()),
+            None => offer.link(&page),
+        }
+    }
+
     /// Shows a result, unless the dialog has closed meanwhile.
     pub fn report(self, key: &str) {
         if !self.status.is_disposed() {
@@ -122,6 +133,7 @@ impl Form {
         spawn_local(async move {
             let result = match work.await.map_err(JsValue::dyn_into::<js_sys::Error>) {
                 Ok(()) => done,
+                Err(Ok(error)) if error.name() == DAMAGED => error.message().into(),
                 Err(Ok(error)) => format!("{failed} ({})", String::from(error.message())),
                 Err(Err(_)) => failed,
             };

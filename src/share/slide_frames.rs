@@ -39,10 +39,19 @@ impl Simulation {
     }
 }
 
+/// The name of an error that no second attempt can help. `www/lecture-export.js` says in its message which slide it is.
+pub(super) const DAMAGED: &str = "DamagedSlide";
+
+pub(super) fn damaged(why: &str) -> JsValue {
+    let error = js_sys::Error::new(why);
+    error.set_name(DAMAGED);
+    error.into()
+}
+
 pub(super) async fn open(send: &dyn Fn(ToWorker, OnReply), share: String) -> Result<Start, JsValue> {
     match reply(send, ToWorker::Open { share }).await {
         Ok(FromWorker::Opened { start, .. }) => Ok(start),
-        _ => Err("the slide's run cannot be opened".into()),
+        _ => Err(damaged("the slide's run cannot be opened")),
     }
 }
 
@@ -57,7 +66,7 @@ pub(super) async fn open_story(send: &dyn Fn(ToWorker, OnReply), item: &StoryIte
 pub(super) async fn screens(send: &dyn Fn(ToWorker, OnReply), story: &Story) -> Result<Vec<Screen>, JsValue> {
     match reply(send, ToWorker::Screens(story.clone())).await {
         Ok(FromWorker::Screens(screens)) if !screens.is_empty() => Ok(screens),
-        _ => Err("the story does not fit its run".into()),
+        _ => Err(damaged("the story does not fit its run")),
     }
 }
 

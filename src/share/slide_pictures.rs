@@ -24,7 +24,7 @@ use serde::{Deserialize, Serialize};
 use wasm_bindgen::JsValue;
 
 use super::progress::Progress;
-use super::slide_frames::{Simulation, frames, open, open_story, reply, screens};
+use super::slide_frames::{Simulation, damaged, frames, open, open_story, reply, screens};
 use crate::browser::image_export;
 use crate::browser::page_config::attribute;
 use crate::store::Store;
@@ -53,7 +53,8 @@ pub(super) async fn draw_item(
         let shown = screens(&send, &story).await?.split_off(item.first.into());
         return draw_story(&story, item.page, &shown, Some(theme), words, progress).await;
     }
-    let Slide { share, presses, panels } = Slide::parse(item).ok_or("the slide cannot be read")?;
+    let Slide { share, presses, panels } =
+        Slide::parse(item).ok_or_else(|| damaged("the slide cannot be read"))?;
     let presses = Presses { has_remarks: is_prepared, ..presses };
     let frames = frames(&send, &open(&send, share).await?, &presses).await;
     draw_steps(&frames, &presses, panels, Some(theme), words, progress).await

@@ -16,7 +16,7 @@ use super::form::{Form, Work};
 use super::picture;
 use super::progress::Progress;
 use model::words::Words;
-use player::host::offer::{Choices, Export, Kind, Offer};
+use player::host::offer::{Choices, Destination, Export, Kind, Offer};
 
 #[wasm_bindgen]
 extern "C" {
@@ -26,6 +26,9 @@ extern "C" {
 
     #[wasm_bindgen(method, getter)]
     fn offer(this: &Subject) -> JsValue;
+
+    #[wasm_bindgen(method)]
+    fn parts(this: &Subject) -> JsValue;
 
     #[wasm_bindgen(method, getter)]
     fn picture(this: &Subject) -> JsValue;
@@ -51,7 +54,8 @@ thread_local! {
     static MOUNTED: RefCell<Option<Box<dyn Any>>> = RefCell::default();
 }
 
-pub fn show(words: Words, parent: HtmlElement, subject: Subject) -> Result<(), JsValue> {
+/// Returns a JavaScript function that takes a new offer for the same subject. An export that is under way goes on.
+pub fn show(words: Words, parent: HtmlElement, subject: Subject) -> Result<JsValue, JsValue> {
     let offer: Offer = serde_wasm_bindgen::from_value(subject.offer())?;
     let kept = if offer.kind == Kind::Lecture { &LECTURE_CHOICES } else { &CARD_CHOICES };
     let files = if offer.kind.has_presses() { vec![Export::Html] } else { vec![Export::Png, Export::Svg] };
@@ -63,10 +67,16 @@ pub fn show(words: Words, parent: HtmlElement, subject: Subject) -> Result<(), J
     let starts = [Export::Print, Export::Html]
         .into_iter()
         .find(|it| subject.starts().as_deref() == Some(it.into_str()));
+    let offer = ArcRwSignal::new(offer);
+    let changing = offer.clone();
+    let change =
+        move |new: JsValue| changing.set(serde_wasm_bindgen::from_value(new).expect("it is an offer"));
+
     MOUNTED.take();
     let mounted = leptos::mount::mount_to(parent, move || {
         let (choices, exported) = (RwSignal::new(kept.get()), subject.clone());
         let exporter = move |form, what, progress| export(form, what, &exported, progress);
+        let offer = with_parts(offer, choices, subject.clone());
         let form = Form::new(StoredValue::new(Arc::new(words)), offer.into(), choices, exporter);
         let theme = Memo::new(move |_| form.theme());
         Effect::new(move |_| kept.set(choices.get()));
@@ -81,7 +91,20 @@ pub fn show(words: Words, parent: HtmlElement, subject: Subject) -> Result<(), J
         view! { <Destinations form files/> }
     });
     MOUNTED.set(Some(Box::new(mounted)));
-    Ok(())
+    Ok(Closure::<dyn Fn(JsValue)>::new(change).into_js_value())
+}
+
+/// Only the code of a lecture needs its parts, and they take too long to make for each key in the title.
+fn with_parts(offer: ArcRwSignal<Offer>, choices: RwSignal<Choices>, subject: Subject) -> Memo<Offer> {
+    let subject = StoredValue::new_local(subject);
+    Memo::new(move |_| {
+        let mut offer = offer.get();
+        if offer.kind == Kind::Lecture && choices.read().destination == Some(Destination::Code) {
+            offer.parts =
+                serde_wasm_bindgen::from_value(subject.read_value().parts()).expect("they are offers");
+        }
+        offer
+    })
 }
 
 fn export(form: Form, export: Export, subject: &Subject, progress: Progress) -> Work {

@@ -14,7 +14,7 @@ use scene::story_slide::{StoryItem, StoryPage};
 use super::destinations::Destinations;
 use super::dialog::{Pager, PresentLink, refusal, too_long};
 use super::form::{Form, Work};
-use super::kept_edits::{self, OF_STORY};
+use super::kept_edits::{OF_STORY, Slot};
 use super::picture;
 use super::progress::Progress;
 use super::slide_files::draw_and_save_powerpoint;
@@ -122,9 +122,10 @@ fn NewStory(
     let shown = RwSignal::new(if is_own { count - 1 } else { 0 });
 
     let first_title = story::title(&made.story, &made.screens, &store.words());
-    let kept_title = if is_own { kept_edits::read(OF_STORY, run) } else { None };
+    let edits_slot = Slot { kind: OF_STORY, run };
+    let kept_title = if is_own { edits_slot.read() } else { None };
     let typed = RwSignal::new(kept_title.unwrap_or(first_title));
-    kept_edits::follow(OF_STORY, run, typed);
+    edits_slot.follow(typed);
     let made = StoredValue::new(made);
     let story = Memo::new(move |_| titled(&made.read_value(), &typed.read(), &store.words()));
     let offer = Memo::new(move |_| {
@@ -160,7 +161,7 @@ fn NewStory(
         </label>
     });
     let (ways, destinations) = if edited_item().is_some() {
-        let save = view! { <SaveChanges store card=Callback::new(move |()| card()) kept_key=OF_STORY/> };
+        let save = view! { <SaveChanges store card=Callback::new(move |()| card()) edits_slot/> };
         (().into_any(), view! { <div class="particulars"></div> {save} }.into_any())
     } else {
         let lecture = Memo::new(move |_| card().url());

@@ -1,4 +1,4 @@
-//! Takes a slide to the lecturers' page, which stores it (`www/lecture.js`). "Edit" on that page opens an own slide with
+//! Takes a slide to the lecturers' page, which asks for its lecture (`www/lecture-address.js`). "Edit" on that page opens an own slide with
 //! the fragment `#edit=<item>&…`. It goes back unchanged, and says which slide of which lecture is replaced.
 
 use js_sys::encode_uri_component;
@@ -6,6 +6,7 @@ use leptos::prelude::*;
 use player::host::embed_code::with_parameters;
 use web_sys::UrlSearchParams;
 
+use super::kept_edits::Slot;
 use crate::browser::page_config::attribute;
 use crate::browser::site;
 use crate::store::Store;
@@ -49,11 +50,11 @@ pub fn cancel_editing() {
     }
 }
 
-/// The main button while a slide is edited. `kept_key` names its edits in [`super::kept_edits`].
+/// The main button while a slide is edited. `edits_slot` has its edits.
 #[component]
-pub fn SaveChanges(store: Store, card: Callback<(), Card>, kept_key: &'static str) -> impl IntoView {
+pub fn SaveChanges(store: Store, card: Callback<(), Card>, edits_slot: Slot) -> impl IntoView {
     let save = move |_| {
-        super::kept_edits::forget(kept_key);
+        edits_slot.forget();
         _ = card.run(()).url().map(|url| window().location().replace(&url));
     };
     view! {

@@ -5,6 +5,7 @@ use leptos::prelude::*;
 use leptos::web_sys::KeyboardEvent;
 
 use super::bar_items::{Clock, IconButton};
+use super::recent_runs::RecentRuns;
 use super::view_switch::ViewSwitch;
 use crate::browser::page_config::{attribute, set_attribute};
 use crate::browser::start_script::choose_theme;
@@ -16,7 +17,7 @@ use crate::slides::lecture;
 use crate::store::Store;
 use crate::widgets::focus::focus;
 use crate::widgets::shapes::StaticPicture;
-use crate::widgets::{Icon, frame_memo, on_press_outside};
+use crate::widgets::{Icon, on_press_outside};
 use player::Action;
 use player::host::url_params::{Page, StageView, Theme};
 use scene::cluster::symbol_key::{self, SAMPLE_SIZE};
@@ -65,6 +66,7 @@ pub fn Opened(store: Store) -> impl IntoView {
     // The Raft view and the sandbox have their step buttons in the playback bar.
     let is_raft = attribute("data-raft").is_some();
     let is_sandbox = store.is_full(Page::Sandbox);
+    let has_recent_runs = store.player.read_value().has_recent_runs();
     let theme = attribute("data-theme").unwrap_or_else(|| "auto".to_string());
     let options = Theme::ALL.map(Theme::name).map(|name| {
         let chosen = name == theme;
@@ -102,7 +104,7 @@ pub fn Opened(store: Store) -> impl IntoView {
                 <FullScreen store/>
                 {(store.shows_episode() && store.page() == Page::Home).then(|| view! { <Clock store/> })}
             </div>
-            <PreviousRun store/>
+            {has_recent_runs.then(|| view! { <RecentRuns store/> })}
             // Where the switch beside the picture has no room for it.
             {store.abilities().act.then(|| view! { <ViewSwitch store views=&[StageView::Timeline]/> })}
             {(!is_sandbox || !store.shows_episode()).then(|| view! { <AddServer store/> })}
@@ -141,21 +143,6 @@ fn key_help(store: Store, name: &str) -> String {
         return store.text("view.key-press");
     }
     store.text(&format!("view.key-{name}"))
-}
-
-/// The runs of this visit come first, and then the one that an earlier visit has left.
-#[component]
-fn PreviousRun(store: Store) -> impl IntoView {
-    let has_earlier_run = frame_memo(store, |frame| frame.history.has_earlier_run);
-    let go_back = move |_| {
-        store.overflow_open.set(false);
-        if has_earlier_run.get_untracked() { store.dispatch(Action::UndoRun) } else { store.open_kept_run() }
-    };
-    view! {
-        <Show when=move || has_earlier_run.get() || store.kept_run.read().is_some()>
-            <button type="button" class="big" on:click=go_back>{store.text("setup.undo")}</button>
-        </Show>
-    }
 }
 
 /// A narrow window has room for the offer only until the first action.

@@ -9,19 +9,18 @@ use super::Icon;
 use crate::store::Store;
 use player::{Action, NoticeKind};
 
-/// How long the notice offers a replaced run, and covers other buttons. The overflow menu goes on offering it.
+/// How long the notice offers Undo, and covers other buttons.
 const UNDO_OFFER: Duration = Duration::from_secs(10);
 
 /// The live region always exists, so that screen readers announce new text in it.
 #[component]
 pub fn Notice(store: Store) -> impl IntoView {
     let shown = Memo::new(move |_| {
-        let kept_run = || player::Notice { text: store.text("setup.restarted"), kind: NoticeKind::KeptRun };
-        store.notice.get().or_else(|| store.mentions_kept_run.get().then(kept_run))
+        let warning = || player::Notice { text: store.text("recent.refused"), kind: NoticeKind::NotSaved };
+        store.notice.get().or_else(|| store.is_run_refused.get().then(warning))
     });
-    let is_kept_run = move || shown.read().as_ref().is_some_and(|it| it.kind == NoticeKind::KeptRun);
-    let dismiss =
-        move || if is_kept_run() { store.mentions_kept_run.set(false) } else { store.notice.set(None) };
+    let is_warning = move || shown.read().as_ref().is_some_and(|it| it.kind == NoticeKind::NotSaved);
+    let dismiss = move || if is_warning() { store.is_run_refused.set(false) } else { store.notice.set(None) };
     let close = move || {
         view! {
             <button type="button" class="close" aria-label=store.text("button.dismiss") on:click=move |_| dismiss()>
@@ -33,13 +32,14 @@ pub fn Notice(store: Store) -> impl IntoView {
         let notice = shown.get()?;
         let kind = notice.kind.clone();
         let key = match kind {
-            NoticeKind::Plain | NoticeKind::MissingPart { is_gone: false } => return None,
+            NoticeKind::Plain | NoticeKind::NotSaved | NoticeKind::MissingPart { is_gone: false } => {
+                return None;
+            }
             NoticeKind::MissingPart { is_gone: true } => "card.reload",
             NoticeKind::TooLong(_) => "share.open-anyway",
-            NoticeKind::KeptRun => "setup.undo",
             NoticeKind::Replaced => {
                 set_timeout(move || drop(store.notice.write().take_if(|shown| *shown == notice)), UNDO_OFFER);
-                "setup.undo"
+                "button.undo"
             }
         };
         let class = (!matches!(kind, NoticeKind::MissingPart { .. })).then_some("link");
@@ -48,14 +48,15 @@ pub fn Notice(store: Store) -> impl IntoView {
                 store.notice.set(None);
                 store.dispatch(action);
             }
-            NoticeKind::KeptRun => store.open_kept_run(),
-            NoticeKind::Replaced => store.dispatch(Action::UndoRun),
-            NoticeKind::Plain | NoticeKind::MissingPart { .. } => _ = window().location().reload(),
+            NoticeKind::Replaced => store.dispatch(Action::Undo),
+            NoticeKind::Plain | NoticeKind::NotSaved | NoticeKind::MissingPart { .. } => {
+                _ = window().location().reload()
+            }
         };
         Some(view! { <button type="button" class=class on:click=press>{store.text(key)}</button> })
     };
     view! {
-        <div class="notice" class:shown=move || shown.with(Option::is_some) class:kept-run=is_kept_run>
+        <div class="notice" class:shown=move || shown.with(Option::is_some) class:warning=is_warning>
             <p aria-live="polite" prop:textContent=move || shown.get().map(|notice| notice.text)></p>
             {offer}
             {move || shown.with(Option::is_some).then(close)}

@@ -1,7 +1,7 @@
 //! The editor of "Write it yourself": its tabs, its storage and its late replies.
 
 use model::decisions::Decision::{self, Confirmed, GrantsVote, IsMajority};
-use player::editor::{Address, Edit, HuntNews, Input, Notice, Outcome, Workspace};
+use player::editor::{Address, Edit, HuntNews, Input, Notice, Outcome, Storage, Workspace};
 use scene::editor::tasks::Task;
 
 use crate::support::editor_tab::{Disk, Tab, file_with};
@@ -129,18 +129,65 @@ fn each_link_and_file_keeps_its_own_edits() {
 }
 
 #[test]
-fn the_next_visit_leads_to_the_opened_code_that_was_edited_last() {
-    let disk = Disk::default();
-    let mut first = Tab::open(&disk, &HOMEWORK);
+fn other_code_lists_each_opened_code_that_was_edited_and_opens_it_at_its_task() {
+    let mut disk = Disk::default();
+    let mut first = Tab::open(&disk, &[]);
     first.open_file(&[(IsMajority, "count > 2")]);
-    assert_eq!(Tab::open(&disk, &HOMEWORK).editor.other_workspace(), None);
+    assert_eq!(Tab::open(&disk, &[]).editor.other_code(), []);
     first.type_text(SOLVED);
+    first.open_file(&[(Confirmed, "0")]);
+    first.type_text("1");
+    disk.set("playground.write.opened", "051b61358c3b9487");
 
-    let mut next = Tab::open(&disk, &HOMEWORK);
-    next.input(Input::SwitchWorkspace);
-    assert_eq!(next.editor.body(), SOLVED);
+    let mut next = Tab::open(&disk, &[]);
+    let mut bodies = Vec::new();
+    for code in next.editor.other_code().to_vec() {
+        next.input(Input::OpenOtherCode(code.id));
+        bodies.push(next.editor.body());
+    }
+    assert_eq!(bodies, ["1", SOLVED]);
+    assert_eq!(disk.get("playground.write.opened"), None);
     next.input(Input::Adopt);
-    assert_eq!((next.notice, next.editor.other_workspace()), (Some(Notice::Adopted), None));
+    assert_eq!(next.notice, Some(Notice::Adopted));
+}
+
+#[test]
+fn a_button_replaces_own_code_only_after_its_copy_is_stored() {
+    let presses: [fn(&mut Tab); 3] = [
+        |tab| tab.input(Input::Edit(Edit::ShowAnswer)),
+        |tab| tab.input(Input::Edit(Edit::ResetToStarter)),
+        |tab| {
+            tab.open_file(&[(IsMajority, "count > 2")]);
+            tab.input(Input::Adopt);
+        },
+    ];
+    for press in presses {
+        let disk = Disk::default();
+        let mut tab = Tab::open(&disk, &[]);
+        tab.type_text("mine");
+        disk.is_nearly_full.set(true);
+        press(&mut tab);
+        assert_eq!(tab.notice, Some(Notice::StorageRefused));
+        assert_eq!(own_body(&disk, IsMajority).as_deref(), Some("mine"));
+
+        disk.is_nearly_full.set(false);
+        tab.input(Input::StorageChanged);
+        assert_eq!(own_body(&disk, IsMajority), Some(tab.editor.body()));
+        assert_ne!(tab.editor.body(), "mine");
+        assert_eq!(Tab::other_bodies(&disk, IsMajority), ["mine"]);
+    }
+}
+
+#[test]
+fn adopting_leaves_a_passed_answer_alone_unless_its_task_is_on_the_screen() {
+    for (on_screen, expected) in [(Confirmed, SOLVED), (IsMajority, "count > 2")] {
+        let disk = Disk::default();
+        Tab::open(&disk, &[]).solve(SOLVED);
+        let mut tab = Tab::open_link(&disk, &[], &file_with(&[(IsMajority, "count > 2"), (Confirmed, "0")]));
+        tab.input(Input::ChooseTask(on_screen));
+        tab.input(Input::Adopt);
+        assert_eq!([IsMajority, Confirmed].map(|task| own_body(&disk, task).unwrap()), [expected, "0"]);
+    }
 }
 
 #[test]
@@ -156,8 +203,8 @@ fn adopting_replaces_only_what_the_page_shows_and_can_be_undone() {
     let skipped = Task::of(GrantsVote).starter_code();
     tab.open_file(&[(IsMajority, "count > 2"), (Confirmed, "0"), (GrantsVote, &skipped)]);
     tab.solve(SOLVED);
-    assert!(tab.editor.would_replace_own_code());
     tab.input(Input::Adopt);
+    assert_eq!(tab.notice, Some(Notice::Replaced));
     let stored = [IsMajority, Confirmed, GrantsVote].map(|task| own_body(&disk, task).unwrap_or_default());
     assert_eq!(stored, [SOLVED, "mine", "mine"]);
     assert!(tab.editor.has_passed(Task::of(IsMajority)));

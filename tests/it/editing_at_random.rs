@@ -100,14 +100,56 @@ impl Browser {
     }
 
     fn adopt(&mut self, tab: usize) {
-        let workspace = self.tabs[tab].editor.workspace();
-        for task in HOMEWORK {
-            let body = self.newest(workspace, task);
-            if body != Task::of(task).starter_code() {
-                self.newest.insert((Workspace::Own, task), body);
+        self.tabs[tab].input(Input::StorageChanged);
+        let editor = &self.tabs[tab].editor;
+        let (workspace, on_screen) = (editor.workspace(), editor.task().decision);
+        let own = Tab::open(&self.disk, &HOMEWORK).editor;
+        let adopted =
+            HOMEWORK.into_iter().filter(|task| *task == on_screen || !own.has_passed(Task::of(*task)));
+        let bodies = adopted.map(|task| (task, self.newest(workspace, task)));
+        let bodies = Vec::from_iter(bodies.filter(|(task, body)| *body != Task::of(*task).starter_code()));
+        self.replace_own_code(tab, Input::Adopt, bodies);
+    }
+
+    fn reset(&mut self, tab: usize) {
+        self.tabs[tab].input(Input::OpenOwnCode);
+        let task = self.tabs[tab].editor.task();
+        self.replace_own_code(
+            tab,
+            Input::Edit(Edit::ResetToStarter),
+            vec![(task.decision, task.starter_code())],
+        );
+    }
+
+    /// Each own body that the press replaces is then under "Other code".
+    fn replace_own_code(&mut self, tab: usize, press: Input, bodies: Vec<(Decision, String)>) {
+        let before = HOMEWORK.map(|task| (task, self.newest(Workspace::Own, task)));
+        self.newest.extend(bodies.into_iter().map(|(task, body)| ((Workspace::Own, task), body)));
+        self.tabs[tab].input(press);
+
+        let is_replaced = |(task, body): &(Decision, String)| {
+            *body != self.newest(Workspace::Own, *task) && *body != Task::of(*task).starter_code()
+        };
+        if before.iter().any(is_replaced) {
+            let mut fresh = Tab::open(&self.disk, &HOMEWORK);
+            let copy = fresh.editor.other_code()[0].id;
+            fresh.input(Input::OpenOtherCode(copy));
+            for (task, body) in before {
+                assert_eq!(fresh.editor.body_of(Task::of(task)), body);
+                self.newest.insert((Workspace::Opened(copy), task), body);
             }
         }
-        self.tabs[tab].input(Input::Adopt);
+    }
+
+    fn switch_workspace(&mut self, tab: usize) {
+        let others = Vec::from_iter(self.tabs[tab].editor.other_code().iter().map(|code| code.id));
+        let is_own = self.tabs[tab].editor.workspace() == Workspace::Own;
+        let input = if is_own && !others.is_empty() {
+            Input::OpenOtherCode(self.rng.pick(&others))
+        } else {
+            Input::OpenOwnCode
+        };
+        self.tabs[tab].input(input);
     }
 
     fn end_hunt(&mut self, tab: usize) {
@@ -132,18 +174,19 @@ impl Browser {
 
     fn act(&mut self, tab: usize) {
         let late = self.tabs[tab].late.len() as u64;
-        match self.rng.below(24) {
+        match self.rng.below(25) {
             0..=4 => self.edit(tab),
             5 => self.edit_while_full(tab),
             6 => self.undo_and_redo(tab),
             7 => self.import(tab),
             8 => self.adopt(tab),
-            9 => self.tabs[tab].input(Input::SwitchWorkspace),
+            9 => self.switch_workspace(tab),
             10 => self.tabs[tab].input(Input::ChooseTask(self.rng.pick(&HOMEWORK))),
             11 => self.tabs[tab].input(Input::NextTask),
             12 => self.reload(tab),
             13..=15 => self.tabs[tab].input(Input::RunTests),
             16..=18 => self.end_hunt(tab),
+            19 => self.reset(tab),
             _ if late > 0 => self.tabs[tab].deliver(self.rng.below(late) as usize),
             _ => self.tabs[tab].input(Input::StopHunt),
         }

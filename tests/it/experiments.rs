@@ -105,30 +105,26 @@ fn undo_and_starting_over_keep_the_experiment() {
 }
 
 #[test]
-fn only_a_touched_run_is_kept_for_the_next_visit() {
-    let mut before = chosen();
-    before.push(Action::Play).and_then(|()| before.push(Action::Pause)).unwrap();
-    assert_eq!(before.kept_run, None);
-    before.push(CRASH).unwrap();
-
-    let mut screen = Screen::free_play(2);
-    screen.press(before.kept_run.unwrap().into_action());
-    assert_eq!(screen.frame.servers, before.frame.servers);
-    assert_eq!(screen.player.experiment(), before.player.experiment());
-
-    let mut embedded = Screen::visited("?embed=1&paper=1", 1);
-    embedded.push(CRASH).unwrap();
-    assert_eq!(embedded.kept_run, None);
+fn undo_leaves_the_experiment_for_a_run_that_the_user_has_worked_on() {
+    let mut screen = Screen::free_play(1);
+    screen.push(CRASH).unwrap();
+    screen.press(Action::StartExperiment(3));
+    screen.press(Action::Undo);
+    assert_eq!(screen.player.experiment(), None);
 }
 
 #[test]
-fn another_build_opens_the_kept_run_from_its_share_string() {
+fn a_reload_returns_to_the_run_and_another_build_opens_it_from_its_share_string() {
     for mut before in [chosen(), Screen::free_play(1), Screen::free_play(2)] {
         before.push(CRASH).unwrap();
-        let session = Session { bookmark: None, ..before.kept_run.unwrap() };
+        let reload =
+            |session| Screen::new(Visit { session: Some(session), ..visit(&format!("sandbox{FREE_PLAY}")) });
+        let session = before.session.unwrap();
+        let same_build = reload(session.clone());
+        assert_eq!(same_build.frame.servers, before.frame.servers);
+        assert_eq!(same_build.player.experiment(), before.player.experiment());
 
-        let mut screen = Screen::free_play(2);
-        screen.push(session.into_action()).unwrap();
+        let mut screen = reload(Session { bookmark: None, ..session });
         assert_eq!(screen.frame.servers, before.frame.servers);
         assert!(screen.frame.servers.iter().any(|server| server.role == Role::Down));
         screen.push(Action::BringBack).unwrap();

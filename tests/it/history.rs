@@ -4,10 +4,9 @@ use model::command::{Command, Timed};
 use model::ids::ServerId;
 use model::time::{Span, Time};
 use model::wire::{Start, ToWorker};
-use player::{Action, Session, Source};
+use player::{Action, Source};
 use search::Rng;
 
-use crate::support::hands::CRASH;
 use crate::support::opening::{ELECTION, SCRIPT, drop_file, reloaded};
 use crate::support::screen::Screen;
 
@@ -77,7 +76,7 @@ fn any_step(rng: &mut Rng, screen: &mut Screen) -> Action {
         6 => Action::Seek(Time::from_ms(rng.below(6_000) as i64)),
         7 | 8 => Action::Undo,
         9 => Action::Redo,
-        10 => Action::UndoRun,
+        10 => Action::Undo,
         11..14 => Action::Command(Command::Crash { server }),
         _ => Action::Command(Command::Restart { server }),
     }
@@ -128,21 +127,6 @@ fn undo_passes_every_kind_of_replacement() {
 }
 
 #[test]
-fn going_back_to_the_previous_run_is_redone_step_by_step() {
-    let mut screen = with_two_steps("sandbox");
-    let first = state(&mut screen);
-    screen.press(Action::StartOver);
-    act(&mut screen, CRASH);
-    let second = state(&mut screen);
-
-    screen.press(Action::UndoRun);
-    assert_eq!(state(&mut screen), first);
-    screen.press(Action::Redo);
-    screen.press(Action::Redo);
-    assert_eq!(state(&mut screen), second);
-}
-
-#[test]
 fn the_actions_of_a_run_that_comes_back_are_undone_down_to_its_opening() {
     for url in ["sandbox", "sandbox?paper=1", "sandbox?servers=4", "home"] {
         let opening = commands(&Screen::at(url));
@@ -153,9 +137,7 @@ fn the_actions_of_a_run_that_comes_back_are_undone_down_to_its_opening() {
             drop_file(&run.script),
             Action::Open(Source::Link(run.share.unwrap())),
         ];
-        if let Some(session) = before.kept_run.clone() {
-            ways.extend([Session { bookmark: None, ..session.clone() }.into_action(), session.into_action()]);
-        }
+        ways.extend(before.recent_runs.iter().map(|row| row.open(String::new())));
         for way in ways {
             let mut screen = Screen::at(url);
             screen.press(way.clone());

@@ -49,6 +49,7 @@ mod playing;
 mod playing_at_random;
 mod quiet_time;
 mod quorums;
+mod recent_runs;
 mod recordings;
 mod recovery;
 mod reference;

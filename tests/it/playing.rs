@@ -207,8 +207,7 @@ fn a_new_set_up_offers_the_old_run_back() {
     screen.press(Action::SetUp { servers: 3, is_paper: Some(true) });
     assert_eq!((screen.frame.servers.len(), screen.frame.rules.non_default()), (3, PAPER.to_vec()));
     assert_eq!(screen.notice.clone().unwrap().kind, NoticeKind::Replaced);
-    screen.press(CRASH);
-    screen.press(Action::UndoRun);
+    screen.press(Action::Undo);
     assert_eq!(screen.hash(), before);
 }
 

@@ -64,7 +64,6 @@ fn any_move(rng: &mut Rng, screen: &Screen) -> Action {
         Action::Step,
         Action::Back,
         Action::Undo,
-        Action::UndoRun,
         Action::Redo,
         Action::NextKeyEvent,
         Action::StartOver,

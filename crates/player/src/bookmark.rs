@@ -5,7 +5,7 @@ use model::time::Time;
 use model::wire::{FrameReply, SavedRun, Start, ToWorker};
 use serde::{Deserialize, Serialize};
 
-use crate::host::url_params::{Page, StageView};
+use crate::host::url_params::StageView;
 use crate::task::Task;
 use crate::worker::Purpose;
 use crate::{Action, Effect, ExperimentPage, Hold, Mode, Player, Session, Source};
@@ -39,16 +39,6 @@ enum SavedHold {
 impl Bookmark {
     pub(crate) fn in_mode(self, mode: Mode) -> Bookmark {
         Bookmark { context: RunContext { mode, ..self.context }, ..self }
-    }
-}
-
-impl Session {
-    /// The action that brings its run back. Only a bookmark also has the view and the step of a task.
-    pub fn into_action(self) -> Action {
-        match self.bookmark {
-            Some(bookmark) => Action::Restore(bookmark),
-            None => Action::Open(Source::EarlierSession(self.run)),
-        }
     }
 }
 
@@ -111,20 +101,6 @@ impl Player {
         }
         if self.visit.settings.id.is_some() || (self.visit.keeps_place() && self.worker.is_loaded) {
             self.tasks.push_back(Task::Send(ToWorker::Save, Purpose::Session));
-        } else if self.keeps_run() && self.worker.is_loaded {
-            self.tasks.push_back(Task::Send(ToWorker::Save, Purpose::KeepRun));
-        }
-    }
-
-    /// Whether this is free play on the sandbox's own page.
-    pub(crate) fn keeps_run(&self) -> bool {
-        self.visit.data.page == Page::Sandbox && !self.visit.settings.is_embedded && self.mode == Mode::Free
-    }
-
-    /// A run that the user has only watched must not replace the one that they have worked on.
-    pub(crate) fn keep_if_touched(&mut self, run: SavedRun, file: String) {
-        if run.start.commands != self.opening.commands {
-            self.emit(Effect::KeepRun(self.session(run, file)));
         }
     }
 

@@ -6,9 +6,9 @@ use model::wire::{FrameReply, Start, ToWorker};
 
 use crate::task::Task;
 use crate::worker::Purpose;
-use crate::{Bookmark, Effect, Mode, Notice, NoticeKind, Player, Source};
+use crate::{Effect, ExperimentPage, Mode, Notice, NoticeKind, Player, Source};
 
-/// Whether a notice offers the replaced run.
+/// Whether a notice offers to undo the replacement.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Offer {
     Always,
@@ -20,11 +20,6 @@ impl Player {
     pub(crate) fn replace_run(&mut self, source: Source, offer: Offer) {
         self.replacing = Some(offer);
         self.then(Task::Open(source));
-    }
-
-    pub(crate) fn replace_run_by_bookmark(&mut self, bookmark: Box<Bookmark>) {
-        self.replacing = Some(Offer::IfTouched);
-        self.restore(bookmark);
     }
 
     /// The request that opens a run, as a step of the history if the user is replacing theirs.
@@ -66,22 +61,24 @@ impl Player {
         self.then_move(ToWorker::AdoptActions { opening: best.unwrap_or_default().1 });
     }
 
-    /// Sends `Undo`, `UndoRun` or `Redo`.
+    /// Sends `Undo` or `Redo`.
     pub(crate) fn move_in_history(&mut self, request: ToWorker) {
         self.pause();
         self.emit(Effect::Notice(None));
-        let keeps_experiment = request != ToWorker::UndoRun;
-        self.then_send(request, Purpose::History { keeps_experiment });
+        self.then_send(request, Purpose::History);
     }
 
-    /// The steps of an experiment include new set-ups, so Undo and Redo leave its card as it is.
-    pub(crate) fn show_move_in_history(&mut self, done: FrameReply, keeps_experiment: bool) {
+    pub(crate) fn show_move_in_history(&mut self, done: FrameReply) {
         let number = done.frame.history.run_number;
         if number == self.frame.history.run_number {
             return self.show_move(done);
         }
         let mut context = self.left_runs.remove(&number).expect("the history has only runs that were open");
-        if keeps_experiment {
+        // The steps of an experiment include new set-ups, so its card stays. It must not stand over other work.
+        let number_of = |page: Option<ExperimentPage>| page.map(|page| page.number);
+        let is_other_work =
+            done.frame.history.has_actions && number_of(context.experiment) != number_of(self.experiment);
+        if !is_other_work {
             context.experiment = self.experiment;
         }
         self.finish_restoring(context, done);

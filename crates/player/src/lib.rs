@@ -29,6 +29,7 @@ mod opening;
 pub mod pacer;
 mod page;
 mod question;
+mod recent_run;
 mod repetitions;
 pub mod rule_note;
 mod situation;
@@ -64,6 +65,7 @@ pub use opening::{Source, TextFile};
 pub use page::{ClassQuestion, Early, EarlyButton, PageData, PreparedSlide, Session, Visit};
 use question::AnswerMotion;
 pub use question::{Question, QuestionStep};
+pub use recent_run::RecentRun;
 pub use situation::Situation;
 pub use steps::press_request;
 use task::Task;
@@ -102,10 +104,11 @@ pub enum Effect {
     /// Starts the hunt for a counterexample, or with `None` abandons it.
     Hunt(Option<Start>),
     Save(Session),
-    /// Stores the sandbox's run for the next visit in this tab.
-    KeepRun(Session),
-    /// Offers that run back, if there is one.
-    OfferKeptRun,
+    /// Stores the sandbox's run under "Recent runs". `file` is its start as a saved file.
+    SaveRecentRun {
+        start: Start,
+        file: String,
+    },
     /// The first run is open, so the page can show its stage.
     Ready,
     /// Another run has replaced the previous one.
@@ -142,6 +145,8 @@ pub struct Player {
     has_acted_in_experiment: bool,
     /// Whether the presenter has acted since a slide showed its last press.
     is_what_if: bool,
+    /// Whether the user has acted since the run was last saved.
+    has_unsaved_action: bool,
     /// The other runs of the history, by their numbers.
     left_runs: BTreeMap<u32, RunContext>,
     /// Present while the run that is opening replaces the user's.
@@ -176,6 +181,7 @@ impl Player {
             experiment: visit.settings.experiment.map(ExperimentPage::first),
             has_acted_in_experiment: false,
             is_what_if: false,
+            has_unsaved_action: false,
             frame: Frame::default(),
             story: story::StoryState::default(),
             answer_motion: AnswerMotion::Rests,

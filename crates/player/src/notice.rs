@@ -13,10 +13,10 @@ pub enum NoticeKind {
     Plain,
     /// A run exceeds the limits. The action opens it anyway.
     TooLong(Action),
-    /// Another run has replaced the user's, which [`Action::UndoRun`] brings back.
+    /// Another run has replaced the user's, which [`Action::Undo`] brings back.
     Replaced,
-    /// An earlier visit in this tab has left a run.
-    KeptRun,
+    /// The browser has refused to store the run.
+    NotSaved,
     /// A part of the app did not load. If it `is_gone`, a newer deployment has removed it.
     MissingPart {
         is_gone: bool,

@@ -30,7 +30,6 @@ pub(crate) enum Task {
     Notify(Notice),
     /// Answers the host's command, if there is one.
     Answer,
-    OfferKeptRun,
     Ready,
     /// Updates the slider's marks, the timeline and the saved session.
     Refresh,
@@ -89,7 +88,6 @@ impl Player {
             Task::FollowCommand { plays } => self.follow_command(plays),
             Task::Notify(notice) => self.notify(notice),
             Task::Answer => self.ask_for_answer(),
-            Task::OfferKeptRun => self.emit(Effect::OfferKeptRun),
             Task::Ready => {
                 self.note_resumed_code();
                 self.emit(Effect::Ready);

@@ -13,7 +13,7 @@ use model::words::{Words, panic_on_missing};
 use player::host::url_params::HOME_PARAMETERS;
 
 use crate::minify::{minify, minify_all};
-use crate::pages::{article, prepared_slides};
+use crate::pages::{article, lectures, prepared_slides};
 use crate::routes::PageKind::{self, Article, Exercises, Homework, Lecture, Lecturers, YourRaft};
 use crate::{Files, ROOT, home_film, read_text, styles, words};
 
@@ -40,7 +40,7 @@ pub(crate) enum LoadedBy {
 pub(crate) const SCRIPTS: [Script; 12] = [
     Script {
         name: "start.js",
-        uses: &["site.js", "theme.js", "slide-url.js", "deck-item.js", "lecture-link.js"],
+        uses: &["site.js", "documents.js", "theme.js", "slide-url.js", "deck-item.js", "lecture-link.js"],
         loaded_by: LoadedBy::EveryPage,
     },
     Script {
@@ -62,10 +62,10 @@ pub(crate) const SCRIPTS: [Script; 12] = [
     Script { name: "boot.js", uses: &[], loaded_by: LoadedBy::Workers },
     Script::of("article.js", &[Article]),
     Script::of("share.js", &[Lecturers, Exercises]),
-    Script::of("exercises.js", &[Exercises]),
+    Script { name: "exercises.js", uses: &["own-logs.js"], loaded_by: LoadedBy::Pages(&[Exercises]) },
     Script {
         name: "lecture-outline.js",
-        uses: &["lecture-talk.js"],
+        uses: &["lecture-talk.js", "deck-link.js", "lecture-edits.js", "lecture-storage.js"],
         loaded_by: LoadedBy::Pages(&[Lecturers, Lecture]),
     },
     Script {
@@ -83,12 +83,14 @@ pub(crate) const SCRIPTS: [Script; 12] = [
     Script {
         name: "lecturers.js",
         uses: &[
-            "lecture-storage.js",
             "lecture-cards.js",
             "lecture-offer.js",
             "lecture.js",
             "lecture-paper.js",
             "lecture-export.js",
+            "lecture-address.js",
+            "lecture-list.js",
+            "lecture-dialog.js",
         ],
         loaded_by: LoadedBy::Pages(&[Lecturers]),
     },
@@ -107,6 +109,9 @@ impl Script {
         let constants = match self.name {
             "launch.js" => format!("const BUILD = {};\n", build_facts()),
             "lecture-shell.js" => String::new(),
+            "lecture-outline.js" => {
+                return Ok(format!("var LECTURES = {};\n{code}", lectures::for_scripts()));
+            }
             _ => return Ok(code),
         };
         // Within the block, the files see each other's constants, which do not become globals. There is no

@@ -24,6 +24,10 @@ const POLICY: &str = "default-src 'none'; script-src 'unsafe-inline' 'wasm-unsaf
     style-src 'unsafe-inline'; img-src data: blob:; worker-src blob:; connect-src data: blob:; \
     base-uri 'none'; form-action 'none'";
 
+/// Nearly all of the file is in its head, so a file that is cut off has an empty body.
+const SHOWS_CUT: &str =
+    "html:not(.scripted):has(> body:empty)::before { content: attr(data-cut); display: block; margin: 2em }";
+
 /// The homework grader, which is large and is not needed in a lecture.
 const LEFT_OUT: [&str; 3] = ["grading.js", "grader.js", "grader_bg.wasm"];
 
@@ -31,13 +35,16 @@ const LEFT_OUT: [&str; 3] = ["grading.js", "grader.js", "grader_bg.wasm"];
 /// site's root, which `site.js` hands out.
 pub(crate) fn file(site: &Site, pages: &[(Route, Page)], texts: &[(&str, String)]) -> Result<String> {
     let template = site.template;
+    let is_cut = Vec::from_iter(site.languages.iter().map(|language| language.words.text("site.cut-file")));
     let mut html = format!(
-        "<!DOCTYPE html>\n<html lang=\"en\" data-root=\"./\" data-build=\"{}\" data-single>\n<head>\n\
+        "<!DOCTYPE html>\n<html lang=\"en\" data-root=\"./\" data-build=\"{}\" data-cut=\"{}\" data-single>\n<head>\n\
          <meta charset=\"utf-8\">\n<meta http-equiv=\"Content-Security-Policy\" content=\"{POLICY}\">\n\
          <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
          <link rel=\"icon\" href=\"data:,\">\n\
-         <title>Consensus Playground</title>\n<style data-source=\"style.css\">\n{}</style>\n",
+         <title>Consensus Playground</title>\n<style>{SHOWS_CUT}</style>\n\
+         <style data-source=\"style.css\">\n{}</style>\n",
         template.build,
+        Escaped(&is_cut.join(" ")),
         template.text("style.css")
     );
     let scripts =

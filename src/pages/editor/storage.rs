@@ -14,6 +14,19 @@ impl Storage for BrowserStorage {
     fn set(&mut self, key: &str, value: &str) -> bool {
         local_storage().is_some_and(|storage| storage.set_item(key, value).is_ok())
     }
+
+    fn remove(&mut self, key: &str) {
+        _ = local_storage().map(|storage| storage.remove_item(key));
+    }
+
+    fn keys(&self) -> Vec<String> {
+        let Some(storage) = local_storage() else { return Vec::new() };
+        (0..storage.length().unwrap_or(0)).filter_map(|nth| storage.key(nth).ok()?).collect()
+    }
+
+    fn now_ms(&self) -> u64 {
+        js_sys::Date::now() as u64
+    }
 }
 
 pub fn saved_body(decision: Decision) -> Option<String> {

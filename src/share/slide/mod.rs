@@ -10,7 +10,7 @@ use leptos::prelude::*;
 use super::destinations::Destinations;
 use super::dialog::{Pager, PresentLink, refusal, too_long};
 use super::form::Form;
-use super::kept_edits::{self, OF_STEPS};
+use super::kept_edits::{OF_STEPS, Slot};
 use super::to_lecture::{Card, SaveChanges, edited_item};
 use crate::store::Store;
 use crate::widgets::Icon;
@@ -33,6 +33,7 @@ pub fn SlideTab(
     let slide = store.player.read_value().presses_of_untouched_slide();
     // Slides of one run keep their edits apart.
     let run = slide.as_ref().map_or(shared.identity, |it| stable_hash(&(shared.identity, it.parameters())));
+    let edits_slot = Slot { kind: OF_STEPS, run };
     let list = move |request, slide: Option<Presses>| {
         store.ask(request, move |reply| _ = listed.try_set(Some(first_draft(store, reply, slide))));
     };
@@ -57,7 +58,7 @@ pub fn SlideTab(
     move || {
         Some(match listed.get()? {
             Ok(draft) => {
-                view! { <NewSlide store draft=kept(draft, run) choices other_kind=other_kind.clone()/> }
+                view! { <NewSlide store draft=kept(draft, edits_slot) edits_slot choices other_kind=other_kind.clone()/> }
                     .into_any()
             }
             Err(why) => refusal(why, &other_kind),
@@ -86,12 +87,12 @@ fn first_draft(store: Store, reply: FromWorker, slide: Option<Presses>) -> Resul
 }
 
 /// Gives a draft the earlier edits of this run, and keeps each further one.
-fn kept(mut draft: Draft, run: u64) -> RwSignal<Draft> {
-    if let Some(edits) = kept_edits::read(OF_STEPS, run) {
+fn kept(mut draft: Draft, edits_slot: Slot) -> RwSignal<Draft> {
+    if let Some(edits) = edits_slot.read() {
         draft.resume(edits);
     }
     let draft = RwSignal::new(draft);
-    kept_edits::follow(OF_STEPS, run, Memo::new(move |_| draft.read().edits()));
+    edits_slot.follow(Memo::new(move |_| draft.read().edits()));
     draft
 }
 
@@ -108,6 +109,7 @@ fn stride_of_new_slide(store: Store, slide: Option<&Presses>) -> Stride {
 fn NewSlide(
     store: Store,
     draft: RwSignal<Draft>,
+    edits_slot: Slot,
     choices: RwSignal<Choices>,
     other_kind: ViewFn,
 ) -> impl IntoView {
@@ -140,7 +142,7 @@ fn NewSlide(
     };
     let main_button = move || {
         match replaces_slide {
-        true => view! { <SaveChanges store card=edited_card kept_key=OF_STEPS/> }.into_any(),
+        true => view! { <SaveChanges store card=edited_card edits_slot/> }.into_any(),
         false => view! {
             <div class="go"><button type="button" class="btn main large" on:click=done>{store.text("make-slide.done")}</button></div>
         }

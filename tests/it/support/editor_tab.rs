@@ -9,7 +9,7 @@ use model::decisions::Decision;
 use model::wire::{FromWorker, ToWorker};
 use player::TextFile;
 use player::editor::{
-    Address, Edit, Editor, Effect, Findings, HuntNews, Input, Notice, Setup, Storage, Ticket,
+    Address, Edit, Editor, Effect, Findings, HuntNews, Input, Notice, OtherCode, Setup, Storage, Ticket,
 };
 use scene::editor::tasks::{Task, source_file};
 
@@ -18,12 +18,9 @@ use scene::editor::tasks::{Task, source_file};
 pub struct Disk {
     items: Rc<RefCell<BTreeMap<String, String>>>,
     pub is_full: Rc<Cell<bool>>,
-}
-
-impl Disk {
-    pub fn keys(&self) -> Vec<String> {
-        self.items.borrow().keys().cloned().collect()
-    }
+    /// It has room for the keys that exist, but not for another.
+    pub is_nearly_full: Rc<Cell<bool>>,
+    clock: Rc<Cell<u64>>,
 }
 
 impl Storage for Disk {
@@ -32,10 +29,23 @@ impl Storage for Disk {
     }
 
     fn set(&mut self, key: &str, value: &str) -> bool {
-        if !self.is_full.get() {
+        let has_room = !self.is_full.get() && (!self.is_nearly_full.get() || self.get(key).is_some());
+        if has_room {
             self.items.borrow_mut().insert(key.into(), value.into());
         }
-        !self.is_full.get()
+        has_room
+    }
+
+    fn remove(&mut self, key: &str) {
+        self.items.borrow_mut().remove(key);
+    }
+
+    fn keys(&self) -> Vec<String> {
+        self.items.borrow().keys().cloned().collect()
+    }
+
+    fn now_ms(&self) -> u64 {
+        self.clock.replace(self.clock.get() + 1)
     }
 }
 
@@ -127,6 +137,16 @@ impl Tab {
 
     pub fn open_file(&mut self, bodies: &[(Decision, &str)]) {
         self.input(Input::OpenFile(TextFile { name: "my-raft.txt".into(), text: Some(file_with(bodies)) }));
+    }
+
+    /// This task's body in each workspace under "Other code", as a new tab finds them.
+    pub fn other_bodies(disk: &Disk, task: Decision) -> Vec<String> {
+        let mut tab = Tab::open(disk, &[]);
+        let open = |code: OtherCode| {
+            tab.input(Input::OpenOtherCode(code.id));
+            tab.editor.body_of(Task::of(task))
+        };
+        Tab::open(disk, &[]).editor.other_code().iter().cloned().map(open).collect()
     }
 
     pub fn end_hunt(&mut self, news: HuntNews) {

@@ -14,7 +14,8 @@ use player::host::commands::Answer;
 use player::host::slide_params::SlideKind;
 use player::host::url_params::{self, Page, PageContext};
 use player::{
-    Action, ClassQuestion, Effect, Input, Notice, PageData, Player, Session, Situation, Source, Visit,
+    Action, ClassQuestion, Effect, Input, Notice, PageData, Player, RecentRun, Session, Situation, Source,
+    Visit,
 };
 use scene::editor::tasks::TASKS;
 use scene::rulebook::home_rule::WRONG_CHOICES;
@@ -113,8 +114,7 @@ pub struct Screen {
     pub sent: usize,
     pub notice: Option<Notice>,
     pub session: Option<Session>,
-    /// The bookmark and the share string of the sandbox's run.
-    pub kept_run: Option<Session>,
+    pub recent_runs: Vec<RecentRun>,
     pub answers: Vec<Answer>,
     pub is_hunting: bool,
     /// Each action so far, with the frame and the situation in which it was made.
@@ -135,7 +135,7 @@ impl Screen {
             sent: 0,
             notice: None,
             session: None,
-            kept_run: None,
+            recent_runs: Vec::new(),
             answers: Vec::new(),
             is_hunting: false,
             presses: Vec::new(),
@@ -178,7 +178,12 @@ impl Screen {
                 }
                 Effect::Notice(notice) => self.notice = notice,
                 Effect::Save(session) => self.session = Some(session),
-                Effect::KeepRun(session) => self.kept_run = Some(session),
+                Effect::SaveRecentRun { start, file } => {
+                    if let Some(position) = RecentRun::replaced_by(&start, &self.recent_runs) {
+                        self.recent_runs.remove(position);
+                    }
+                    self.recent_runs.push(RecentRun::new(&start, file, String::new()));
+                }
                 Effect::Answer(answer) => self.answers.push(answer),
                 Effect::Hunt(start) => self.is_hunting = start.is_some(),
                 _ => {}

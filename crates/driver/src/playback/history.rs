@@ -183,16 +183,6 @@ impl Driver {
         self.seek(at);
     }
 
-    pub(super) fn undo_run(&mut self) {
-        let History { undo, run_number, .. } = &self.history;
-        let Some(last) = undo.iter().rposition(|version| version.run_number != *run_number) else { return };
-        let current = self.version();
-        let passed = self.history.undo.split_off(last);
-        self.history.redo.push(current);
-        self.history.redo.extend(passed[1..].iter().rev().cloned());
-        self.restore(&passed[0]);
-    }
-
     pub(super) fn redo(&mut self) {
         if let Some(next) = self.history.redo.pop() {
             let current = self.version();

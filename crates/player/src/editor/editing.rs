@@ -43,13 +43,17 @@ impl Editor {
         self.history(self.workspace, self.task.decision)
     }
 
-    pub(super) fn edit(&mut self, edit: Edit) {
+    pub(super) fn edit(&mut self, edit: Edit, storage: &dyn Storage) {
         let body = self.body();
         match edit {
             Edit::Type(text) => self.type_text(text),
             Edit::Replace(new) => self.replace_body(new),
-            Edit::ResetToStarter => self.replace_body(self.task.starter_code()),
+            Edit::ResetToStarter => {
+                self.copy_before_replacing(&self.task.starter_code(), storage);
+                self.replace_body(self.task.starter_code());
+            }
             Edit::ShowAnswer => {
+                self.copy_before_replacing(&self.task.solution(), storage);
                 self.set_item(Item::Revealed, "1");
                 self.replace_body(self.task.solution());
             }
@@ -101,7 +105,7 @@ impl Editor {
     fn set_body(&mut self, body: &str) {
         self.set_item(Item::Body, body);
         self.has_new_edit = true;
-        self.remember_workspace();
+        self.drop_outdated_link();
         self.forget_verdicts();
     }
 

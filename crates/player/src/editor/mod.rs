@@ -9,6 +9,7 @@
 mod address;
 mod editing;
 mod long_hunt;
+mod other_code;
 mod storage;
 mod testing;
 mod undo;
@@ -31,7 +32,8 @@ use crate::{Action, TextFile};
 pub use address::Address;
 pub use editing::Edit;
 use long_hunt::LongHunt;
-use storage::{Cache, Item, key};
+pub use other_code::OtherCode;
+use storage::{Cache, Item, OLD_LAST_OPENED, key, time_key};
 pub use storage::{Storage, saved_body, solved_line};
 use testing::{Failure, Waiting};
 pub use testing::{Findings, HuntNews, Ticket};
@@ -81,8 +83,9 @@ pub enum Input {
     OpenFile(TextFile),
     /// Makes the opened code the user's own.
     Adopt,
-    /// Goes to the [other workspace](Editor::other_workspace).
-    SwitchWorkspace,
+    OpenOwnCode,
+    /// Opens one of [`Editor::other_code`].
+    OpenOtherCode(OpenedId),
     ChooseTask(Decision),
     NextTask,
     /// The URL's fragment has changed.
@@ -199,6 +202,7 @@ pub struct Editor {
     setup: Setup,
     cache: Cache,
     workspace: Workspace,
+    other_code: Vec<OtherCode>,
     /// The workspace of the URL's shared run, for as long as the URL has that.
     link: Option<Workspace>,
     task: &'static Task,
@@ -231,6 +235,7 @@ impl Editor {
             setup,
             cache: Cache::default(),
             workspace: Workspace::Own,
+            other_code: Vec::new(),
             link: None,
             task: &TASKS[0],
             histories: BTreeMap::new(),
@@ -262,14 +267,20 @@ impl Editor {
     pub fn handle(&mut self, input: Input, storage: &mut dyn Storage) -> Vec<Effect> {
         let was_outdated = self.follow(storage);
         self.cancel_outdated_long_hunt();
+        // These come many times a second, and cannot change the list of other code.
+        let is_frequent = matches!(input, Input::Edit(Edit::Type(_)) | Input::Hunt(..));
 
         match input {
-            Input::Start => self.start(),
+            Input::Start => {
+                storage.remove(OLD_LAST_OPENED);
+                self.start();
+            }
             Input::Edit(edit) if was_outdated => self.set_edit_aside(edit),
-            Input::Edit(edit) => self.edit(edit),
+            Input::Edit(edit) => self.edit(edit, storage),
             Input::OpenFile(file) => self.open_file(file, storage),
-            Input::Adopt => self.adopt(),
-            Input::SwitchWorkspace => self.switch_workspace(storage),
+            Input::Adopt => self.adopt(storage),
+            Input::OpenOwnCode => self.open_own_code(),
+            Input::OpenOtherCode(id) => self.open_other_code(id, storage),
             Input::ChooseTask(decision) => self.open_task(Task::of(decision)),
             Input::NextTask => self.go_to_next_task(),
             Input::Navigate(address) => self.navigate(address, storage),
@@ -289,6 +300,9 @@ impl Editor {
 
         self.cancel_outdated_long_hunt();
         self.save(storage);
+        if !is_frequent {
+            self.list_other_code(storage);
+        }
         std::mem::take(&mut self.effects)
     }
 
@@ -299,6 +313,11 @@ impl Editor {
     }
 
     fn save(&mut self, storage: &mut dyn Storage) {
+        if let Workspace::Opened(id) = self.workspace
+            && self.has_new_edit
+        {
+            self.cache.set(&time_key(id, storage::Time::Changed), &storage.now_ms().to_string());
+        }
         self.cache.write(storage);
         if std::mem::take(&mut self.has_new_edit) {
             self.has_edited = true;
@@ -369,7 +388,11 @@ impl Editor {
 
     /// Whether the task's current body is the one that last passed a hunt.
     pub fn has_passed(&self, task: &Task) -> bool {
-        self.item(Item::Passed, task.decision) == Some(&self.body_of(task))
+        self.has_passed_in(self.workspace, task)
+    }
+
+    fn has_passed_in(&self, workspace: Workspace, task: &Task) -> bool {
+        self.cache.get(&key(workspace, Item::Passed, task.decision)) == Some(&self.body_in(workspace, task))
     }
 
     /// The names of the functions whose answers the user has revealed.

@@ -13,6 +13,10 @@ pub trait Storage {
     fn get(&self, key: &str) -> Option<String>;
     /// Returns false if the storage is full or blocked.
     fn set(&mut self, key: &str, value: &str) -> bool;
+    fn remove(&mut self, key: &str);
+    fn keys(&self) -> Vec<String>;
+    /// The time that a value written now is dated with, in milliseconds since 1970.
+    fn now_ms(&self) -> u64;
 }
 
 /// The values that are stored for each function.
@@ -30,8 +34,29 @@ impl Item {
     pub(super) const ALL: [Item; 3] = [Item::Body, Item::Passed, Item::Revealed];
 }
 
-/// Holds the id of the opened code that was edited last. It is empty once that code has become the user's own.
-pub(super) const LAST_OPENED: &str = "playground.write.opened";
+/// The times that are stored for a workspace other than the user's own.
+#[derive(Clone, Copy)]
+pub(super) enum Time {
+    Changed,
+    /// Present if it began as a copy of the user's code.
+    Copied,
+}
+
+const OPENED: &str = "playground.write.opened.";
+
+/// Up to 3.0.0, only the opened code that this key named could be found again.
+pub(super) const OLD_LAST_OPENED: &str = "playground.write.opened";
+
+pub(super) fn time_key(id: OpenedId, time: Time) -> String {
+    match time {
+        Time::Changed => format!("{OPENED}{id}.changed"),
+        Time::Copied => format!("{OPENED}{id}.copied"),
+    }
+}
+
+pub(super) fn opened_id_of(key: &str) -> Option<OpenedId> {
+    OpenedId::parse(key.strip_prefix(OPENED)?.split('.').next()?)
+}
 
 pub(super) fn key(workspace: Workspace, item: Item, decision: Decision) -> String {
     let workspace = match workspace {
@@ -72,12 +97,17 @@ struct Entry {
     stored: Option<String>,
     /// A newer value, which the storage has not accepted yet.
     unsaved: Option<String>,
+    /// Whether no other value may be written before that one.
+    comes_first: bool,
 }
 
 impl Cache {
     /// Adds the keys of this workspace, and of the user's own code, to those that the cache follows.
     pub(super) fn watch(&mut self, workspace: Workspace, storage: &dyn Storage) {
-        self.entries.entry(LAST_OPENED.to_string()).or_default();
+        if let Workspace::Opened(id) = workspace {
+            self.entries.entry(time_key(id, Time::Changed)).or_default();
+            self.entries.entry(time_key(id, Time::Copied)).or_default();
+        }
         for decision in Decision::ALL {
             for item in Item::ALL {
                 self.entries.entry(key(workspace, item, decision)).or_default();
@@ -92,16 +122,21 @@ impl Cache {
         for (key, entry) in &mut self.entries {
             let stored = storage.get(key);
             if stored != entry.stored {
-                *entry = Entry { stored, unsaved: None };
+                *entry = Entry { stored, ..Entry::default() };
             }
         }
     }
 
     /// Writes the unsaved values. Those that are refused stay for the next attempt.
     pub(super) fn write(&mut self, storage: &mut dyn Storage) {
-        for (key, entry) in &mut self.entries {
-            if entry.unsaved.as_ref().is_some_and(|value| storage.set(key, value)) {
-                entry.stored = entry.unsaved.take();
+        for is_first_round in [true, false] {
+            for (key, entry) in self.entries.iter_mut().filter(|(_, it)| it.comes_first == is_first_round) {
+                if entry.unsaved.as_ref().is_some_and(|value| storage.set(key, value)) {
+                    *entry = Entry { stored: entry.unsaved.take(), ..Entry::default() };
+                }
+            }
+            if self.entries.values().any(|entry| entry.comes_first && entry.unsaved.is_some()) {
+                return;
             }
         }
     }
@@ -116,11 +151,17 @@ impl Cache {
         entry.unsaved = (entry.stored.as_deref() != Some(value)).then(|| value.to_string());
     }
 
+    /// For the copy of a value that is about to be replaced.
+    pub(super) fn set_first(&mut self, key: &str, value: &str) {
+        self.set(key, value);
+        self.entries.entry(key.to_string()).and_modify(|entry| entry.comes_first = true);
+    }
+
     pub(super) fn has_unsaved(&self) -> bool {
         self.entries.values().any(|entry| entry.unsaved.is_some())
     }
 
-    pub(super) fn last_opened(&self) -> Option<OpenedId> {
-        OpenedId::parse(self.get(LAST_OPENED)?)
+    pub(super) fn unsaved_keys(&self) -> impl Iterator<Item = String> {
+        self.entries.iter().filter(|(_, entry)| entry.unsaved.is_some()).map(|(key, _)| key.clone())
     }
 }

@@ -8,7 +8,7 @@ use model::decisions::Decision;
 use model::stable_hash::stable_hash;
 use scene::editor::tasks::{Task, bodies, bodies_of_file};
 
-use super::storage::{Item, LAST_OPENED, Storage, key};
+use super::storage::{Item, Storage, key};
 use super::{Address, Editor, Effect, Notice, Outcome};
 use crate::TextFile;
 
@@ -21,12 +21,13 @@ pub enum Workspace {
     Opened(OpenedId),
 }
 
-/// A hash of the code as it was opened. So the same link or file leads back to its edits, and no other does.
+/// A hash of the code as it was opened. So the same link or file leads back to its edits, and no other does. The id of
+/// a copy also covers its time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct OpenedId(u64);
+pub struct OpenedId(pub(super) u64);
 
 impl OpenedId {
-    fn of(bodies: &Bodies) -> OpenedId {
+    pub(super) fn of(bodies: &Bodies) -> OpenedId {
         let named = bodies.iter().map(|(decision, body)| (decision.signature().name, body));
         OpenedId(stable_hash(&Vec::from_iter(named)))
     }
@@ -47,16 +48,8 @@ impl Editor {
         self.workspace
     }
 
-    /// The workspace that the user can switch to: their own code, or the opened code that they edited last.
-    pub fn other_workspace(&self) -> Option<Workspace> {
-        match self.workspace {
-            Workspace::Own => self.cache.last_opened().map(Workspace::Opened),
-            Workspace::Opened(_) => Some(Workspace::Own),
-        }
-    }
-
     /// Whether adopting the opened code would replace a body that the user has written.
-    pub fn would_replace_own_code(&self) -> bool {
+    fn would_replace_own_code(&self) -> bool {
         self.adoptable_tasks().into_iter().any(|task| {
             let own = self.body_in(Workspace::Own, task);
             own != task.starter_code() && own != self.body_of(task)
@@ -130,7 +123,7 @@ impl Editor {
         })
     }
 
-    fn enter(&mut self, workspace: Workspace, storage: &dyn Storage) {
+    pub(super) fn enter(&mut self, workspace: Workspace, storage: &dyn Storage) {
         self.cache.watch(workspace, storage);
         self.workspace = workspace;
     }
@@ -146,27 +139,33 @@ impl Editor {
         }
     }
 
-    pub(super) fn switch_workspace(&mut self, storage: &dyn Storage) {
-        let Some(other) = self.other_workspace() else { return };
-        self.enter(other, storage);
+    pub(super) fn open_own_code(&mut self) {
+        self.workspace = Workspace::Own;
         self.open_task(self.task);
     }
 
     /// The tasks whose opened code adoption copies. It leaves alone what this page does not show. A saved file has the
-    /// starter code for each task that its author has skipped, and that must not replace a solution.
+    /// starter code for each task that its author has skipped, and that must not replace a solution. A passed answer
+    /// is replaced only while the user looks at its task.
     fn adoptable_tasks(&self) -> Vec<&'static Task> {
         let mut tasks = self.tasks();
         if tasks.iter().all(|task| task.decision != self.task.decision) {
             tasks.push(self.task);
         }
         tasks.retain(|task| self.body_of(task) != task.starter_code());
+        tasks.retain(|task| task.decision == self.task.decision || !self.has_passed_in(Workspace::Own, task));
         tasks
     }
 
-    /// Makes the opened code the user's own. Each body that it replaces can be brought back with Undo.
-    pub(super) fn adopt(&mut self) {
-        let Workspace::Opened(id) = self.workspace else { return };
+    /// Makes the opened code the user's own. What it replaces is kept under "Other code".
+    pub(super) fn adopt(&mut self, storage: &dyn Storage) {
+        if self.workspace == Workspace::Own {
+            return;
+        }
         let replaces = self.would_replace_own_code();
+        if replaces {
+            self.copy(Workspace::Own, storage);
+        }
         for task in self.adoptable_tasks() {
             let own = self.body_in(Workspace::Own, task);
             if own != self.body_of(task) {
@@ -178,9 +177,6 @@ impl Editor {
                 }
             }
         }
-        if self.cache.last_opened() == Some(id) {
-            self.cache.set(LAST_OPENED, "");
-        }
 
         self.workspace = Workspace::Own;
         self.has_new_edit = true;
@@ -188,16 +184,11 @@ impl Editor {
         self.open_task(self.task);
     }
 
-    /// Notes an edit to the current workspace, so that the next visit finds it.
-    pub(super) fn remember_workspace(&mut self) {
-        match self.workspace {
-            Workspace::Opened(id) => self.cache.set(LAST_OPENED, &id.to_string()),
-            // The link no longer has the user's own code, so a reload would open it as somebody else's.
-            Workspace::Own if self.link.is_some() => {
-                self.drop_link();
-                self.write_address(Some(self.task.decision));
-            }
-            Workspace::Own => {}
+    /// After an edit, the link no longer has the user's own code, so a reload would open it as somebody else's.
+    pub(super) fn drop_outdated_link(&mut self) {
+        if self.workspace == Workspace::Own && self.link.is_some() {
+            self.drop_link();
+            self.write_address(Some(self.task.decision));
         }
     }
 

@@ -8,10 +8,10 @@ use super::shape::Shape;
 /// The quiet zone that the standard requires, in modules.
 const MARGIN: i32 = 4;
 
-/// The width of the largest code in modules, without the quiet zone. The style sheets give each module 3
+/// The longest text. Its code is 81 modules wide, without the quiet zone. The style sheets give each module 3
 /// pixels or 0.4 mm, so a larger code would not fit in the share dialog of a phone or below a printed
 /// picture.
-const MAX_SIZE: i32 = 81;
+pub const BYTES_MAX: usize = 586;
 
 /// A QR code. It is always dark on light, even in the dark theme, so that cameras can read it.
 #[derive(Clone, Debug, PartialEq)]
@@ -23,7 +23,10 @@ pub struct Code {
 
 /// Encodes a text. `None` if the code would be too dense to scan.
 pub fn code(text: &str) -> Option<Code> {
-    let code = QrCode::encode_text(text, QrCodeEcc::Low).ok().filter(|code| code.size() <= MAX_SIZE)?;
+    if text.len() > BYTES_MAX {
+        return None;
+    }
+    let code = QrCode::encode_text(text, QrCodeEcc::Low).ok()?;
     let mut path = String::new();
     // Each run starts relative to the previous one. Such numbers repeat, so pages with codes compress better.
     let (mut last_x, mut last_y) = (-MARGIN, -MARGIN);

@@ -22,6 +22,16 @@ pub fn listed(actions: &[PastAction], words: &Words) -> Vec<(u64, String)> {
     named.chunk_by(|one, next| one.1 == next.1).map(counted).collect()
 }
 
+/// The name of a run under "Recent runs", such as "5 servers · crashed C +3".
+pub fn name_of_run(servers: usize, actions: &[PastAction], words: &Words) -> String {
+    let size = words.fill("setup.servers", &args([("count", plain(servers))]));
+    match &listed(actions, words)[..] {
+        [] => size,
+        [(_, only)] => format!("{size} · {only}"),
+        [(_, first), others @ ..] => format!("{size} · {first} +{}", others.len()),
+    }
+}
+
 fn name(action: &PastAction, words: &Words) -> String {
     use Command::*;
     let command = &action.timed.command;

@@ -2,7 +2,6 @@
 //! share dialog instead.
 
 use maud::{Html, html};
-use model::lesson::LessonId;
 use model::words::Words;
 use player::host::offer::Offer;
 
@@ -23,10 +22,6 @@ pub(super) struct Card<'a> {
     pub in_lecture: Option<(String, u16)>,
     /// Its sentence in a lecture's summary.
     pub point: Option<String>,
-    /// Present if it is the story of one of the ten patterns.
-    pub pattern: Option<LessonId>,
-    /// Whether the page shows it only while it is in the lecture.
-    pub is_listed_if_chosen: bool,
     /// Further children of the card.
     pub more: Html,
 }
@@ -39,10 +34,10 @@ pub(super) struct Former<'a> {
 }
 
 impl Card<'_> {
-    /// The part of the card from which a lecture's shell takes a slide's title, picture and presses.
+    /// The part of the card from which a lecture's shell takes a slide's item, title, picture and presses.
     pub(super) fn for_shell(self) -> Html {
         html! {
-            li id=(self.id) data-offer=(serde_json::json!(self.offer)) data-point=[self.point] data-pattern=[self.pattern.map(LessonId::number)] {
+            li id=(self.id) data-item=[self.in_lecture.map(|(item, _)| item)] data-offer=(serde_json::json!(self.offer)) data-point=[self.point] {
                 span.thumb aria-hidden="true" { (self.picture) }
                 @for Former { id, title, point } in self.former {
                     span id=(id) data-title=[title] data-point=[point] {}
@@ -55,7 +50,7 @@ impl Card<'_> {
         let url = self.offer.link(&format!("../{}", self.offer.page.as_deref().unwrap_or_default()));
         let (item, minutes) = self.in_lecture.unzip();
         html! {
-            li.if-chosen[self.is_listed_if_chosen] id=(self.id) data-offer=(serde_json::json!(self.offer)) data-about=(self.about) data-key-press=(self.key_press) data-minutes=[minutes] data-point=[self.point] data-pattern=[self.pattern.map(LessonId::number)] {
+            li id=(self.id) data-offer=(serde_json::json!(self.offer)) data-about=(self.about) data-key-press=(self.key_press) data-minutes=[minutes] data-point=[self.point] {
                 a href=(url) {
                     span.thumb aria-hidden="true" { (self.picture) }
                     b { (self.offer.title) } " " small { (self.line) }

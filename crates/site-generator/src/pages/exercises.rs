@@ -78,17 +78,20 @@ fn input(words: &Words) -> Html {
     let text = |key: &str| words.text(&format!("exercises.{key}"));
     html! {
         div.input.checking {
-            label for="logs" { (text("input")) }
+            div.above-field {
+                label for="logs" { (text("input")) }
+                button #clear-logs type="button" data-clear=(text("clear-logs")) data-undo=(text("undo-clear")) hidden {}
+            }
             textarea #logs .field rows="1" spellcheck="false" autocapitalize="off" aria-describedby="mistake notation" { (EXAMPLES[0].1) }
             div.btn.live {
                 span aria-hidden="true" { (text("examples")) } (icon("chevron"))
                 select #examples aria-label=(text("examples")) {
                     option value="" hidden { (text("examples")) }
                     @for (key, logs) in EXAMPLES { option value=(logs) { (text(&format!("example.{key}"))) } }
-                    option #last-exercise hidden { (text("last-exercise")) }
                     optgroup #own-logs label=(text("own-logs")) hidden {}
                 }
             }
+            p #not-stored role="alert" hidden { (text("not-stored")) }
         }
     }
 }

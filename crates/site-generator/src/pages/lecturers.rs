@@ -1,5 +1,4 @@
-//! Generates the lecturers' page: its decks, its cards, the lecture's bar, and its dialog's left side. `lecturers.js`
-//! makes it work.
+//! Generates the lecturers' page: its decks, its cards, and its dialog's left side. `lecturers.js` makes it work.
 
 use anyhow::Result;
 use maud::{Html, html};
@@ -12,7 +11,9 @@ use scene::text::labels::args;
 use super::card::Card;
 use super::share_dialog::{self, icon};
 use super::text_pages::TextPage;
-use super::{class_questions, gallery, heading, lectures, list_items, prepared_slides, story_cards, talk};
+use super::{
+    class_questions, gallery, heading, lectures, list_items, my_lectures, prepared_slides, story_cards, talk,
+};
 use crate::routes::PageKind;
 
 impl TextPage<'_> {
@@ -26,13 +27,15 @@ impl TextPage<'_> {
         let summary = |name: &str, about: &str| html! { summary { h3 { (text(&format!("errand.{name}"))) } " " span { (about) } } };
         Ok(html! {
             // It comes first, so that a card can open it while the rest of the page is still on its way.
-            (share_dialog::dialog(words, previews(words), keeping(words)))
+            (share_dialog::dialog(words, previews(words), my_lectures::saving(words)))
             main #lecturers {
                 header { (heading(words, PageKind::Lecturers)) }
+                (my_lectures::question(words))
+                (my_lectures::list(words))
                 div.decks { (ten_patterns(&stories, words)) (raft_paper(words)) }
                 div.lecture-parts {
                     // It is drawn below the cards, but the keyboard reaches it first.
-                    (lecture_bar(words))
+                    (my_lectures::bar(words))
                     div.build {
                         h2 { (text("build")) }
                         button #open-lecture .link.live type="button" { (text("open-file")) }
@@ -73,21 +76,24 @@ impl TextPage<'_> {
 
 fn ten_patterns(cards: &[Card], words: &Words) -> Html {
     let text = |key: &str| words.text(&format!("lecturers.patterns.{key}"));
-    let ids = lectures::ten_patterns();
-    let parts = cards.iter().filter(|card| ids.contains(&card.id));
+    let deck = lectures::TEN_PATTERNS;
+    let ids = deck.items();
+    let parts = cards.iter().filter(|card| ids.contains(&card.id.as_str()));
     let minutes = parts.filter_map(|card| Some(card.in_lecture.as_ref()?.1)).sum::<u16>()
         + lectures::minutes_of_bridges(&ids);
     html! {
-        section #ten-patterns {
+        section #ten-patterns .comes-first {
             h2 { (text("name")) }
             p { (text("about")) }
             small { (words.fill("lecturers.patterns.length", &args([("minutes", plain(minutes))]))) }
             span.thumb aria-hidden="true" { (talk::shop_without_words(words)) }
             div.ways {
-                a.btn.main href={ "../lecture/?embed=1&deck=" (ids.join(",")) "&theme=light" } {
-                    (icon("play")) (words.text("share.present"))
+                a.btn.main href={ "../lecture/?embed=1&deck=" (deck.name) "&theme=light" }
+                    data-present=(words.text("share.present")) data-original=(text("original")) {
+                    (icon("play")) span { (words.text("share.present")) }
                 }
-                button.btn.live type="button" aria-haspopup="dialog" data-lecture=(ids.join(",")) data-destination="powerpoint" { (text("more")) }
+                button.btn.live type="button" aria-haspopup="dialog" data-lecture=(deck.name) data-name=(text("name"))
+                    data-destination="powerpoint" { (text("more")) }
             }
         }
     }
@@ -95,19 +101,19 @@ fn ten_patterns(cards: &[Card], words: &Words) -> Html {
 
 fn raft_paper(words: &Words) -> Html {
     let text = |key: &str| words.text(&format!("lecturers.{key}"));
-    let button = |cards: &str, name: &str| {
-        let deck = format!("opening,{},summary,end", cards.replace(' ', ","));
-        html! { button.btn type="button" aria-haspopup="dialog" data-lecture=(deck) { (name) } }
+    let button = |deck: lectures::Deck, name: &str| {
+        let whole_name = format!("{} · {name}", text("paper"));
+        html! { button.btn type="button" aria-haspopup="dialog" data-lecture=(deck.name) data-name=(whole_name) { (name) } }
     };
     html! {
         section #raft-paper {
             h2 { (text("paper")) }
             p { (text("paper-about")) }
             div.ways.live {
-                @for lecture in lectures::READY {
-                    (button(lecture.cards, &words.fill("lecturers.minutes", &args([("minutes", plain(lecture.minutes))]))))
+                @for (minutes, deck) in lectures::BY_MINUTES {
+                    (button(deck, &words.fill("lecturers.minutes", &args([("minutes", plain(minutes))]))))
                 }
-                (button(&prepared_slides::topics().join(" "), text("all-slides")))
+                (button(lectures::RAFT_ALL, text("all-slides")))
             }
         }
     }
@@ -126,7 +132,7 @@ fn own_slides(words: &Words) -> Html {
     html! {
         li #own-slides {
             a href={ "../sandbox/" (FREE_PLAY) } { span.thumb { (icon("new")) } b { (text("own")) } " " small { (text("own-how")) } }
-            template #own-slide data-untitled=(words.text("slide.untitled")) data-steps=(text("own-steps")) {
+            template #own-slide data-steps=(text("own-steps")) {
                 (card.markup(words))
             }
         }
@@ -144,6 +150,7 @@ pub(super) fn outline_words(words: &Words) -> Html {
         "minute": text("minute"),
         "ending": text("ending"),
         "preview": text("preview"),
+        "damaged": text("damaged"),
         "story": words.text("story.own"),
         "untitled": words.text("slide.untitled"),
         "heading": Heading::new(words),
@@ -199,6 +206,7 @@ fn previews(words: &Words) -> Html {
             }
         }
         ol.cards.order data-for="lecture" {}
+        div data-for="lecture" { p #no-slides { (text("no-slides")) } }
         p #no-address data-for="lecture" { small hidden { (text("no-address")) } }
         div.preview-bar.of-lecture data-for="lecture" {
             button.btn.plain type="button" data-move="-1" { (icon("previous")) (text("earlier")) }
@@ -207,50 +215,6 @@ fn previews(words: &Words) -> Html {
             button.btn.plain.take-out type="button" { (text("move-out")) }
             label.tick.bridges { input type="checkbox"; (text("with-bridges")) }
             label.tick.ends { input type="checkbox"; (text("with-ends")) }
-        }
-    }
-}
-
-/// "Keep as my lecture" and its Undo, above the main button of a lecture's dialog.
-fn keeping(words: &Words) -> Html {
-    let text = |key: &str| words.text(&format!("lecturers.{key}"));
-    html! {
-        div.keeping data-for="lecture" {
-            (last_change(words))
-            p.of-draft hidden {
-                small { (text("is-draft")) }
-                button.btn type="button" { (text("keep")) }
-            }
-        }
-    }
-}
-
-fn last_change(words: &Words) -> Html {
-    html! {
-        p.last-change role="status" hidden {
-            span {} q {}
-            button.btn type="button" { (words.text("button.undo")) }
-        }
-    }
-}
-
-/// The bar of the lecturer's own lecture and of the draft. It shows once there is either.
-fn lecture_bar(words: &Words) -> Html {
-    let text = |key: &str| words.text(&format!("lecturers.{key}"));
-    html! {
-        section.lecture.live data-count=(text("count")) data-minutes=(text("short-minutes")) data-estimate=(text("estimate"))
-            data-add=(words.text("make-slide.add")) data-add-to-draft=(text("add-to-draft"))
-            data-removed=(text("removed")) data-edited=(text("edited")) data-kept=(text("kept")) data-drafted=(text("drafted")) {
-            p #not-stored .warning role="alert" hidden {
-                span { (text("not-stored")) }
-                button.btn type="button" { (text("save-file")) }
-            }
-            p #not-added .warning role="alert" hidden { span { (text("not-added")) } }
-            p #not-opened .warning role="alert" hidden { span { q {} ": " (text("not-opened")) } }
-            p #incomplete .warning role="alert" hidden { span { (text("incomplete")) } }
-            (last_change(words))
-            button #draft .btn type="button" aria-haspopup="dialog" hidden { b { (text("draft")) } " " span {} }
-            button #my-lecture .btn.main type="button" aria-haspopup="dialog" hidden { b { (text("mine")) } " " span {} }
         }
     }
 }

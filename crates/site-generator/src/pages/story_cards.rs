@@ -37,7 +37,7 @@ pub(super) fn two_buttons(words: &Words) -> Card<'static> {
 
 /// The talk's finale with all patterns.
 pub(super) fn finale(words: &Words) -> Card<'static> {
-    Card { is_listed_if_chosen: true, ..card(&StoryItem::whole_finale(), words) }
+    card(&StoryItem::whole_finale(), words)
 }
 
 pub(super) fn presses(item: &StoryItem) -> u16 {
@@ -79,12 +79,6 @@ fn card(item: &StoryItem, words: &Words) -> Card<'static> {
         about,
         in_lecture: Some((item.to_string(), minutes_of_slide(presses))),
         point: Some(point),
-        pattern: if let StoryPage::Lesson(lesson) = item.page {
-            lesson.is_pattern().then_some(lesson)
-        } else {
-            None
-        },
-        is_listed_if_chosen: matches!(item.page, StoryPage::Lesson(it) if LessonId::INCIDENTS.contains(&it)),
         ..Card::default()
     }
 }

@@ -61,7 +61,6 @@ fn card(id: &str, title: &str, presses: u16, sheet: &Sheet) -> Card<'static> {
         picture: Html::from_already_escaped(svg::text(&sheet.at(&place))),
         in_lecture: Some((id.to_string(), minutes_of_slide(presses))),
         point: Some(title.to_string()),
-        is_listed_if_chosen: true,
         ..Card::default()
     }
 }

@@ -73,7 +73,7 @@ impl Heading {
 }
 
 /// PowerPoint reports a file with a longer link as damaged.
-const LINK_MAX: usize = 2_000;
+pub const LINK_MAX: usize = 2_000;
 
 pub fn presentation(slides: Vec<Slide>) -> Vec<u8> {
     let mut package = Package::default();
