@@ -77,7 +77,7 @@ test('"Recent runs" has the run of each visit, and "Clear" is undone', async ({ 
   }
   await page.locator('.playback .view > button').click();
   await page.getByText('Recent runs').click();
-  await expect(page.locator('.recent-runs li')).toHaveText([/open now/, /Crash/]);
+  await expect(page.locator('.recent-runs li')).toHaveText([/ordered #2 open now/, /crashed C today/]);
   expect(await accessibilityFaults(page, { include: '.recent-runs' })).toEqual([]);
   await button(page, 'Clear').click();
   expect(await keptRuns(page)).toBe(0);

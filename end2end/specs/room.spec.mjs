@@ -1,6 +1,5 @@
 // A lecture without a keyboard, a saved one without scripts, and the way to the decks.
 import { pathToFileURL } from 'node:url';
-import { SITE } from '../support/addresses.mjs';
 import { downloaded, position, slideOf } from '../support/lecture.mjs';
 import { addToNewestLecture, downloadLecture } from '../support/slides.mjs';
 import { test, expect } from '../support/test.mjs';
@@ -40,7 +39,7 @@ test.describe('on a tablet', () => {
     await page.getByRole('button', { name: 'Majority quorum' }).tap();
     await expect(page.getByRole('img', { name: 'When may the leader say' }), 'its bridge').toBeVisible();
     await page.getByRole('link', { name: 'Leave' }).tap();
-    await expect(page).toHaveURL(`${SITE}en/lecturers/`);
+    await expect(page).toHaveURL(/en\/lecturers\/#draft=problems,/);
   });
 });
 

@@ -22,6 +22,32 @@ test('after a press on home, the link has this moment, the code the beginning, a
   await expect(code).toHaveValue(/view=raft.*label="Who takes over\?"/);
 });
 
+test('a lesson’s link and its code name the chapter, also through the other language', async ({ page }) => {
+  const playground = await Playground.open(page, 'en/generation-clock/');
+  await playground.button('share').click();
+  const link = await page.getByLabel('Link to this moment').inputValue();
+  await pressInDialog(page, 'Code');
+  await page.getByLabel('Start at this moment').check();
+  await expect(page.getByLabel('Code to copy')).toHaveValue(/chapter=2/);
+  await page.goto(link);
+  await expect(page.locator('.moves .main')).toHaveText('Cut A off');
+  await page.getByRole('link', { name: '한국어' }).click();
+  await expect(page).toHaveURL(/ko\/generation-clock\/.*chapter=2/);
+});
+
+test('an exported picture has the receipts that have moved into place', async ({ page }) => {
+  const playground = await Playground.open(page, 'en/');
+  await expect(page.locator('.picture .saved')).not.toHaveCount(0);
+  await playground.button('share').click();
+  const source = await page.locator('dialog .preview img').getAttribute('src');
+  const opacities = await page.evaluate(source => {
+    const picture = new DOMParser().parseFromString(decodeURIComponent(source.slice(source.indexOf(',') + 1)), 'image/svg+xml');
+    return [...picture.querySelectorAll('[opacity]')].map(it => Number(it.getAttribute('opacity')));
+  }, source);
+  const hidden = await page.locator('.picture .cluster *').evaluateAll(all => all.filter(it => getComputedStyle(it).opacity === '0').length);
+  expect(opacities.filter(opacity => opacity === 0).length).toBeLessThanOrEqual(hidden);
+});
+
 test('a card opens before the app has loaded, and keeps a press of its main button', async ({ page, browserName }) => {
   test.skip(browserName === 'firefox', 'Playwright does not see downloads in Firefox');
   const release = await holdWasm(page);

@@ -7,7 +7,7 @@ use web_sys::{Element, HtmlAnchorElement, MouseEvent, Url};
 
 use crate::browser::{page_config, session_state};
 use crate::store::Store;
-use model::wire::{FromWorker, ToWorker};
+use model::wire::{ExportedRun, FromWorker, ToWorker};
 use player::{Action, Player};
 
 pub fn listen(store: Store) {
@@ -54,7 +54,11 @@ fn switch(store: Store, link: &HtmlAnchorElement) {
     store.dispatch(Action::Pause);
     store.ask(request, move |reply| {
         parameters.delete("s");
-        if let Some(share) = reply.into_shared().share {
+        parameters.delete("chapter");
+        if let ExportedRun { share: Some(share), chapter, .. } = reply.into_shared() {
+            if let Some(chapter) = chapter {
+                parameters.set("chapter", &chapter.to_string());
+            }
             parameters.set("s", &share);
             if is_playing && !parameters.has("autoplay") {
                 parameters.append("autoplay", "1");

@@ -11,14 +11,16 @@ use super::{picture, timeline};
 use crate::browser::page_config::{attribute, is_framed};
 use crate::browser::{files, image_export, site, start_script};
 use crate::store::Store;
+use model::decisions::Decision;
 use model::wire::ExportedRun;
+use model::words::plain;
 use player::host::embed_code::{EmbedCode, EmbedTarget};
 use player::host::offer::{Choices, Destination, Export, Offer};
 use player::host::url_params::{Opening, Page, StageView};
 use player::{Action, Source};
 use scene::rulebook::note::note;
 use scene::text::explanation::{RuleLine, rule_line};
-use scene::text::labels;
+use scene::text::labels::{self, args};
 
 const STAGE_PICTURE: &str = ".picture .cluster";
 
@@ -38,13 +40,17 @@ pub fn LiveRun(store: Store, shared: ExportedRun, choices: RwSignal<Choices>) ->
         _ => None,
     };
     let at_moment = Memo::new(move |_| switch().is_none_or(|switch| switch.get()));
+    let left_out = (!shared.left_out.is_empty()).then(|| {
+        let names = args([("names", plain(names(&shared.left_out).join(", ")))]);
+        view! { <p class="warning" role="alert">{store.fill("share.left-out", &names)}</p> }
+    });
     let run = shared.clone();
     let offer = Memo::new(move |_| {
         let is_code = destination.get() == Destination::Code;
         let share = store.player.read_value().share_string(&run, is_code, at_moment.get());
         Offer {
             title: document().title(),
-            query: query(store, share.as_deref(), is_code),
+            query: query(store, share.map(|share| run.query(&share)), is_code),
             is_too_long: !fits_link,
             resumes: store.page() == Page::Sandbox,
             ..Offer::default()
@@ -64,6 +70,7 @@ pub fn LiveRun(store: Store, shared: ExportedRun, choices: RwSignal<Choices>) ->
     view! {
         <div class="what">
             <div class="preview"><Preview store form destination at_moment moment/></div>
+            {left_out}
             <div class="preview-bar">
                 <label class="tick" hidden=move || !fits_link || switch().is_none()>
                     <input
@@ -81,9 +88,13 @@ pub fn LiveRun(store: Store, shared: ExportedRun, choices: RwSignal<Choices>) ->
     }
 }
 
-/// Without a share string, the page prepares the run.
-fn query(store: Store, share: Option<&str>, is_embedded: bool) -> String {
-    let mut pairs = if share.is_none() { set_up_parameters(store, is_embedded) } else { Vec::new() };
+/// `run` has the parameters with the share string. Without them, the page prepares the run.
+fn query(store: Store, run: Option<String>, is_embedded: bool) -> String {
+    let mut pairs = if run.is_none() { set_up_parameters(store, is_embedded) } else { Vec::new() };
+    let tasks = &store.settings.read_value().tasks;
+    if store.page() == Page::Write && !tasks.is_empty() {
+        pairs.push(format!("task={}", names(tasks).join(",")));
+    }
     let view = store.view.get_untracked();
     if view != StageView::default() && (is_embedded || untrack(|| store.shows_raft())) {
         pairs.push(format!("view={}", view.name()));
@@ -91,8 +102,12 @@ fn query(store: Store, share: Option<&str>, is_embedded: bool) -> String {
     if is_embedded && store.page() == Page::Home {
         pairs.push("autoplay=1".into());
     }
-    pairs.extend(share.map(|share| format!("s={share}")));
+    pairs.extend(run);
     pairs.join("&")
+}
+
+fn names(functions: &[Decision]) -> Vec<&'static str> {
+    Vec::from_iter(functions.iter().map(|decision| decision.signature().name))
 }
 
 fn set_up_parameters(store: Store, is_embedded: bool) -> Vec<String> {

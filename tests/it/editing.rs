@@ -1,6 +1,11 @@
 //! The editor of "Write it yourself": its tabs, its storage and its late replies.
 
-use model::decisions::Decision::{self, Confirmed, GrantsVote, IsMajority};
+use std::collections::BTreeSet;
+
+use driver::Driver;
+use grading::{Class, File};
+use model::decisions::Decision::{self, Confirmed, GrantsVote, IsMajority, MayCommit};
+use model::wire::ToWorker;
 use player::editor::{Address, Edit, HuntNews, Input, Notice, Outcome, Storage, Workspace};
 use scene::editor::tasks::Task;
 
@@ -257,4 +262,33 @@ fn the_key_of_opened_code_never_changes() {
     let disk = Disk::default();
     Tab::open(&disk, &[]).open_file(&[(IsMajority, SOLVED)]);
     assert_eq!(disk.keys(), ["playground.write.opened.051b61358c3b9487.is_majority"]);
+}
+
+#[test]
+fn a_homework_link_has_the_same_functions_for_the_grader_as_the_file() {
+    let homework = [IsMajority, GrantsVote, MayCommit];
+    let graded = |text: &str| {
+        let class = Class::read(vec![File::from_bytes(b"class/kim.txt", text.as_bytes())]).unwrap();
+        BTreeSet::from_iter(class.sources().into_iter().map(str::to_string))
+    };
+    let mut tab = Tab::open(&Disk::default(), &homework);
+    let submissions = |tab: &Tab| {
+        let shared = Driver::new().receive(tab.editor.share_request()).into_shared();
+        let link = format!("https://example.org/en/write/?s={}", shared.share.unwrap());
+        assert_eq!(graded(&link), graded(&tab.editor.program()));
+        (graded(&link).len(), shared.left_out)
+    };
+    for decision in homework {
+        tab.input(Input::ChooseTask(decision));
+        assert_eq!(submissions(&tab), (3, Vec::new()));
+        tab.solve(&format!("// Mine.\n{}", tab.editor.body()));
+    }
+    assert_eq!(submissions(&tab), (3, Vec::new()));
+
+    let ToWorker::ShareWithCode(functions) = tab.editor.share_request() else { panic!("it is homework") };
+    let code = String::from_iter(functions.into_iter().map(|(_, code)| code));
+    assert_eq!(Tab::open_link(&Disk::default(), &homework, &code).editor.task().decision, MayCommit);
+
+    tab.type_text("count >");
+    assert_eq!(submissions(&tab), (2, vec![MayCommit]));
 }

@@ -39,6 +39,7 @@ mod leases;
 mod lectures;
 mod lesson_pictures;
 mod lesson_summaries;
+mod links;
 mod machines;
 mod network;
 mod pacing;

@@ -200,8 +200,15 @@ fn the_digests_are_up_to_date() {
         let games =
             lesson.second_game.iter().chain([&lesson.game]).filter(|game| game.speed_percent.is_none());
         for walkthrough in games.flat_map(|game| game.endings).map(|ending| ending.walkthrough) {
-            let digest = digest_of_steps(lesson.id, walkthrough);
+            let digest = digest_of_steps(Driver::play(lesson.id, walkthrough, LessonId::SEED));
             writeln!(text, "{digest:016x} steps of {} \"{walkthrough}\"", lesson.id).unwrap();
+        }
+    }
+    // The main paths have other openings and moves than the walkthroughs.
+    for lesson in LessonId::patterns().skip(2) {
+        for (nth, run) in Driver::play_chapters(lesson).into_iter().enumerate() {
+            writeln!(text, "{:016x} slide of {lesson}, run {nth} of its main path", digest_of_steps(run))
+                .unwrap();
         }
     }
     let why =
@@ -221,8 +228,8 @@ fn digest_of_events(world: &mut World) -> u64 {
 }
 
 /// Covers the steps that a slide of this way through a lesson would have.
-fn digest_of_steps(lesson: LessonId, walkthrough: &str) -> u64 {
-    let mut world = World::of(Driver::play(lesson, walkthrough, LessonId::SEED));
+fn digest_of_steps(run: Driver) -> u64 {
+    let mut world = World::of(run);
     let end = world.commands().last().expect("an opening").at + Span::from_ms(20_000);
     let share = world.share();
     let start = Start { at: Time::ZERO, ..world.open(share) };

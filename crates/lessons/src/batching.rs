@@ -165,7 +165,7 @@ fn queue_length(now: &Situation) -> Option<usize> {
 fn is_taken(now: &Situation, (client, request): (ClientId, &Request)) -> bool {
     let has_arrived = now.ledger.timeline(client, request.number).accepted_at.is_some();
     request.answer == Some(Answer::Accepted)
-        || (now.may_end_early && has_arrived && request.waiting.is_some())
+        || (!now.counts_steps && has_arrived && request.waiting.is_some())
 }
 
 /// Whether the server that a request was sent to is down.
@@ -180,7 +180,7 @@ fn is_committed(now: &Situation, (client, request): (ClientId, &Request)) -> boo
 fn is_cheolsu_waiting_for_others(now: &Situation) -> bool {
     let is_last = now.did(|command| matches!(command, Command::Delay { .. }));
     let has_begun = orders(now).any(|order| is_committed(now, order));
-    now.may_end_early && is_last && has_begun && can_commit(now, A) && now.answers(CHEOLSU).is_none()
+    !now.counts_steps && is_last && has_begun && can_commit(now, A) && now.answers(CHEOLSU).is_none()
 }
 
 /// Whether a leader that writes batches has all orders, and some are still in its queue.
@@ -194,7 +194,7 @@ fn is_only_queued(now: &Situation) -> bool {
 fn is_replicating_batch(now: &Situation) -> bool {
     let is_to_come = |order: (_, &Request)| order.1.waiting.is_some() && !is_taken(now, order);
     queue_length(now) == Some(0)
-        && !(now.may_end_early && orders(now).any(is_to_come))
+        && !orders(now).any(is_to_come)
         && orders(now).any(|order| is_taken(now, order) && !is_stranded(now, order.1))
 }
 

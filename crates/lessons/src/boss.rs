@@ -137,7 +137,7 @@ fn is_at_stake(now: &Situation) -> bool {
         .sim
         .servers()
         .filter(|(_, server)| server.disk.stored().records.iter().any(|record| is_purchase(&record.entry)));
-    !now.may_end_early || holders.count() >= 3
+    now.counts_steps || holders.count() >= 3
 }
 
 const fn decision(

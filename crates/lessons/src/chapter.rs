@@ -15,7 +15,7 @@ pub struct Chapter {
     /// `ask-<move>-<name>` replaces the prompt of a move, and `without-<name>`, `with-<name>` or `note-<name>` says how
     /// the rules stand.
     pub name: &'static str,
-    /// Its `Start::chapter`, which stories store. Without one, that is its place in the game. A number never gets
+    /// Its `Start::chapter`, which links and stories store. Without one, that is its place in the game. A number never gets
     /// another meaning, and 0 is always the game's own opening.
     pub number: Option<u8>,
     /// The rule that it adds to the game's set-up, usually the game's `switch`.
@@ -27,7 +27,7 @@ pub struct Chapter {
     pub part: LessonPart,
     /// Whether a chapter that begins with the problem has come to the fix.
     pub is_fixed: fn(&Situation) -> bool,
-    /// Whether a run from a link is of this chapter, if a later one has the same rule.
+    /// Whether a shared run that names no chapter is of this one, if a later one has the same rule.
     pub fits: fn(&Situation) -> bool,
     /// The steps that take the place of the game's opening.
     pub opening: Option<fn() -> Vec<LessonStep>>,

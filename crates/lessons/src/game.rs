@@ -48,10 +48,15 @@ impl Game {
         self.chapters[index].number.unwrap_or(index as u8)
     }
 
-    /// The place of the chapter that a run was loaded for. A URL's rule may ask for another than its number does. A link
-    /// has the number 0, whatever its chapter was.
+    /// The rule of one of its chapters with which a run begins.
+    pub fn rule_of(&self, start: &Start) -> Option<Rule> {
+        self.chapters.iter().filter_map(|one| one.rule).find(|rule| start.rules.contains(rule))
+    }
+
+    /// The place of the chapter that a run was loaded for. A URL's rule may ask for another than its number does. The
+    /// number 0 keeps the game's own opening under any rule, as in a class question, and may thus have no chapter.
     pub fn started_chapter(&self, start: &Start) -> Option<usize> {
-        let rule = self.chapters.iter().filter_map(|one| one.rule).find(|rule| start.rules.contains(rule));
+        let rule = self.rule_of(start);
         let numbered = (0..self.chapters.len()).find(|index| self.number_of(*index) == start.chapter)?;
         match &self.chapters[numbered] {
             chapter if chapter.rule == rule => Some(numbered),
@@ -226,11 +231,11 @@ pub struct Situation<'a> {
     pub later: &'a [Timed],
     pub promises: &'a Promises,
     pub ledger: &'a Ledger,
-    /// The name of the chapter that the run was loaded for. It may be empty for a link.
+    /// The name of the chapter that the run was loaded for. It is empty if the game's own opening has none.
     pub chapter: &'static str,
-    /// Whether a game may end at its deciding event, before the cluster has settled. Not on a slide:
-    /// an ending is one of its steps, and saved slides keep theirs.
-    pub may_end_early: bool,
+    /// Whether the run is a slide of steps. Each pause and each ending is one of its steps, and stored slides count them.
+    /// So a game reads this wherever it would otherwise add a step to such a slide, or move one.
+    pub counts_steps: bool,
 }
 
 impl Situation<'_> {
@@ -299,7 +304,7 @@ impl Situation<'_> {
 
     /// The winner of an election, once that may end the game.
     pub(crate) fn winner(&self) -> Option<ServerId> {
-        if self.may_end_early { self.sim.leader() } else { self.settled_leader() }
+        if self.counts_steps { self.settled_leader() } else { self.sim.leader() }
     }
 
     /// Also if another server leads a newer term.

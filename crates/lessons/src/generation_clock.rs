@@ -244,14 +244,13 @@ fn has_partition(now: &Situation) -> bool {
     now.did(|command| matches!(command, Command::Partition { .. }))
 }
 
-/// A slide of steps does not stop there.
 fn is_before_sale(now: &Situation) -> bool {
-    now.may_end_early && now.requests(CHEOLSU).is_empty()
+    now.requests(CHEOLSU).is_empty()
 }
 
 fn has_to_order(now: &Situation) -> bool {
     let has_reply = now.requests(CHEOLSU).iter().any(|request| request.answer.is_some());
-    (has_reply || !now.may_end_early) && !has_asked(now, A) && !has_asked(now, B)
+    has_reply && !has_asked(now, A) && !has_asked(now, B)
 }
 
 /// Whether A still leads, and a refusal from each other server is on its way to it.
@@ -262,7 +261,7 @@ fn is_refused_by_all(now: &Situation) -> bool {
         let mut flights = now.sim.network().flights().map(|(_, flight)| flight);
         flights.any(|flight| flight.from == Endpoint::Server(server) && is_refusal(flight))
     };
-    now.may_end_early && has_both_leaders(now) && [B, C, D, E].into_iter().all(has_refused)
+    !now.counts_steps && has_both_leaders(now) && [B, C, D, E].into_iter().all(has_refused)
 }
 
 /// Whether Cheolsu has ordered two swords from `server`.
@@ -280,7 +279,7 @@ fn ending(now: &Situation) -> Option<&'static str> {
         .zip(now.sim.node(B))
         .is_some_and(|(a, b)| a.log().last().term == b.term() && a.last_applied() >= b.last_applied());
     match now.sim.rules().term {
-        TermRule::Checked if now.may_end_early && has_asked(now, A) && follows_b => Some("stepped-down"),
+        TermRule::Checked if !now.counts_steps && has_asked(now, A) && follows_b => Some("stepped-down"),
         _ if !has_three => None,
         TermRule::Ignored if now.is_broken(PromiseId::SameOrder) => Some("two-truths"),
         TermRule::Ignored => has_asked(now, B).then_some("lucky"),

@@ -211,7 +211,7 @@ const READ_AT_B: Command = Command::View { client: CHEOLSU, server: Some(B) };
 const TELL: Cue = Cue::press("tell", |_| true);
 const SEND: Cue = Cue { has_its_servers: has_all_servers, ..Cue::resume("send", only_a_knows) };
 const CUT_POWER: Cue = Cue::press("cut-power", |_| true);
-const CATCH_UP: Cue = Cue::resume("catch-up", |now| now.may_end_early && ending(now) == Some("told"));
+const CATCH_UP: Cue = Cue::resume("catch-up", |now| ending(now) == Some("told"));
 
 /// Makes five purchases. As far as A knows, B has all five, C has four, D three and E two.
 fn opening() -> Vec<LessonStep> {
@@ -267,9 +267,9 @@ fn has_all_servers(now: &Situation) -> bool {
     now.leads(A) && [B, C, D, E].into_iter().all(|server| now.is_up(server))
 }
 
-/// B sees only its own log. A slide of steps and a run with the handle always show all logs.
+/// B sees only its own log. A run with the handle always shows all logs.
 fn viewpoint(now: &Situation) -> Option<ServerId> {
-    (now.may_end_early && !now.has_manual_commit() && has_a_and_b(now) && !has_read(now)).then_some(B)
+    (!now.has_manual_commit() && has_a_and_b(now) && !has_read(now)).then_some(B)
 }
 
 /// Whether A has committed four purchases, and its heartbeat is about to say so.
@@ -278,7 +278,7 @@ fn only_a_knows(now: &Situation) -> bool {
         return false;
     };
     let has_healed = now.did(|command| *command == Command::HealAll) && !has_declared(now);
-    now.may_end_early && has_healed && a.commit_index() == fourth && b.commit_index() < fourth
+    has_healed && a.commit_index() == fourth && b.commit_index() < fourth
 }
 
 /// Whether each follower hears A, and has applied what it has of the four purchases that A has announced.
@@ -318,7 +318,7 @@ fn has_read(now: &Situation) -> bool {
 
 /// Whether a power cut would now take the sword. A slide of steps stops for that only if nothing else can follow.
 fn can_lose_sword(now: &Situation) -> bool {
-    let may_stop = now.may_end_early || applies_early(now.sim) && now.later.is_empty();
+    let may_stop = !now.counts_steps || applies_early(now.sim) && now.later.is_empty();
     may_stop && has_read(now) && !has_declared(now) && !now.has_crashed(A) && sword_waits(now.sim)
 }
 
@@ -368,8 +368,8 @@ fn ending_of_read(now: &Situation) -> Option<&'static str> {
     } else if applies_early(now.sim) {
         has_new_leader.then_some("shown")
     } else if !now.is_up(B) {
-        (now.may_end_early && has_new_leader).then_some("unseen")
-    } else if now.may_end_early && all_know(now.sim, 5) && now.answers(CHEOLSU).is_some() {
+        (!now.counts_steps && has_new_leader).then_some("unseen")
+    } else if !now.counts_steps && all_know(now.sim, 5) && now.answers(CHEOLSU).is_some() {
         Some("caught-up")
     } else {
         Some("told")

@@ -243,7 +243,7 @@ fn has_to_decide(now: &Situation) -> bool {
 /// The picture of the main path compares the servers' reply caches, which fill when the next heartbeat arrives. A
 /// slide has its step at the drop.
 fn waits_for_heartbeat(now: &Situation) -> bool {
-    let is_compared = now.may_end_early && (now.sim.rules().dedupe == Dedupe::Off || now.chapter == "fix");
+    let is_compared = !now.counts_steps && (now.sim.rules().dedupe == Dedupe::Off || now.chapter == "fix");
     is_compared && !has_told_followers(now.sim) && !now.idle_for(1_500)
 }
 

@@ -185,7 +185,7 @@ fn has_not_bought(now: &Situation) -> bool {
 }
 
 fn is_on_the_way(now: &Situation) -> bool {
-    now.may_end_early && now.sim.leader().is_some() && ending(now).is_none()
+    !now.counts_steps && now.sim.leader().is_some() && ending(now).is_none()
 }
 
 fn are_both_redirected(now: &Situation) -> bool {
@@ -211,9 +211,7 @@ fn ending(now: &Situation) -> Option<&'static str> {
     match now.sim.rules().writes {
         _ if now.is_broken(PromiseId::SameOrder) => Some("two-sold"),
         Writes::AnyServer => is_refused.then_some("too-slow"),
-        Writes::LeaderOnly => {
-            (is_refused && (!now.may_end_early || have_all_applied(now))).then_some("ask-a")
-        }
+        Writes::LeaderOnly => (is_refused && (now.counts_steps || have_all_applied(now))).then_some("ask-a"),
     }
 }
 

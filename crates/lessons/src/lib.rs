@@ -151,9 +151,7 @@ impl Lesson {
             return None;
         }
         let game = self.game_of(start.part)?;
-        let of_link =
-            || game.chapters.iter().find(|it| it.rule.is_some_and(|rule| start.rules.contains(&rule)));
-        let chapter = game.started_chapter(start).map(|index| &game.chapters[index]).or_else(of_link);
+        let chapter = game.started_chapter(start).map(|index| &game.chapters[index]);
         chapter.and_then(|chapter| chapter.program).or(self.program.as_ref())
     }
 

@@ -47,7 +47,7 @@ pub(crate) const LESSON: Lesson = Lesson {
                 has_its_servers: |now| now.leads(A) && down(now).is_empty(),
                 is_possible: |now| {
                     let is_confirmed = now.bought(CHEOLSU) == Some(1) && !has_declared(now);
-                    now.may_end_early && is_confirmed && !now.has_crashed(A) && !now.sim.rules().has(ALL)
+                    is_confirmed && !now.has_crashed(A) && !now.sim.rules().has(ALL)
                 },
                 steps: |_, _| rack_fails(),
                 ..Move::BUTTON
@@ -238,7 +238,7 @@ fn has_declared(now: &Situation) -> bool {
 
 fn ending(now: &Situation) -> Option<&'static str> {
     let bought = now.bought(CHEOLSU)?;
-    if !has_declared(now) && (bought == 0 || !now.may_end_early) {
+    if !has_declared(now) && (bought == 0 || now.counts_steps) {
         let has_given_up = now.answers(CHEOLSU)?.contains(&Some(Answer::Unknown));
         return has_given_up.then_some("forever");
     }

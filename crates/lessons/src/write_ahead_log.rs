@@ -220,7 +220,7 @@ const PULL_LATE: Cue = Cue::press("pull", is_sold_undisturbed);
 const RESTART: Cue = Cue::resume("restart", |now| {
     let is_only_logged =
         holders(now, ORDER) == [A] && now.ledger.timeline(CHEOLSU, ORDER).committed_at.is_none();
-    now.may_end_early && !now.is_up(A) && !now.later.is_empty() && is_only_logged
+    !now.is_up(A) && !now.later.is_empty() && is_only_logged
 });
 
 const ORDER: RequestNumber = RequestNumber(1);

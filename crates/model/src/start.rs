@@ -18,8 +18,8 @@ pub struct Start {
     pub lesson: Option<LessonId>,
     /// Which part of the lesson to load. Outside lessons, this is always the default.
     pub part: Part,
-    /// The number of the game's chapter that the main button follows. It does not affect a run with `commands`, so links
-    /// and saved files omit it.
+    /// The number of the game's chapter that the main button follows. A share string lacks it, so links and saved files
+    /// name it beside that.
     pub chapter: u8,
     /// The source of all randomness.
     pub seed: u32,

@@ -286,7 +286,12 @@ impl Player {
     /// Ends a glide early if nobody sees it, or if the user or the host waits for an action.
     pub(crate) fn keeps_gliding(&mut self) -> bool {
         let can_wait = |it: &Action| {
-            matches!(it, Action::Ask(ToWorker::Share) | Action::Autoplay | Action::Signal(SlideSignal::Start))
+            matches!(
+                it,
+                Action::Ask(ToWorker::Share | ToWorker::ShareWithCode(_))
+                    | Action::Autoplay
+                    | Action::Signal(SlideSignal::Start)
+            )
         };
         if !self.clock.is_visible || !self.actions.iter().all(can_wait) {
             self.clock.glide = None;

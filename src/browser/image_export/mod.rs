@@ -126,6 +126,8 @@ fn view_box(svg: &Element) -> Option<(f64, f64)> {
 fn standalone(live: &Element) -> Option<String> {
     let copy = if live.tag_name() == "svg" { deep_copy(live)? } else { merged_layers(live)? };
     prepare(&copy);
+    // In a new element, each animation would be at its beginning.
+    copy.set_attribute("data-at-rest", "").ok()?;
     live.parent_element()?.append_child(&copy).ok()?;
     let styles = Styles::read(&copy, &[]);
     copy.remove();

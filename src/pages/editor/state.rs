@@ -48,6 +48,9 @@ impl EditorState {
         }
         let machine = RwSignal::new(Editor::new(setup, &BrowserStorage));
         let decision = Memo::new(move |_| machine.read().task().decision);
+        store
+            .share_request
+            .set_value(Some(Callback::new(move |()| machine.read_untracked().share_request())));
         EditorState {
             store,
             machine,

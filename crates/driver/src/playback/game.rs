@@ -26,7 +26,7 @@ impl Driver {
             promises,
             ledger,
             chapter: self.started_chapter().map_or("", |chapter| chapter.name),
-            may_end_early: !self.is_slide,
+            counts_steps: self.is_slide,
         }
     }
 
@@ -77,7 +77,7 @@ impl Driver {
         (self.game()?.claims.check)(self.ending()?, &self.situation(), self.episode_lines())
     }
 
-    fn variant(&self, main_button: Option<&MainButton>) -> Option<&'static str> {
+    pub(super) fn variant(&self, main_button: Option<&MainButton>) -> Option<&'static str> {
         let stop = self.ending().or(main_button.and_then(MainButton::name))?;
         (self.game()?.claims.variant)(stop, &self.situation(), self.episode_lines())
     }
@@ -123,7 +123,8 @@ impl Driver {
             has_foreign_rules: game.foreign_rules(&self.start).next().is_some(),
             variant: self.variant(main_button.as_ref()).map(str::to_string),
             main_button,
-            viewpoint: chapter.and_then(|chapter| (chapter.viewpoint)(&now)),
+            // A slide of steps shows all logs.
+            viewpoint: chapter.filter(|_| !self.is_slide).and_then(|chapter| (chapter.viewpoint)(&now)),
             endings: endings.collect(),
             switch: game.switch,
             commands: self.run.commands_done,
@@ -204,7 +205,7 @@ pub(super) fn summary(game: &frame::Game) -> Option<Box<frame::Summary>> {
     })
 }
 
-fn game_of(start: &Start) -> Option<&'static Game> {
+pub(super) fn game_of(start: &Start) -> Option<&'static Game> {
     Lesson::of(start.lesson?).game_of(start.part)
 }
 

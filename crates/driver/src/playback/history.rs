@@ -10,8 +10,6 @@ use model::frame::{self, Branch, MARKS_MAX, Mark, SliderTrack};
 use model::time::Time;
 use model::wire::{FromWorker, SavedRun, ToWorker};
 
-use model::wire::Start;
-
 use super::Driver;
 use crate::observed_run::{EventOutput, Run};
 
@@ -128,22 +126,12 @@ impl Driver {
         match self.game() {
             // An incident has no moves, so all of it is prepared.
             Some(game) if game.moves.is_empty() => {}
-            Some(_) => self.opening = self.likeliest_opening(),
+            Some(_) => self.opening = Driver::of(&self.start).opening,
             None => {
                 self.opening = opening;
                 self.look_ahead_to_last_action();
             }
         }
-    }
-
-    /// A link does not store its chapter, so its opening is the one that has the most commands in common with it.
-    fn likeliest_opening(&self) -> Vec<Timed> {
-        let game = if self.start.chapter == 0 { self.game() } else { None };
-        let others =
-            game.into_iter().flat_map(|game| (0..game.chapters.len()).map(|nth| game.number_of(nth)));
-        let opening = |chapter| Driver::of(&Start { chapter, ..self.start.clone() }).opening;
-        let openings = others.chain([self.start.chapter]).map(opening);
-        openings.max_by_key(|opening| common_length(&self.commands, opening)).unwrap_or_default()
     }
 
     /// Lists the actions that lie ahead in a rewound run. If the run floods before them, it stays as it is.

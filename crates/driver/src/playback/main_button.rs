@@ -8,8 +8,8 @@ use model::wire::{Part, Start};
 use super::Driver;
 
 impl Driver {
-    /// The chapter that is being played, with its index. A link does not store it and the user can switch the
-    /// rule at any ending, so the rule and the ending take precedence over `Start::chapter`.
+    /// The chapter that is being played, with its index. The user can switch the rule at any ending, and can reach the
+    /// ending of another chapter. Both take precedence over `Start::chapter`.
     pub(super) fn chapter(&self) -> Option<(usize, &'static Chapter)> {
         let game = self.game()?;
         let ending = self.ending();
@@ -23,7 +23,9 @@ impl Driver {
             let is_complete = ending.is_some_and(|ending| chapter.endings.contains(&ending));
             let is_started = Some(*index) == started;
             let is_in_same_part = chapter.is_extra() == self.has_started_extra();
-            (!is_complete, !is_started, !(chapter.fits)(&self.situation()), !is_in_same_part)
+            // A slide of steps has no chapter, and has counted the pauses of the one that fits at each moment.
+            let is_unfit = self.is_slide && !(chapter.fits)(&self.situation());
+            (!is_complete, !is_started, is_unfit, !is_in_same_part)
         })?;
         // An extra may have no chapter for the rule that the user has switched to.
         let is_foreign = self.has_started_extra() && !chapter.is_extra() && ending.is_none();

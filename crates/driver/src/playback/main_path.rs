@@ -65,13 +65,28 @@ impl Driver {
         ends.map(|end| Driver { is_story: false, ..end }).collect()
     }
 
-    /// Whether this run has the rules and the actions of a stop, and its ending if it has any.
-    pub(super) fn is_like(&self, stop: &Driver) -> bool {
-        stop.start.part == self.start.part
-            && stop.run.sim.rules() == self.run.sim.rules()
-            && stop.is_in_extra() == self.is_in_extra()
-            && are_same_actions(&stop.commands, &self.commands)
-            && self.ending().is_none_or(|ending| stop.ending() == Some(ending))
+    /// Whether the main path has the screen at which this run rests, or to which it is playing.
+    pub(super) fn is_on_main_path(&self, start: &Start) -> bool {
+        let mut resting = self.copy();
+        if resting.cue().is_none() {
+            resting.play_unless_waiting();
+        }
+        Driver::main_path(start.clone()).iter().any(|stop| {
+            stop.start.part == self.start.part
+                && stop.is_in_extra() == self.is_in_extra()
+                && are_same_actions(&stop.commands, &self.commands)
+                && stop.outcome() == resting.outcome()
+        })
+    }
+
+    /// What tells two screens of a game apart. The same actions at other times can lead to another.
+    pub(super) fn outcome(&self) -> impl PartialEq + use<> {
+        let sim = &self.run.sim;
+        let button = self.main_button();
+        let servers =
+            sim.nodes().map(|(id, it)| (id, discriminant(it.role()), it.log().last(), it.commit_index()));
+        let words = (self.ending(), self.cue().map(|cue| cue.name), self.variant(button.as_ref()));
+        (*sim.rules(), self.chapter().map(|(index, _)| index), words, Vec::from_iter(servers))
     }
 }
 

@@ -4,7 +4,7 @@ use model::command::Refusal;
 use model::frame::{SlidePlan, Stride};
 use model::wire::Start;
 
-use super::Driver;
+use super::{Driver, slide};
 
 impl Driver {
     pub(super) fn load_step(
@@ -22,7 +22,7 @@ impl Driver {
     }
 
     fn at_first_picture(start: &Start, stride: Stride) -> Driver {
-        let mut driver = Driver { stride, is_slide: true, ..Driver::of(start) };
+        let mut driver = Driver { stride, is_slide: true, ..Driver::of(&slide::as_stored(start)) };
         driver.seek(start.at);
         driver
     }

@@ -4,13 +4,13 @@ use model::wire::{FromWorker, SavedRun, Start};
 use simulation::share::{self, SharedRun};
 use simulation::sim::ENGINE;
 
-use super::Driver;
+use super::{Driver, chapter};
 
 impl Driver {
     pub(super) fn save(&self) -> FromWorker {
         let run = self.saved();
         let file = share::save(&SharedRun { engine: ENGINE, start: run.start.clone() });
-        FromWorker::Saved { run, file }
+        FromWorker::Saved { run, file: chapter::in_file(file, &self.start) }
     }
 
     pub(super) fn saved(&self) -> SavedRun {

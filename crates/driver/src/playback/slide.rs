@@ -21,7 +21,7 @@ const VIOLATION_AHEAD: Span = Span::from_ms(30_000);
 /// The picture at `start.at`, and then the one after each press, until a press would find no step.
 pub fn pictures(start: &Start, stride: Stride) -> impl Iterator<Item = Frame> + use<> {
     let mut driver = Driver::new();
-    let first = frame_after(&mut driver, ToWorker::Load(start.clone()));
+    let first = frame_after(&mut driver, ToWorker::Load(as_stored(start)));
     driver.is_slide = true;
     std::iter::successors(first, move |before: &Frame| {
         let frame = frame_after(&mut driver, ToWorker::Step(stride))?;
@@ -29,6 +29,11 @@ pub fn pictures(start: &Start, stride: Stride) -> impl Iterator<Item = Frame> + 
         // A lesson also stops at its questions.
         (is_step || frame.at < before.at + STEP_MAX).then_some(frame)
     })
+}
+
+/// A slide of steps has no chapter, which could add a pause to the steps that it has counted.
+pub(super) fn as_stored(start: &Start) -> Start {
+    Start { chapter: 0, ..start.clone() }
 }
 
 fn frame_after(driver: &mut Driver, request: ToWorker) -> Option<Frame> {
@@ -98,7 +103,7 @@ pub(super) fn steps_of_slide(start: &Start, stride: Stride, shown: &[u16]) -> Sl
     let end = of_slide.last().map_or(start.at, |(at, _)| *at);
     // A list has room for all steps of a slide, but not for more.
     let steps_ahead = STEPS_AHEAD.min(usize::from(PRESSES_MAX).saturating_sub(last));
-    let mut driver = Driver::of(start);
+    let mut driver = Driver::of(&as_stored(start));
     let steps = newest_steps(&mut driver, start, stride.min(Stride::Raft), end, steps_ahead);
     let of_step = |step: &u16| {
         let (_, event_count) = of_slide.get(usize::from(*step))?;

@@ -10,7 +10,7 @@ use model::story::{Path, Place, Screen, Stop, Story};
 use model::time::Span;
 use model::wire::{FromWorker, Start, ToWorker};
 
-use super::Driver;
+use super::{Driver, chapter};
 
 const LEAD_IN_HEARTBEATS: u64 = 3;
 
@@ -150,11 +150,13 @@ impl PlayedStory {
 
 /// Each stop has only the commands so far, because the next one may have the same time.
 fn own_stops(start: &Start, stops: &[Stop]) -> Vec<Driver> {
-    let mut driver = Driver::of(start);
+    // A story does not tell the chapter 0 from none.
+    let chapter = chapter::of_shared_run(start, Some(start.chapter).filter(|number| *number > 0));
+    let mut driver = Driver::of(&Start { chapter, ..start.clone() });
     let commands = std::mem::take(&mut driver.commands);
     let go_to = |stop: &Stop| {
         driver.commands = commands[..stop.actions].to_vec();
-        driver.run_to(stop.at);
+        driver.run_to_screen(stop.at);
         driver.copy()
     };
     stops.iter().map(go_to).collect()

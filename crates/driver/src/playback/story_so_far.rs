@@ -32,12 +32,10 @@ impl Driver {
             return (self.start == home.without_commands() && self.commands == home.commands).then_some(home);
         };
         let start = Start::of_lesson(lesson);
-        let is_on_path =
-            self.game().is_some() && Driver::main_path(start.clone()).iter().any(|stop| self.is_like(stop));
-        is_on_path.then_some(start)
+        (self.game().is_some() && self.is_on_main_path(&start)).then_some(start)
     }
 
-    /// The opening, each place at which the run has rested, and the present if it has told more since.
+    /// The opening, each place at which the run has rested, and the present if that shows more.
     fn stops_so_far(&self, opened_at: Time) -> Vec<Stop> {
         let now = Stop { at: self.run.sim.now(), actions: self.run.commands_done };
         let mut replay = Driver::of(&self.start);
@@ -51,16 +49,15 @@ impl Driver {
         replay.commands = self.commands[..now.actions].to_vec();
 
         let mut stops = vec![replay.here()];
-        let mut told = replay.run.sentence(Stride::Episode);
+        let shown = |run: &Driver| {
+            (run.run.commands_done, run.run.sentence(Stride::Episode), run.game().map(|_| run.outcome()))
+        };
+        let mut last_shown = shown(&replay);
         while replay.play_to_rest(now.at) {
             stops.push(replay.here());
-            told = replay.run.sentence(Stride::Episode);
+            last_shown = shown(&replay);
         }
-        stops.extend(
-            (replay.run.sentence(Stride::Episode) != told
-                || stops.last().is_some_and(|it| it.actions < now.actions))
-            .then_some(now),
-        );
+        stops.extend((shown(&replay) != last_shown && stops.last() != Some(&now)).then_some(now));
         if self.game().is_none() {
             stops.extend(self.interruptions(&stops));
             stops.sort_by_key(|stop| (stop.at, stop.actions));
@@ -109,7 +106,7 @@ impl Driver {
         self.play_to(limit, stops) || stops(self)
     }
 
-    fn has_command_due(&self) -> bool {
+    pub(super) fn has_command_due(&self) -> bool {
         self.commands.get(self.run.commands_done).is_some_and(|next| next.at <= self.run.sim.now())
     }
 }

@@ -120,11 +120,11 @@ const TOGETHER: Cue = Cue::press("together", |_| true);
 const RETRY: Cue = Cue::resume("retry", |now| ending(now) == Some("split"));
 
 /// The heartbeats keep flying until the user presses.
-const CRASH: Cue = Cue { is_live: true, ..Cue::press("crash", |now| now.may_end_early) };
+const CRASH: Cue = Cue { is_live: true, ..Cue::press("crash", |_| true) };
 
 /// A slide has a step after the first three heartbeats.
 const WATCH: Cue =
-    Cue::resume("watch", |now| !now.may_end_early && now.is_up(A) && now.sim.now() < Time::from_ms(4_400));
+    Cue::resume("watch", |now| now.counts_steps && now.is_up(A) && now.sim.now() < Time::from_ms(4_400));
 
 fn has_new_term(now: &Situation) -> bool {
     now.sim.nodes().any(|(_, node)| node.term() > Term(1))
@@ -155,9 +155,8 @@ fn crash_before_order() -> Vec<LessonStep> {
     vec![CRASH_A, LessonStep::Later(60), LessonStep::Do(buy(Item::LegendarySword, None)), jitter(100)]
 }
 
-/// A link has no chapter, so this asks for the command with which the main path begins.
 fn is_main_path(now: &Situation) -> bool {
-    now.may_end_early && now.did(|command| matches!(command, Command::Rule(Rule::PreVote(_))))
+    now.chapter == "election"
 }
 
 /// Whether nobody leads, and the election timers have run long enough to differ visibly.
@@ -181,7 +180,7 @@ enum Stage {
 }
 
 fn stage(now: &Situation) -> Option<Stage> {
-    if !now.may_end_early || now.is_up(A) || ending(now).is_some() {
+    if now.counts_steps || now.is_up(A) || ending(now).is_some() {
         return None;
     }
     if now.sim.leader().is_some() {
@@ -233,7 +232,7 @@ fn ending(now: &Situation) -> Option<&'static str> {
     }
     match now.winner() {
         Some(_) if campaigned_together(now) => Some("second-round"),
-        Some(leader) => (!now.may_end_early || is_open_again(now, leader)).then_some("elected"),
+        Some(leader) => (now.counts_steps || is_open_again(now, leader)).then_some("elected"),
         None => (has_chosen(now) && is_split(now.sim)).then_some("split"),
     }
 }

@@ -22,7 +22,7 @@ use model::clause::Clause;
 use model::decisions::Decision;
 use model::rules::Rule;
 use model::time::Time;
-use model::wire::{CodeError, Counterexample, Start, Violation};
+use model::wire::{CodeError, Counterexample, Start, ToWorker, Violation};
 use model::words::{Words, plain};
 use scene::editor::tasks::{TASKS, Task, bodies, source_file};
 use scene::text::labels::args;
@@ -384,6 +384,17 @@ impl Editor {
     /// The source code of all tasks on this page.
     pub fn program(&self) -> String {
         source_file(&Vec::from_iter(self.tasks().into_iter().map(|task| (task, self.body_of(task)))))
+    }
+
+    /// The request for "Share". A homework's link is a submission, so it has all tasks. The open one comes first.
+    pub fn share_request(&self) -> ToWorker {
+        if !self.is_homework() {
+            return ToWorker::Share;
+        }
+        let mut tasks = self.tasks();
+        tasks.sort_by_key(|task| task.decision != self.task.decision);
+        let function = |task: &'static Task| (task.decision, source_file(&[(task, self.body_of(task))]));
+        ToWorker::ShareWithCode(Vec::from_iter(tasks.into_iter().map(function)))
     }
 
     /// Whether the task's current body is the one that last passed a hunt.

@@ -6,7 +6,7 @@ use std::fmt;
 
 use model::decisions::Decision;
 use model::stable_hash::stable_hash;
-use scene::editor::tasks::{Task, bodies, bodies_of_file};
+use scene::editor::tasks::{Task, bodies, bodies_of_file, first_function};
 
 use super::storage::{Item, Storage, key};
 use super::{Address, Editor, Effect, Notice, Outcome};
@@ -67,7 +67,8 @@ impl Editor {
     /// Opens the code of the page's link. Returns its first task.
     pub(super) fn open_link(&mut self, code: &str, storage: &dyn Storage) -> Option<&'static Task> {
         let bodies = Bodies::from_iter(bodies(code));
-        let task = self.first_task_of(&bodies)?;
+        let first = self.tasks().into_iter().find(|task| Some(task.decision) == first_function(code));
+        let task = first.or_else(|| self.first_task_of(&bodies))?;
         let opened = Workspace::Opened(OpenedId::of(&bodies));
         self.cache.watch(opened, storage);
 

@@ -37,7 +37,6 @@ pub struct Ask {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StorySettings {
     pub path: Path,
-    pub chapter: u8,
     /// Only an own story has one.
     pub title: String,
     /// The number of presses that the deck counts. Without it, each screen has one.
@@ -106,7 +105,6 @@ impl Reader<'_> {
         Some(StorySettings {
             title: title.trim().to_string(),
             path,
-            chapter: self.one("chapter", |value| value.parse().ok()).unwrap_or(0),
             presses: self.one("presses", Presses::parse_count),
             first: self.one("first", Presses::parse_count).unwrap_or(0),
         })

@@ -47,7 +47,9 @@ impl Player {
         let settings = self.visit.settings.story()?;
         let start = match settings.path {
             Path::Main | Path::Finale(_) => self.visit.start(),
-            Path::Own(_) => Start { chapter: settings.chapter, ..self.opening.clone() },
+            Path::Own(_) => {
+                Start { chapter: self.visit.settings.chapter.unwrap_or(0), ..self.opening.clone() }
+            }
         };
         Some(Story { start, path: settings.path.clone(), title: settings.title.clone() })
     }

@@ -109,7 +109,12 @@ pub fn bodies(text: &str) -> Vec<(Decision, String)> {
     Decision::ALL.into_iter().filter_map(body).collect()
 }
 
-/// The same for a file that the user opens or pastes, which may be written in another language.
+/// The decision function with which a source file begins.
+pub fn first_function(text: &str) -> Option<Decision> {
+    find_definitions(text, &SIGNATURES).iter().find_map(|found| found.signature).map(|nth| Decision::ALL[nth])
+}
+
+/// Like [`bodies`], for a file that the user opens or pastes, which may be written in another language.
 pub fn bodies_of_file(text: &str) -> Vec<(Decision, String)> {
     bodies(&without_integer_ceil(text, &SIGNATURES))
 }

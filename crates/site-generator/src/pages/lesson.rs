@@ -6,7 +6,7 @@ use driver::Driver;
 use lessons::Lesson;
 use maud::{Html, html};
 use model::lesson::LessonId;
-use model::wire::{ExportedRun, FromWorker, ToWorker};
+use model::wire::{FromWorker, ToWorker};
 use model::words::Words;
 use scene::editor::tasks::Task;
 use scene::lesson_prompt::prompt;
@@ -75,9 +75,8 @@ impl LessonArticle<'_> {
     }
 
     fn raft_view_link(&self, mut run: Driver) -> Result<Html> {
-        let (FromWorker::Done(done), FromWorker::Shared(ExportedRun { share: Some(share), .. })) =
-            (run.receive(ToWorker::State), run.receive(ToWorker::Share))
-        else {
+        let shared = run.receive(ToWorker::Share).into_shared();
+        let (FromWorker::Done(done), Some(share)) = (run.receive(ToWorker::State), &shared.share) else {
             bail!("a chapter of {} is too long for a link", self.lesson.id);
         };
         let has_ended = done.frame.has_ended();
@@ -85,7 +84,7 @@ impl LessonArticle<'_> {
         else {
             bail!("a chapter of {} has no ending", self.lesson.id);
         };
-        Ok(html! { a href={ "../" (self.lesson.id) "/?view=raft&s=" (share) } { (ending) } })
+        Ok(html! { a href={ "../" (self.lesson.id) "/?view=raft&" (shared.query(share)) } { (ending) } })
     }
 
     fn often_asked(&self) -> Html {
