@@ -217,7 +217,7 @@ async function cancel(site, name, card, destination) {
 }
 
 /**
- * Times a key in the title of "The ten patterns", with the layout that follows it. Each own slide has a picture of the usual size.
+ * Measures the main thread's CPU time for a key in a talk's title, with its frame. Each own slide has a picture of the usual size.
  * @param {string} site
  * @param {number} ownSlides
  */
@@ -236,18 +236,16 @@ async function typeTitle(site, ownSlides) {
   await page.locator(ownSlides ? '.lecture > .main' : TALK).first().click();
   await page.locator('.picks').waitFor();
   await page.waitForTimeout(1_000);
-  const times = await page.locator('[name=talk]').evaluate(async (/** @type {HTMLInputElement} */ field) => {
-    const all = [];
-    for (const letter of 'Why is it paid once?') {
-      await new Promise(resolve => setTimeout(resolve, 150));
-      const start = performance.now();
-      field.value += letter;
-      field.dispatchEvent(new InputEvent('input', { bubbles: true }));
-      await new Promise(resolve => setTimeout(resolve));
-      field.getBoundingClientRect();
-      all.push(performance.now() - start);
-    }
-    return all;
-  });
+  await page.locator('[name=talk]').focus();
+  const devTools = await context.newCDPSession(page);
+  await devTools.send('Performance.enable', { timeDomain: 'threadTicks' });
+  const busyMs = async () => 1_000 * Number((await devTools.send('Performance.getMetrics')).metrics.find(it => it.name === 'TaskDuration')?.value);
+  const times = [];
+  for (const letter of 'Why is it paid once?') {
+    const before = await busyMs();
+    await page.keyboard.type(letter);
+    await page.waitForTimeout(150);
+    times.push(await busyMs() - before);
+  }
   printMedian(`A key in the title, with ${ownSlides} own slides`, times);
 }

@@ -6,6 +6,10 @@ const lectureDialog = (() => {
   const { part } = shareDialog;
   const FIELDS = /** @type {const} */ (['talk', 'speaker']);
 
+  /** The pictures with the title follow at a pause this long, because drawing them costs more than the rest of a key. */
+  const TYPING_PAUSE_MS = 250;
+  let bylineTimer = 0;
+
   /** @type {'card' | 'lecture'} What the dialog was last opened for. */
   let subject = 'card';
 
@@ -105,12 +109,11 @@ const lectureDialog = (() => {
     showLecture();
   }
 
-  /** A key in a field redraws only what shows that text. */
   function showLecture() {
     const present = lecture.present();
     const all = slides();
     if (present.deck !== shown?.deck || present.own !== shown.own) showOrder(all);
-    else showByline(all);
+    else showBylineSoon();
     shown = present;
 
     // A field that is being typed in may end with a space.
@@ -146,6 +149,11 @@ const lectureDialog = (() => {
     part('#no-address small').hidden = !has('end') || lectureTalk.address() !== undefined;
     field('speaker').parentElement?.toggleAttribute('hidden', !hasEnds && !has('problems') && !has('end') && !all.speaker);
     redraw(all, 'principles');
+  }
+
+  function showBylineSoon() {
+    clearTimeout(bylineTimer);
+    bylineTimer = window.setTimeout(() => shows('lecture') && showByline(slides()), TYPING_PAUSE_MS);
   }
 
   /** @param {Slides} all */
