@@ -84,7 +84,7 @@ var deckLink = (() => {
     const byline = lectureTalk.readByline(name => parameters.get(name));
     const isAltered = parameters.has('check') && parameters.get('check') !== checkOf(deck, byline);
     const names = deck.split(',').flatMap(expand);
-    // What is left of a cut slide can look like a whole one with fewer words.
+    // A slide that is cut can look like a whole one with fewer words.
     if (isAltered && deckItem.isOwn(names.at(-1))) names.pop();
     return { ...byline, names, isAltered };
   }

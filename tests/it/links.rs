@@ -38,7 +38,7 @@ fn sight(screen: &Screen) -> [String; 4] {
     ]
 }
 
-/// What a slide has in common with the page. It has other buttons, and its main path may be at another time.
+/// The facts that a slide must share with the page. It has other buttons, and its main path may be at another time.
 fn outcome(frame: &Frame) -> String {
     let game = frame.game.as_ref().expect("a lesson");
     let servers = Vec::from_iter(frame.servers.iter().map(|it| (it.role, it.last_index, it.commit_index)));

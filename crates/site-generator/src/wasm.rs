@@ -46,7 +46,7 @@ const TOOLS: [&str; 5] = [
     include_str!("../../../end2end/package.json"),
 ];
 
-/// What the modules are built for. `cargo xtask` passes the name.
+/// The purpose of a build. `cargo xtask` passes the name.
 #[derive(Clone, Copy, PartialEq, Eq, strum::EnumString)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Profile {

@@ -79,7 +79,7 @@ impl Driver {
         })
     }
 
-    /// What tells two screens of a game apart. The same actions at other times can lead to another.
+    /// The facts by which two screens of a game differ. The same actions at other times can lead to another.
     pub(super) fn outcome(&self) -> impl PartialEq + use<> {
         let sim = &self.run.sim;
         let button = self.main_button();
