@@ -17,7 +17,7 @@
   /** Attributes that are parameters of the frame's address under the same name. */
   const PARAMETERS = ['theme', 'autoplay', 'speed', 'controls', 'present', 'host', 'links', 'ctl',
     'motion', 'predict', 'at', 'servers', 'seed', 'faces', 'view', 'find', 'cause', 'saboteur',
-    'ask', 'answers', 'right', 'step', 'steps', 'presses', 'stride', 'topic', 'stops', 'point', 'panels', 'pictures', 'deck', 'talk', 'speaker', 'after', 'task',
+    'ask', 'answers', 'right', 'step', 'steps', 'presses', 'stride', 'topic', 'stops', 'point', 'panels', 'pictures', 'deck', 'talk', 'speaker', 'check', 'after', 'task',
     'embed', 'autosize', 'purchase', 'paper', 'logs', 'question', 'make-slide', 'position', 'press', 'try', 'story', 'chapter', 'first'];
 
   class Playground extends HTMLElement {
